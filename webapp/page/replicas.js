@@ -3,6 +3,7 @@
 
 import { csrfHeader } from './http.js';
 
+const EXPECTED_URLS = 3; // for each chunk, by clients of the original
 const OFFLINE_STATES = ['dead', 'left'];
 const MAX_SERVERS = 1_000; // in a larger network the list may lack this node; the manifest then names it too
 
@@ -10,7 +11,7 @@ export class Replicas {
   #lists;
   #indexes;
   #known = new Map();
-  #isNetwork = false;
+  #online = [];
   #isListed = false;
 
   /** `base` is this node's address, without a slash at its end. */
@@ -26,7 +27,9 @@ export class Replicas {
       const response = await fetch(`${this.base}/api/drive/servers?limit=${MAX_SERVERS}`,
         { headers: { Accept: 'application/json', ...csrfHeader() }, signal });
       const servers = response.ok ? await response.json() : [];
-      this.#isNetwork = servers.filter((server) => !OFFLINE_STATES.includes(server.State)).length > 1;
+      this.#online = servers.filter((server) => !OFFLINE_STATES.includes(server.State))
+        .map((server) => trimSlashes(server.Url));
+      this.#lists[0] = this.#filled([this.base]).map(retrieve);
       this.#isListed = servers.some((server) => trimSlashes(server.Url) === this.base);
     } catch {
       signal.throwIfAborted();
@@ -40,14 +43,24 @@ export class Replicas {
     const all = reported.length > 0 && this.#isListed ? reported : [...new Set([...reported, this.base])];
     const key = all.join('\n');
     if (!this.#known.has(key)) {
-      this.#known.set(key, this.#lists.push(all.map(retrieve)) - 1);
+      this.#known.set(key, this.#lists.push(this.#filled(all).map(retrieve)) - 1);
     }
     this.#indexes[order] = this.#known.get(key);
   }
 
-  /** Returns the chunk's URLs for the manifest; this node's URL if none were recorded. */
+  /** Returns the chunk's URLs for the manifest; they begin with this node's URL if none were recorded. */
   of(order) {
     return this.#lists[this.#indexes[order]];
+  }
+
+  get #isNetwork() {
+    return this.#online.length > 1;
+  }
+
+  /** Adds other servers of the network until there are three: any of them fetches a chunk from its peers. */
+  #filled(urls) {
+    const others = this.#isNetwork ? this.#online : [];
+    return [...new Set([...urls, ...others])].slice(0, Math.max(urls.length, EXPECTED_URLS));
   }
 }
 

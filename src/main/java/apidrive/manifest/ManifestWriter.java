@@ -8,18 +8,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
-
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
+import java.util.function.Function;
 
 import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
 
 /**
  * Writes {@code .apidrive} files, one line per chunk: the members of the original format, then {@code Size} and
  * {@code Digest}.
  */
 public final class ManifestWriter {
+    /** Clients of the original expect this many URLs for each chunk. */
+    public static final int EXPECTED_URLS = 3;
+
     private static final JsonFactory JSON = new JsonFactory();
 
     private ManifestWriter() {
@@ -46,11 +49,11 @@ public final class ManifestWriter {
     }
 
     /**
-     * Streams the manifest of one file without buffering its chunks; each chunk gets all of {@code urls}. If
+     * Streams the manifest of one file without buffering its chunks; {@code urls} returns a chunk's URLs. If
      * {@code chunks} fails midway, the output is left as invalid JSON.
      */
-    public static void write(String name, Iterator<TreeWalk.Leaf> chunks, List<URI> urls, OutputStream out)
-            throws IOException {
+    public static void write(String name, Iterator<TreeWalk.Leaf> chunks, Function<ChunkId, List<URI>> urls,
+            OutputStream out) throws IOException {
         JsonGenerator generator = JSON.createGenerator(out);
         generator.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
         generator.disable(JsonGenerator.Feature.AUTO_CLOSE_JSON_CONTENT);
@@ -60,7 +63,8 @@ public final class ManifestWriter {
             for (int order = 0; chunks.hasNext(); order++) {
                 TreeWalk.Leaf chunk = chunks.next();
                 generator.writeRaw('\n');
-                writeEntry(generator, order, ChunkId.of(chunk.digest()), urls, OptionalInt.of(chunk.size()),
+                ChunkId id = ChunkId.of(chunk.digest());
+                writeEntry(generator, order, id, urls.apply(id), OptionalInt.of(chunk.size()),
                         Optional.of(chunk.digest()));
             }
             generator.writeEndArray();

@@ -21,6 +21,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import apidrive.chunk.ChunkInfo;
 import apidrive.chunk.ChunkProblems;
@@ -29,6 +30,7 @@ import apidrive.chunk.GetResult;
 import apidrive.chunk.LeaseClock;
 import apidrive.chunk.StoredChunk;
 import apidrive.manifest.StoredObject;
+import apidrive.placement.Placement;
 import apidrive.problem.ProblemException;
 import apidrive.replication.read.HedgedReader;
 import apidrive.replication.replica.ClusterView;
@@ -96,6 +98,14 @@ public final class ReplicatedChunks {
     /** Returns the URLs of the servers that confirmed a write, in the order of {@link WriteResult#replicas}. */
     public List<URI> urls(WriteResult stored) {
         return stored.replicas().stream().map(network::url).flatMap(Optional::stream).toList();
+    }
+
+    /** Returns the URLs of the reachable peers that should have the chunk, followed by their fallbacks. */
+    public Stream<URI> peerUrls(ChunkId id) {
+        Placement placement = network.placement();
+        return placement.ranking(placement.partition(id)).stream()
+                .filter(node -> !node.equals(network.self()) && network.isReachable(node))
+                .flatMap(node -> network.url(node).stream());
     }
 
     /**

@@ -83,7 +83,7 @@ class RealNetworkIT {
     }
 
     @Test
-    void put_makes_three_copies_and_lists_their_replicas() throws Exception {
+    void put_makes_three_copies_and_lists_all_three_replicas() throws Exception {
         Cli.Run run = Cli.run("put", file, "--server", nodes.get(3).uri(""), "--json");
 
         assertThat(run.code()).as(run.err()).isZero();
@@ -91,10 +91,11 @@ class RealNetworkIT {
         assertThat(run.file().number("MinReplicas").getAsLong()).isGreaterThanOrEqualTo(2);
         Manifest manifest = manifest();
         for (int order = 0; order < CHUNKS; order++) {
-            for (URI place : manifest.urls(order)) {
-                assertThat(nodeOf(place).database()
-                        .number(COUNT + " WHERE id = '" + manifest.id(order) + "'")).isOne();
-            }
+            String copies = COUNT + " WHERE id = '" + manifest.id(order) + "'";
+            List<URI> urls = manifest.urls(order);
+            assertThat(urls).hasSize(3).doesNotHaveDuplicates();
+            assertThat(urls.subList(0, 2)).allMatch(url -> nodeOf(url).database().number(copies) == 1);
+            soon().pollDelay(Duration.ZERO).until(() -> nodeOf(urls.get(2)).database().number(copies) == 1);
         }
         soon().untilAsserted(() -> assertThat(nodes.stream().mapToLong(node -> node.database().number(COUNT)).sum())
                 .isEqualTo(3 * CHUNKS));

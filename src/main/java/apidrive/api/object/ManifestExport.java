@@ -3,11 +3,14 @@ package apidrive.api.object;
 import java.io.OutputStream;
 import java.net.URI;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 import apidrive.api.http.AbortedResponseFilter;
 import apidrive.batch.Bulkhead;
 import apidrive.manifest.ManifestWriter;
 import apidrive.object.read.OpenObject;
+import apidrive.wire.ChunkId;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.StreamingOutput;
 
@@ -15,19 +18,19 @@ import jakarta.ws.rs.core.StreamingOutput;
 final class ManifestExport implements StreamingOutput {
     private final String name;
     private final OpenObject object;
-    private final URI retrieve;
+    private final Function<ChunkId, Stream<URI>> servers;
     private final Bulkhead.Permit permit;
     private final HttpServletRequest request;
 
     /**
-     * {@code base} is the URL of a server that serves the chunks. The answer to {@code request} is aborted if the tree
-     * cannot be read completely.
+     * {@code servers} returns the base URLs of the servers for a chunk, best first. The answer to {@code request} is
+     * aborted if the tree cannot be read completely.
      */
-    ManifestExport(String name, OpenObject object, String base, Bulkhead.Permit permit,
+    ManifestExport(String name, OpenObject object, Function<ChunkId, Stream<URI>> servers, Bulkhead.Permit permit,
             HttpServletRequest request) {
         this.name = name;
         this.object = object;
-        this.retrieve = URI.create(base + "/api/drive/retrieve");
+        this.servers = servers;
         this.permit = permit;
         this.request = request;
     }
@@ -36,8 +39,13 @@ final class ManifestExport implements StreamingOutput {
     public void write(OutputStream out) {
         AbortedResponseFilter.guard(request, "manifest of an object", () -> {
             try (permit) {
-                ManifestWriter.write(name, object.leaves(), List.of(retrieve), out);
+                ManifestWriter.write(name, object.leaves(), this::urls, out);
             }
         });
+    }
+
+    private List<URI> urls(ChunkId id) {
+        return servers.apply(id).distinct().limit(ManifestWriter.EXPECTED_URLS)
+                .map(base -> URI.create(base + "/api/drive/retrieve")).toList();
     }
 }

@@ -2,14 +2,18 @@ package apidrive.api.object;
 
 import static apidrive.problem.Problem.PRECONDITION_FAILED;
 
+import java.net.URI;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 import apidrive.batch.Bulkhead;
 import apidrive.manifest.Label;
 import apidrive.manifest.StoredObject;
 import apidrive.object.read.OpenObject;
+import apidrive.wire.ChunkId;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.EntityTag;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -70,8 +74,9 @@ public final class ObjectDownload {
     }
 
     /** Returns the body of an object's manifest. It counts as a download until it is written. Throws BUSY. */
-    ManifestExport manifest(String name, OpenObject object, String base, HttpServletRequest request) {
-        return new ManifestExport(name, object, base, downloadLimit.acquire(), request);
+    ManifestExport manifest(String name, OpenObject object, Function<ChunkId, Stream<URI>> servers,
+            HttpServletRequest request) {
+        return new ManifestExport(name, object, servers, downloadLimit.acquire(), request);
     }
 
     static EntityTag tag(StoredObject object) {

@@ -4,8 +4,11 @@ import static apidrive.problem.Problem.FORBIDDEN;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 import apidrive.access.ClientAddresses;
 import apidrive.api.auth.AuthHeaders;
@@ -136,8 +139,10 @@ public final class ObjectResource {
     public Response manifest(@PathParam("root") String root, @Context HttpServletRequest request) {
         OpenObject object = reader.open(root);
         String name = object.object().label().fileName().orElse(object.object().id().toString());
+        URI self = URI.create(base(request));  // comes first, because the client may not reach the other nodes
+        Function<ChunkId, Stream<URI>> servers = id -> Stream.concat(Stream.of(self), chunks.peerUrls(id));
         boolean isHead = request.getMethod().equals("HEAD");  // writes no body, so it would never release a permit
-        return Response.ok(isHead ? null : downloads.manifest(name, object, base(request), request))
+        return Response.ok(isHead ? null : downloads.manifest(name, object, servers, request))
                 .header(HttpHeaders.CONTENT_TYPE, Format.JSON_TYPE).header("X-Content-Type-Options", "nosniff")
                 .header(HttpHeaders.CONTENT_DISPOSITION, Disposition.of(true, Optional.of(name + ".apidrive")))
                 .header(HttpHeaders.CACHE_CONTROL, "no-store").build();

@@ -22,6 +22,11 @@ public interface Destination {
     /** Returns the servers that have a chunk, after {@code server} stored it and reported replicas. Never empty. */
     List<ServerUrl> replicas(ServerUrl server, List<ServerUrl> reported);
 
+    /** Returns the servers that a manifest names for a chunk, beginning with its {@code confirmed} replicas. */
+    default List<ServerUrl> manifestServers(ChunkId id, List<ServerUrl> confirmed) {
+        return confirmed;
+    }
+
     /** Whether a chunk may also go to a second server if the first is slow. This is harmless within one network. */
     boolean mayHedge();
 

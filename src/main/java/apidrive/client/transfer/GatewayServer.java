@@ -32,6 +32,11 @@ public record GatewayServer(ServerUrl gateway, Destination network) implements D
     }
 
     @Override
+    public List<ServerUrl> manifestServers(ChunkId id, List<ServerUrl> confirmed) {
+        return network.manifestServers(id, confirmed);
+    }
+
+    @Override
     public boolean mayHedge() {
         return false;
     }

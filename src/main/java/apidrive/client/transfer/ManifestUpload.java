@@ -129,10 +129,11 @@ public final class ManifestUpload {
     }
 
     private synchronized void addToManifest(int order, ChunkPut.Placed placed, int size, Digest digest) {
-        List<URI> urls = placed.servers().stream().map(ServerUrl::retrieve).toList();
+        List<URI> urls = destination.manifestServers(placed.id(), placed.servers()).stream()
+                .map(ServerUrl::retrieve).toList();
         manifest.add(order, placed.id(), urls, OptionalInt.of(size), Optional.of(digest));
-        underReplicated += urls.size() < destination.acknowledgements() ? 1 : 0;
-        minReplicas = Math.min(minReplicas, urls.size());
+        underReplicated += placed.servers().size() < destination.acknowledgements() ? 1 : 0;
+        minReplicas = Math.min(minReplicas, placed.servers().size());
         progress.advance(size);
     }
 

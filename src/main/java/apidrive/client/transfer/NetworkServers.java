@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import apidrive.client.http.Candidates;
 import apidrive.client.http.Candidates.Candidate;
@@ -14,6 +15,7 @@ import apidrive.client.http.NetworkView;
 import apidrive.client.http.Server;
 import apidrive.client.http.ServerUrl;
 import apidrive.client.http.StoreRequestBody;
+import apidrive.manifest.ManifestWriter;
 import apidrive.wire.ChunkId;
 
 /**
@@ -71,6 +73,16 @@ public final class NetworkServers implements Destination {
             replicas.add(server);
         }
         return List.copyOf(replicas);
+    }
+
+    /**
+     * Adds the next servers of the ranking, because a write is confirmed before its last copy exists. A server without
+     * a copy fetches the chunk from its peers.
+     */
+    @Override
+    public List<ServerUrl> manifestServers(ChunkId id, List<ServerUrl> confirmed) {
+        return Stream.concat(confirmed.stream(), network.ranking(id).stream()).distinct()
+                .limit(Math.max(confirmed.size(), ManifestWriter.EXPECTED_URLS)).toList();
     }
 
     @Override

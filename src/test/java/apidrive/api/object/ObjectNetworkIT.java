@@ -4,11 +4,14 @@ import static apidrive.api.object.Web.header;
 import static apidrive.api.object.Web.random;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayInputStream;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 
 import apidrive.TestNetwork;
+import apidrive.manifest.Manifest;
+import apidrive.manifest.ManifestReader;
 import apidrive.wire.Document;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -49,6 +52,19 @@ class ObjectNetworkIT {
             network.restart(0);
             network.restart(4);
             network.awaitAllActive();
+        }
+    }
+
+    @Test
+    void the_manifest_names_three_servers_for_each_chunk() throws Exception {
+        String path = PATH + "/" + store(random(300_000)).text("Root").orElseThrow() + ".apidrive";
+
+        Manifest manifest = ManifestReader.read(new ByteArrayInputStream(web(1).call("GET", path, null).body()))
+                .get(0);
+
+        for (int order = 0; order < manifest.count(); order++) {
+            assertThat(manifest.urls(order)).hasSize(3).doesNotHaveDuplicates()
+                    .startsWith(web(1).uri("/api/drive/retrieve"));
         }
     }
 
