@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 import apidrive.api.http.RequestPath;
 import apidrive.wire.Digest;
@@ -41,6 +42,9 @@ public final class PageFilter extends HttpFilter {
     private static final String LINKS = "/s/";
     private static final String LINK_PAGE = "/link/";
     private static final Set<String> PAGES = Set.of("/", "/index.html", "/style.css", "/favicon.svg");
+    /** The other paths of the original API Drive's home page. */
+    private static final Pattern HOME = Pattern.compile("(?i)/home(/index)?/?");
+    private static final String POLICY = "Content-Security-Policy";
     private static final String API_PREFIX = "/api/";
     private static final String NOT_FOUND = "/WEB-INF/not-found.html";
     private static final Set<String> HIDDEN = Set.of("WEB-INF", "META-INF", "apidrive");
@@ -49,7 +53,7 @@ public final class PageFilter extends HttpFilter {
             "mjs", "text/javascript; charset=utf-8", "ttf", "font/ttf", "pfb", "application/octet-stream",
             "bcmap", "application/octet-stream");
     private static final Map<String, String> SECURITY_HEADERS = Map.of(
-            "Content-Security-Policy",
+            POLICY,
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; media-src 'self'; "
                     + "connect-src 'self'; worker-src 'self'; font-src 'self'; frame-ancestors 'none'; "
                     + "base-uri 'none'; form-action 'self'",
@@ -68,7 +72,7 @@ public final class PageFilter extends HttpFilter {
     public static boolean isNative(HttpServletRequest request) {
         String path = RequestPath.of(request);
         return path.startsWith(API_PREFIX) || path.startsWith(LINKS)
-                || PAGES.contains(path) || folders().contains('/' + first(path))
+                || PAGES.contains(path) || isHome(request) || folders().contains('/' + first(path))
                 || API.contains(first(path).toLowerCase(Locale.ROOT)) || wantsPage(request);
     }
 
@@ -82,6 +86,10 @@ public final class PageFilter extends HttpFilter {
             return;
         }
         SECURITY_HEADERS.forEach(response::setHeader);
+        if (isHome(request)) {
+            sendHome(path, request, response);
+            return;
+        }
         boolean isFile = isRead(request) && !HIDDEN.contains(first);
         byte[] file = isFile ? read(path.endsWith("/") ? path + "index.html" : path) : null;
         if (file == null && isFile && read(path + "/index.html") != null) {
@@ -103,6 +111,10 @@ public final class PageFilter extends HttpFilter {
         String query = Objects.requireNonNullElse(request.getQueryString(), "");  // mail programs may add parameters
         return wantsPage(request) && RequestPath.of(request).matches(LINKS + "[^/]+")
                 && !query.matches("(.*&)?(download|raw|info|zip|thumbnail)([=&].*)?");
+    }
+
+    private static boolean isHome(HttpServletRequest request) {
+        return isRead(request) && HOME.matcher(RequestPath.of(request)).matches();
     }
 
     private static boolean isRead(HttpServletRequest request) {
@@ -163,12 +175,24 @@ public final class PageFilter extends HttpFilter {
      * Sends the 404 page. As on all pages, its links are relative, so they work behind a proxy that adds a prefix.
      */
     private void sendNotFound(String path, HttpServletResponse response) throws IOException {
-        long depth = path.chars().filter(character -> character == '/').count() - 1;
-        String root = "./" + "../".repeat((int) depth);
-        String page = new String(read(NOT_FOUND), StandardCharsets.UTF_8).replace("{root}", root);
+        String page = new String(read(NOT_FOUND), StandardCharsets.UTF_8).replace("{root}", root(path));
         response.setStatus(HttpServletResponse.SC_NOT_FOUND);
         response.setContentType(TYPES.get("html"));
         response.getOutputStream().write(page.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Sends the start page at another path. A base element keeps its relative links working. */
+    private void sendHome(String path, HttpServletRequest request, HttpServletResponse response) throws IOException {
+        String page = new String(read("/index.html"), StandardCharsets.UTF_8)
+                .replace("<head>", "<head><base href=\"" + root(path) + "\">");
+        response.setHeader(POLICY, SECURITY_HEADERS.get(POLICY).replace("base-uri 'none'", "base-uri 'self'"));
+        send(page.getBytes(StandardCharsets.UTF_8), TYPES.get("html"), request, response);
+    }
+
+    /** Returns the URL of the start page, relative to {@code path}. */
+    private static String root(String path) {
+        long depth = path.chars().filter(character -> character == '/').count() - 1;
+        return "./" + "../".repeat((int) depth);
     }
 
     /** Sends a file, or 304 if the browser's copy is current. Browsers revalidate on every use. */

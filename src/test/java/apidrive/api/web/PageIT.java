@@ -113,7 +113,7 @@ class PageIT extends PageFixture {
             }
             assertThat(manifest.endpoints()).hasSize(4);
 
-            browser.open(network.node(0).uri("/"));
+            browser.open(network.node(0).uri("/Home/Index"));
             Path again = browser.put(Files.copy(file, folder.resolve("kept again.bin")));
             assertThat(ManifestReader.read(Files.newInputStream(again)).get(0).urls(0))
                     .as("other servers fill up the three URLs if fewer replicas are known")
