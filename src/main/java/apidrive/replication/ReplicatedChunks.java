@@ -201,27 +201,21 @@ public final class ReplicatedChunks {
     }
 
     /**
-     * Describes a chunk without renewing its lease; empty if no server has it. Throws like {@link #retrieve(ChunkId)}.
+     * Describes a chunk without renewing its lease; empty if no server has an undamaged copy. Throws CHUNK_BLOCKED,
+     * and BUSY or CHUNK_UNAVAILABLE if a server that may have the chunk could not be checked.
      */
     public Optional<ChunkInfo> info(ChunkId id) {
-        Optional<ChunkInfo> here = Optional.empty();
-        ProblemException damaged = null;
+        Optional<ChunkInfo> here;
         try {
-            here = local.info(id);
+            here = localInfo(id);
         } catch (ProblemException e) {
-            if (e.problem() == CHUNK_BLOCKED) {
-                throw e;
-            }
-            damaged = e;
+            return switch (e.problem()) {
+                case CHUNK_BLOCKED -> throw e;
+                case CHUNK_DAMAGED -> remoteInfo(id);
+                default -> Optional.of(remoteInfo(id).orElseThrow(() -> e));
+            };
         }
-        if (here.isPresent() || isAlone()) {
-            if (damaged != null) {
-                throw damaged;
-            }
-            return here.map(this::withRealTime);
-        }
-        return Futures.join(reader.peek(id)).map(replica -> withRealTime(new ChunkInfo(id, replica.chunk().digest(),
-                replica.chunk().size(), leasedUntil(replica))));
+        return here.or(() -> remoteInfo(id));
     }
 
     /**
@@ -263,6 +257,11 @@ public final class ReplicatedChunks {
 
     private static boolean isBlocked(GetResult result) {
         return result.refusal().filter(problem -> problem == CHUNK_BLOCKED).isPresent();
+    }
+
+    private Optional<ChunkInfo> remoteInfo(ChunkId id) {
+        return isAlone() ? Optional.empty() : Futures.join(reader.peek(id)).map(replica -> withRealTime(
+                new ChunkInfo(id, replica.chunk().digest(), replica.chunk().size(), leasedUntil(replica))));
     }
 
     private GetResult peekRemote(ChunkId id, GetResult here) {

@@ -1,6 +1,5 @@
 package apidrive.object.check;
 
-import static apidrive.problem.Problem.CHUNK_DAMAGED;
 import static apidrive.problem.Problem.CHUNK_NOT_FOUND;
 
 import java.time.Duration;
@@ -88,7 +87,7 @@ public final class TreeFindings {
         try {
             return Optional.of(chunks.info(id).isPresent());
         } catch (ProblemException e) {
-            return e.problem() == CHUNK_DAMAGED ? Optional.of(false) : Optional.empty();
+            return Optional.empty();
         }
     }
 

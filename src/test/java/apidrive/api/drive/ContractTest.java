@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpResponse;
 import java.util.Base64;
+import java.util.Map;
 
 import apidrive.TestNode;
+import apidrive.api.object.Web;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Document;
@@ -41,6 +43,31 @@ class ContractTest {
     @AfterAll
     static void stop() {
         node.close();
+    }
+
+    @Test
+    void ad_10_the_home_page_also_answers_at_the_paths_of_the_original() {
+        Web web = new Web(node);
+        Map.of("/Home", "./", "/home/", "./../", "/Home/Index", "./../", "/HOME/index/", "./../../")
+                .forEach((path, root) -> {
+                    HttpResponse<byte[]> page = web.call("GET", path, null);
+                    assertThat(page.statusCode()).as(path).isEqualTo(200);
+                    assertThat(text(page)).contains("API Drive</title>", "<base href=\"" + root + "\">");
+                    assertThat(header(page, "Content-Security-Policy")).contains("base-uri 'self'");
+                });
+        assertThat(web.call("GET", "/Home/Other", null).statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void a_conditional_put_replaces_a_damaged_chunk() {
+        Web web = new Web(node);
+        Chunk chunk = Chunk.of(Web.random(99));
+        String path = "/api/drive/chunk/" + chunk.id();
+        int stored = web.call("PUT", path, chunk.data()).statusCode();
+        node.database().execute("UPDATE apidrive.chunk SET damaged_at = now() WHERE id = '" + chunk.id() + "'");
+
+        assertThat(web.call("PUT", path, chunk.data(), "If-None-Match", "*").statusCode()).isEqualTo(stored);
+        assertThat(web.call("HEAD", path, null).statusCode()).isEqualTo(200);
     }
 
     @Test

@@ -1,10 +1,12 @@
 package apidrive.replication.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,14 +21,21 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
+import apidrive.chunk.ChunkService;
+import apidrive.chunk.ChunkStoreContract;
+import apidrive.chunk.MemoryBlockList;
+import apidrive.chunk.MemoryChunkStore;
 import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
+import apidrive.replication.ReplicatedChunks;
 import apidrive.replication.SmallNetwork;
 import apidrive.replication.replica.Replica;
 import apidrive.replication.replica.ReplicaStore;
+import apidrive.replication.write.WriteConcern;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 import apidrive.wire.NodeId;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +55,22 @@ class HedgedReaderTest {
     @BeforeEach
     void count() {
         network.size = 6;  // the five, and this one
+    }
+
+    @Test
+    void a_chunk_that_no_peer_has_is_not_missing_while_this_node_is_busy() {
+        MemoryChunkStore store = new MemoryChunkStore(1);
+        ChunkService.Limits noPermits = new ChunkService.Limits(1, 1, Duration.ofSeconds(1), 1, 0, 0, 0);
+        HedgedReader direct = new HedgedReader(network, this::replicaStore, 3, Runnable::run, hedges::add,
+                new Random(1));
+        try (ChunkService busy = new ChunkService(store, store, new MemoryBlockList(), InstantSource.system(),
+                ChunkStoreContract.MONTH, noPermits, new SimpleMeterRegistry())) {
+            ReplicatedChunks chunks = new ReplicatedChunks(busy, network, this::replicaStore, null, direct, null,
+                    null, new WriteConcern(3, 2, false), 0);
+
+            assertThatThrownBy(() -> chunks.info(CHUNK.id())).isInstanceOfSatisfying(ProblemException.class,
+                    failure -> assertThat(failure.problem()).isEqualTo(Problem.BUSY));
+        }
     }
 
     @Test
