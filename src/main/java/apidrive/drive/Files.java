@@ -116,10 +116,14 @@ public final class Files {
      */
     public WrittenVersion put(Function<StoredObject, FilePath> path, Caller caller, Precondition condition,
             Upload upload) throws IOException {
+        return storePublic(upload, draft -> directory.put(path.apply(draft.object()), caller, condition, draft));
+    }
+
+    /** Stores the bytes of a public file; {@code commit} then runs the transaction that checks rights and adds it. */
+    public WrittenVersion storePublic(Upload upload, Function<VersionDraft, WrittenVersion> commit)
+            throws IOException {
         return writer.write(upload.bytes(), upload.condition(), upload.label(), upload.writeConcern(),
-                upload.admission(),
-                committer(Optional::empty, upload,
-                        draft -> directory.put(path.apply(draft.object()), caller, condition, draft)));
+                upload.admission(), committer(Optional::empty, upload, commit));
     }
 
     /**

@@ -1,6 +1,7 @@
 package apidrive.api.sos;
 
 import static apidrive.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.problem.Problem.PRECONDITION_FAILED;
 
 import java.io.IOException;
 import java.time.Instant;
@@ -19,6 +20,7 @@ import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Listing;
 import apidrive.directory.Precondition;
+import apidrive.directory.VersionDraft;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.right.Caller;
 import apidrive.drive.Files;
@@ -81,11 +83,14 @@ public final class Blobs {
                 .orElse(StorePreconditions.NONE);
         services.writer().requireAllowed(request.getContentLengthLong(), condition);
         rateLimit.requireRemaining(request, ObjectWriter.chunks(Math.max(0, request.getContentLengthLong())));
-        WrittenVersion written = services.files()
-                .put(object -> path(id.orElse(object.digests().sha1())), caller(request), Precondition.NONE,
-                new Files.Upload(request.getInputStream(), request.getContentLengthLong(), Metadata.label(metadata),
-                        metadata, condition, services.chunks().writeConcern(null, null),
-                        () -> rateLimit.admit(request)));
+        Files.Upload upload = new Files.Upload(request.getInputStream(), request.getContentLengthLong(),
+                Metadata.label(metadata), metadata, condition, services.chunks().writeConcern(null, null),
+                () -> rateLimit.admit(request));
+        WrittenVersion written = services.files().storePublic(upload, draft -> {
+            FilePath path = path(id.orElse(draft.object().digests().sha1()));
+            return metadata.isEmpty() ? commitKeepingMetadata(path, caller(request), draft, Map.of())
+                    : services.directory().put(path, caller(request), Precondition.NONE, draft);
+        });
         StoredObject object = written.version().object();
         return new Stored(id.orElse(object.digests().sha1()), object.size());
     }
@@ -127,6 +132,34 @@ public final class Blobs {
         return new IdList(after ->
                 services.listing().page(ALL, caller, new Listing.Query("", after, IdList.PAGE, false)),
                 downloadLimit.acquire());
+    }
+
+    /**
+     * Writes a version with the metadata that the blob already has for the same bytes. If that is not
+     * {@code expected}, reads it and tries again, so that a concurrent upload does not lose its metadata.
+     */
+    private WrittenVersion commitKeepingMetadata(FilePath path, Caller caller, VersionDraft draft,
+            Map<String, String> expected) {
+        StoredObject sent = draft.object();
+        StoredObject typed = new StoredObject(sent.root(), sent.size(), sent.digests(), Metadata.label(expected));
+        try {
+            return services.directory().put(path, caller, current -> {
+                if (!metadataToKeep(current, sent).equals(expected)) {
+                    throw PRECONDITION_FAILED.because("the blob has other metadata");
+                }
+            }, new VersionDraft(draft.content(), typed, draft.encrypted(), expected));
+        } catch (ProblemException e) {
+            if (e.problem() != PRECONDITION_FAILED) {
+                throw e;
+            }
+            Map<String, String> actual = metadataToKeep(services.files().find(path, caller), sent);
+            return commitKeepingMetadata(path, caller, draft, actual);
+        }
+    }
+
+    private static Map<String, String> metadataToKeep(Optional<FileVersion> current, StoredObject sent) {
+        return current.filter(file -> file.object().digests().equals(sent.digests())).map(FileVersion::metadata)
+                .orElse(Map.of());
     }
 
     private Caller caller(HttpServletRequest request) {

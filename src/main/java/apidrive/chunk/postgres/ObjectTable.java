@@ -25,12 +25,13 @@ import apidrive.wire.Digest;
  * such a row; it sends the row with the chunk to the other nodes. Thread-safe.
  */
 public final class ObjectTable {
-    /** If clients store the same bytes again, the latest media type and file name win. */
+    /** If clients store the same bytes again, the latest media type and file name win, unless both are absent. */
     private static final String SAVE = """
             INSERT INTO apidrive.object (root, size, sha1, sha256, sha512, media_type, file_name)
             SELECT * FROM unnest(?, ?, ?, ?, ?, ?, ?)
                 ON CONFLICT (root) DO UPDATE SET media_type = excluded.media_type, file_name = excluded.file_name
-             WHERE (object.media_type, object.file_name) IS DISTINCT FROM (excluded.media_type, excluded.file_name)""";
+             WHERE (object.media_type, object.file_name) IS DISTINCT FROM (excluded.media_type, excluded.file_name)
+              AND (excluded.media_type <> 'application/octet-stream' OR excluded.file_name IS NOT NULL)""";
     private static final String FIND = """
             SELECT chunk.digest, object.size, sha1, sha256, sha512, media_type, file_name
               FROM apidrive.object JOIN apidrive.chunk ON chunk.id = object.root

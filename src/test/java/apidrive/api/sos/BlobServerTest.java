@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayInputStream;
 import java.net.http.HttpResponse;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
 
 import apidrive.TestNode;
@@ -220,6 +221,32 @@ class BlobServerTest {
         assertThat(header(got, "X-New")).isEqualTo("new");
         assertThat(header(got, "X-Old")).isNull();
         assertThat(header(got, "Content-Type")).isEqualTo("application/octet-stream");
+    }
+
+    @Test
+    void the_same_bytes_without_metadata_keep_their_type_and_metadata() {
+        byte[] data = random(2_525);
+        String blob = "/blob/" + Sha1.of(data);
+        web.call("POST", blob, data, "X-Colour", "blue", "X-Mime-Type", "image/png");
+
+        for (String path : List.of(blob, "/upload")) {
+            assertThat(web.call("POST", path, data, "X-Forwarded-For", "192.0.2.1").statusCode()).isEqualTo(200);
+            HttpResponse<byte[]> got = web.call("GET", blob, null);
+            assertThat(header(got, "X-Colour")).isEqualTo("blue");
+            assertThat(header(got, "Content-Type")).isEqualTo("image/png");
+        }
+        assertThat(header(web.call("GET", "/api/drive/object/" + Sha1.of(data), null), "Content-Type"))
+                .as("the type of the object").isEqualTo("image/png");
+        web.call("POST", blob, data, "X-Shape", "round");
+        assertThat(header(web.call("GET", blob, null), "X-Colour")).as("new metadata replaces the old").isNull();
+    }
+
+    @Test
+    void other_bytes_do_not_inherit_metadata() {
+        web.call("POST", "/blob/inherit", random(2_526), "X-Colour", "blue");
+        web.call("POST", "/blob/inherit", random(2_527));
+
+        assertThat(header(web.call("GET", "/blob/inherit", null), "X-Colour")).isNull();
     }
 
     @Test
