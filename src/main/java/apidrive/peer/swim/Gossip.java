@@ -177,9 +177,9 @@ final class Gossip {
         return Optional.empty();
     }
 
-    /** Queues a member to be probed out of turn. */
+    /** Queues a member to be probed out of turn, unless it is this node. */
     void probeSoon(NodeId id, boolean reportedDead) {
-        if (priorityProbes.size() < MAX_WAITING) {
+        if (priorityProbes.size() < MAX_WAITING && !id.equals(self.id())) {
             priorityProbes.merge(id, reportedDead, Boolean::logicalOr);
         }
     }

@@ -213,6 +213,16 @@ class SwimTest {
     }
 
     @Test
+    void a_ping_request_cannot_make_a_helper_probe_itself() {
+        SingleNode helper = new SingleNode(0, 1);
+        byte[] request = MessageCodec.encode(new Message.PingRequest(id(1), id(0), 1, 500, List.of()));
+
+        helper.swim.finishRelay(helper.swim.startRelay(request, 0), Optional.empty(), 0);
+
+        assertThat(helper.nextCalls()).extracting(Call::to).containsExactly(id(1));
+    }
+
+    @Test
     void messages_to_a_suspect_start_with_the_suspicion() {
         SingleNode node = new SingleNode(0, 1);
         node.receivePing(1, new Rumour.Suspected(id(1), 1, id(1)));
