@@ -86,7 +86,7 @@ public final class Annotations {
 
     /** Returns the tags of a space, sorted. */
     public List<String> tags(String space, Caller caller) {
-        return database.inTransactionByIndex(connection ->
+        return database.inSnapshot(connection ->
                 tags(connection, PathLookup.require(connection, FilePath.parse(space, ""), caller).space()));
     }
 

@@ -76,7 +76,7 @@ public final class Catalog {
 
     /** Returns the path that an entry has now. */
     public FilePath path(EntryId id, Caller caller) {
-        return database.inTransactionByIndex(connection -> {
+        return database.inSnapshot(connection -> {
             Optional<FilePath> path = Sql.first(connection, PATH,
                     row -> FilePath.parse(row.getString(1), row.getString(2)), id.space(), id.entry());
             if (path.isEmpty() || !PathLookup.find(connection, path.get(), caller).isVisible()) {
@@ -88,7 +88,7 @@ public final class Catalog {
 
     /** Returns a file or folder; empty if it does not exist or the caller may not see it. */
     public Optional<EntryDetails> find(FilePath path, Caller caller) {
-        return database.inTransactionByIndex(connection -> {
+        return database.inSnapshot(connection -> {
             Found found = PathLookup.find(connection, path, caller);
             return found.isVisible() ? read(connection, ONE, found, found.last(), caller).stream().findFirst()
                     : Optional.empty();
@@ -101,7 +101,7 @@ public final class Catalog {
 
     /** Returns the files and folders that are directly in a folder, sorted by path. */
     public List<EntryDetails> children(FilePath folder, Caller caller) {
-        return database.inTransactionByIndex(connection -> {
+        return database.inSnapshot(connection -> {
             Found found = PathLookup.require(connection, folder, caller);
             found.inherited().require(folder, Right.SEE);
             return read(connection, CHILDREN, found, found.last(), caller);
@@ -111,7 +111,7 @@ public final class Catalog {
     /** Returns the files and folders with a tag, sorted by path. The caller needs the right to see the whole space. */
     public List<EntryDetails> tagged(String space, String tag, Caller caller) {
         FilePath.requireCharacters(tag);
-        return database.inTransactionByIndex(connection -> read(connection, TAGGED,
+        return database.inSnapshot(connection -> read(connection, TAGGED,
                 PathLookup.require(connection, FilePath.parse(space, ""), caller), tag, caller));
     }
 

@@ -53,19 +53,19 @@ public final class Listing {
 
     /** Whether all spaces are empty, ignoring the trash. */
     public boolean isEmpty() {
-        return database.inTransactionByIndex(connection ->
+        return database.inSnapshot(connection ->
                 Sql.first(connection, ANY, row -> row.getLong(1)).isEmpty());
     }
 
     /** Returns a version of a file that the caller may read; the current one if {@code version} is empty. */
     public FileVersion open(FilePath file, Caller caller, Optional<Integer> version) {
-        return database.inTransactionByIndex(connection ->
+        return database.inSnapshot(connection ->
                 FileLookup.version(connection, FileLookup.requireRead(connection, file, caller), version).version());
     }
 
     /** Returns the current version of a file that the caller may see. Use {@link #open} to read its bytes. */
     public FileVersion describe(FilePath file, Caller caller) {
-        return database.inTransactionByIndex(connection ->
+        return database.inSnapshot(connection ->
                 FileLookup.current(connection, PathLookup.require(connection, file, caller)).version());
     }
 
@@ -76,7 +76,7 @@ public final class Listing {
 
     /** Returns the caller's rights to a file or folder that the caller may see. */
     public Rights rights(FilePath path, Caller caller) {
-        return database.inTransactionByIndex(connection -> PathLookup.require(connection, path, caller)).rights();
+        return database.inSnapshot(connection -> PathLookup.require(connection, path, caller)).rights();
     }
 
     /** Returns the names of the accounts that wrote a file, by version number. Anonymous callers get none. */
@@ -84,7 +84,7 @@ public final class Listing {
         if (caller.account().isEmpty() && !caller.isAdministrator()) {
             return Map.of();
         }
-        return database.inTransactionByIndex(connection -> {
+        return database.inSnapshot(connection -> {
             Found found = PathLookup.require(connection, file, caller);
             Map<Integer, String> authors = new HashMap<>();
             Sql.each(connection, AUTHORS, row -> authors.put(row.getInt(1), row.getString(2)), found.space(),
@@ -95,7 +95,7 @@ public final class Listing {
 
     /** Returns all versions that a file still has, the newest first. */
     public List<FileVersion> versions(FilePath file, Caller caller) {
-        return database.inTransactionByIndex(connection -> {
+        return database.inSnapshot(connection -> {
             Found found = PathLookup.require(connection, file, caller);
             return Sql.rows(connection, VERSIONS, row -> FileRows.version(row, 1, file.name()).version(),
                     found.space(), found.last());
@@ -107,7 +107,7 @@ public final class Listing {
      * slash, so a folder comes before what it contains.
      */
     public Page page(FilePath folder, Caller caller, Query query) {
-        return database.inTransactionByIndex(connection -> page(connection, folder, caller, query));
+        return database.inSnapshot(connection -> page(connection, folder, caller, query));
     }
 
     private static Page page(Connection connection, FilePath folder, Caller caller,

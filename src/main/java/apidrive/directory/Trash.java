@@ -80,7 +80,7 @@ public final class Trash {
      * number.
      */
     public List<Item> items(String space, Caller caller, long after, int limit) {
-        return database.inTransactionByIndex(connection -> {
+        return database.inSnapshot(connection -> {
             Found top = PathLookup.find(connection, FilePath.parse(space, ""), caller);
             return Sql.rows(connection, ITEMS, row -> new Item(row.getLong(1), FilePath.parse(space, row.getString(2)),
                     Instants.instant(row, 3), Instants.instant(row, 4)), top.space(), directory.now(), after,

@@ -21,6 +21,7 @@ public final class Database {
      */
     private static final String BY_INDEX =
             "SELECT set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true)";
+    private static final String SNAPSHOT = "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY";
 
     private final DataSource source;
 
@@ -47,9 +48,18 @@ public final class Database {
      * lookup, until the statistics are updated a minute or more later.
      */
     public <T> T inTransactionByIndex(Work<T> work) {
+        return inTransaction(BY_INDEX, work);
+    }
+
+    /** Reads like {@link #inTransactionByIndex}, but all statements see the database as it was at one moment. */
+    public <T> T inSnapshot(Work<T> work) {
+        return inTransaction(SNAPSHOT + "; " + BY_INDEX, work);
+    }
+
+    private <T> T inTransaction(String settings, Work<T> work) {
         return inTransaction(connection -> {
             try (Statement statement = connection.createStatement()) {
-                statement.execute(BY_INDEX);
+                statement.execute(settings);
             }
             return work.on(connection);
         });

@@ -3,6 +3,8 @@ package apidrive.directory;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.sql.Connection;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,10 +29,11 @@ import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
 import apidrive.sql.Database;
 import apidrive.wire.Digest;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Random operations leave the same files as they leave in a map of paths. */
+/** Changes and reads of the directory, without a node. */
 class DirectoryTest {
     private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
     private static final Caller CALLER = new Caller("test", "127.0.0.1/32", false, Optional.empty(),
@@ -48,6 +51,25 @@ class DirectoryTest {
     @AfterEach
     void close() {
         database.close();
+    }
+
+    @Test
+    void a_reader_never_gets_what_was_written_after_it_lost_its_rights() throws Exception {
+        put("a", "public");
+        try (Connection writer = database.owner().getConnection(); Statement statement = writer.createStatement()) {
+            writer.setAutoCommit(false);
+            statement.execute("LOCK apidrive.content");  // stops the reader after it has checked its rights
+            CompletableFuture<FileVersion> read =
+                    CompletableFuture.supplyAsync(() -> listing.open(file("a"), CALLER, Optional.empty()));
+            Awaitility.await().until(() -> database.number("""
+                    SELECT count(*) FROM pg_locks JOIN pg_database ON pg_database.oid = database
+                    WHERE datname = current_database() AND NOT granted""") > 0);
+            statement.execute("DELETE FROM apidrive.right");
+            statement.execute("UPDATE apidrive.version SET metadata = '{\"content\": \"secret\"}'");
+            writer.commit();
+
+            assertThat(read.get().metadata()).containsEntry("content", "public");
+        }
     }
 
     @Test
