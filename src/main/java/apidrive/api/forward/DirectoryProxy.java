@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -109,10 +110,15 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
         }
     }
 
-    /** Forwards a request, with {@code prefix} before its path. The caller must write the answer. */
-    Answer forward(HttpServletRequest request, String prefix) {
+    /**
+     * Forwards a request, with {@code prefix} before its path; {@code headers} replace the client's headers of the
+     * same names. The caller must write the answer.
+     */
+    Answer forward(HttpServletRequest request, String prefix, Map<String, String> headers) {
         HttpUriRequestBase sent = prepare(request, request.getMethod(), prefix + Forwarded.target(request));
         copyFields(request, sent, Collections.list(request.getHeaderNames()));
+        headers.keySet().forEach(sent::removeHeaders);
+        headers.forEach(sent::addHeader);
         sent.removeHeaders("Content-Length");
         if (!AuthHeaders.isCrossOrigin(request)) {
             sent.removeHeaders("Origin");  // the other node would compare it with its own host

@@ -1,13 +1,25 @@
 package apidrive.api.forward;
 
+import java.util.Map;
+import java.util.function.BiFunction;
+
 import apidrive.api.http.Answer;
 import apidrive.api.http.RequestPath;
 import apidrive.api.route.Protocol;
 import apidrive.config.ProtocolName;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** Forwards a protocol's requests to the directory node. {@code protocol} still claims them and formats errors. */
-public record ForwardedProtocol(Protocol protocol, DirectoryProxy proxy) implements Protocol {
+/**
+ * Forwards a protocol's requests to the directory node. {@code protocol} still claims them and formats errors.
+ *
+ * @param headers returns the headers to set, given a request and its path
+ */
+public record ForwardedProtocol(Protocol protocol, DirectoryProxy proxy,
+        BiFunction<HttpServletRequest, String, Map<String, String>> headers) implements Protocol {
+    public ForwardedProtocol(Protocol protocol, DirectoryProxy proxy) {
+        this(protocol, proxy, (request, path) -> Map.of());
+    }
+
     @Override
     public ProtocolName name() {
         return protocol.name();
@@ -33,7 +45,8 @@ public record ForwardedProtocol(Protocol protocol, DirectoryProxy proxy) impleme
     public Answer answer(HttpServletRequest request, String path) {
         String prefix = "/" + protocol.name().system();
         try {
-            return proxy.forward(request, RequestPath.of(request).startsWith(prefix + "/") ? "" : prefix);
+            return proxy.forward(request, RequestPath.of(request).startsWith(prefix + "/") ? "" : prefix,
+                    headers.apply(request, path));
         } catch (RuntimeException e) {
             return refusal(e, request);
         }

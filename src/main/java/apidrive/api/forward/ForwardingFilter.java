@@ -2,6 +2,7 @@ package apidrive.api.forward;
 
 import java.io.IOException;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -39,7 +40,7 @@ public record ForwardingFilter(DirectoryProxy proxy, RequestMetrics requestMetri
 
     private Answer forward(HttpServletRequest request) {
         try {
-            Answer answer = proxy.forward(request, "");
+            Answer answer = proxy.forward(request, "", Map.of());
             if (answer.status() >= HttpServletResponse.SC_BAD_REQUEST) {
                 RequestDrainer.drain(request);
             }

@@ -52,9 +52,8 @@ public final class HifadhiModule implements AutoCloseable {
                 new StatusRoutes(parts.space(), registration, statistics, parts.capacity(), log).routes())
                 .flatMap(List::stream).toList();
         Protocol own = new HifadhiProtocol(routes, config, parts.authenticator(), log);
-        this.protocol = proxy.<Protocol>map(to ->
-                new ForwardedInstance(new ForwardedProtocol(own, to), config.instance()))
-                .orElse(own);
+        this.protocol = proxy.<Protocol>map(to -> new ForwardedProtocol(own, to,
+                (request, path) -> ForwardedInstance.headers(config.instance(), request, path))).orElse(own);
         this.jobs = proxy.isPresent() || config.key().isEmpty() ? List.of()
                 : List.of(new ShardJob(registration, shard), new CleanupJob(parts.space(), cache));
     }
