@@ -150,7 +150,8 @@ final class AdminModule implements AutoCloseable {
                 new RepairResource(network.view(), replication.repair(), objects.pins()::unsettled,
                         replication.statusCollector(), storage.local().inventory(), jobs, audit, leaseClock, copies),
                 new HealResource(new HealTable(database), replication.statusCollector(), leaseClock),
-                new ObjectAdminResource(objects.reader(), objects.peers(), replication.locator(), copies, audit));
+                new ObjectAdminResource(objects.reader(), objects.peers(), objects.pins(), replication.locator(),
+                        copies, audit));
     }
 
     private List<Object> fileResources(DriveModule drive) {

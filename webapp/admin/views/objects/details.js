@@ -3,7 +3,7 @@
 import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
 import { card, el, facts } from '../../dom.js';
-import { bytes, count } from '../../format.js';
+import { at, bytes, count } from '../../format.js';
 import { copies } from './copies.js';
 
 const CONFIRM_CHARS = 8; // characters of a root that must be typed to delete or block its object
@@ -34,15 +34,23 @@ export async function objectDetails(id, { attempt, notify, close, isShown }) {
   return el('div', {},
     card(object.FileName ?? 'Contents of a file',
       facts([['Size', `${bytes(object.Size)}${object.Size < 1000 ? '' : ` (${count(object.Size)} bytes)`}`],
-        ['Type', object.MediaType],
+        ['Type', object.MediaType], ['Kept', retention(object)],
         ...[['Id (root)', object.Root], ['SHA-1', object.Sha1], ['SHA-256', object.Sha256], ['SHA-512', object.Sha512]]
           .map(([term, value]) => [term, el('span', { class: 'mono' }, value)])]),
-      el('p', { class: 'hint' }, 'Kept while a file or an upload has these bytes. '
-        + '“Delete” removes the uploads that are in no folder. “Block” stops all access.'),
+      el('p', { class: 'hint' }, '“Delete” removes the uploads; files in folders stay. '
+        + '“Block” makes both unreadable.'),
       el('div', { class: 'row end' },
         el('a', { class: 'button', href: `../view/#${object.Root}` }, 'Open'),
         el('a', { class: 'button', href: `${address}?download` }, 'Download'),
         el('button', { class: 'quiet danger', type: 'button', click: block }, 'Block'),
         el('button', { class: 'quiet danger', type: 'button', click: drop }, 'Delete'))),
     copies(object, attempt, isShown));
+}
+
+/** A server knows only the end dates of the uploads that it received. */
+function retention({ Uploads, EndsAt }) {
+  if (Uploads === 0) {
+    return 'As long as a file, or an upload to another server, uses it';
+  }
+  return EndsAt ? `Until ${at(EndsAt)}, or longer if a file or another upload uses it` : 'Until deleted';
 }

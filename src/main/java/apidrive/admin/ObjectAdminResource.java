@@ -17,6 +17,7 @@ import apidrive.manifest.StoredObject;
 import apidrive.manifest.TreeWalk;
 import apidrive.object.ObjectDocument;
 import apidrive.object.ObjectPeers;
+import apidrive.object.ObjectPins;
 import apidrive.object.read.ObjectReader;
 import apidrive.object.read.OpenObject;
 import apidrive.object.write.ObjectWriter;
@@ -45,15 +46,17 @@ public final class ObjectAdminResource {
 
     private final ObjectReader reader;
     private final ObjectPeers peers;
+    private final ObjectPins pins;
     private final ReplicaLocator locator;
     private final int copies;
     private final AuditedActions actions;
 
     /** {@code copies} is the default number of copies per chunk. */
-    public ObjectAdminResource(ObjectReader reader, ObjectPeers peers, ReplicaLocator locator, int copies,
-            Audit audit) {
+    public ObjectAdminResource(ObjectReader reader, ObjectPeers peers, ObjectPins pins, ReplicaLocator locator,
+            int copies, Audit audit) {
         this.reader = reader;
         this.peers = peers;
+        this.pins = pins;
         this.locator = locator;
         this.copies = copies;
         this.actions = new AuditedActions(audit);
@@ -64,7 +67,9 @@ public final class ObjectAdminResource {
     @Path("{id}")
     public Document show(@PathParam("id") String id) {
         StoredObject object = reader.open(id).object();
-        return ObjectDocument.of(object).with("Chunks", ObjectWriter.chunks(object.size())).with("Wanted", copies);
+        ObjectPins.Retention retention = pins.retention(object.id());
+        return ObjectDocument.of(object).with("Chunks", ObjectWriter.chunks(object.size())).with("Wanted", copies)
+                .with("Uploads", retention.uploads()).with("EndsAt", retention.endsAt().orElse(null));
     }
 
     /**

@@ -35,6 +35,9 @@ public final class ObjectPins implements PinnedObjects {
             RETURNING pin""";
     private static final String STORED_AT = """
             SELECT max(stored_at) FROM apidrive.object_pin WHERE root = ? AND (? OR uploader = ANY (?))""";
+    private static final String RETENTION = """
+            SELECT count(*), CASE WHEN count(ends_at) = count(*) THEN max(ends_at) END
+              FROM apidrive.object_pin WHERE root = ?""";
     private static final String OWNED = """
             SELECT pin, root, ends_at, uploader FROM apidrive.object_pin WHERE pin > ? ORDER BY pin LIMIT ?""";
     private static final String UNSETTLED = """
@@ -128,6 +131,16 @@ public final class ObjectPins implements PinnedObjects {
                 row -> new Owned(row.getObject(1, UUID.class), new ChunkId(row.getObject(2, UUID.class)),
                         Instants.nullable(row, 3), row.getString(4)),
                 after, limit));
+    }
+
+    /** The uploads of one object. The last one ends at {@code endsAt}; empty if one has no end, or there are none. */
+    public record Retention(long uploads, Optional<Instant> endsAt) {
+    }
+
+    /** Returns how long this node's uploads keep the object. Files, and uploads on peers, may keep it longer. */
+    public Retention retention(ChunkId root) {
+        return database.autocommit(connection -> Sql.first(connection, RETENTION,
+                row -> new Retention(row.getLong(1), Instants.nullable(row, 2)), root.uuid())).orElseThrow();
     }
 
     /** Counts the distinct objects that clients stored. Reads every row. */

@@ -147,6 +147,25 @@ class FilesPageIT {
     }
 
     @Test
+    void says_until_when_an_object_is_kept() throws Exception {
+        Document object = send("/api/drive/object?lifetime=P7D", "for a week");
+        String path = "objects/" + object.text("Root").orElseThrow();
+        send("/api/drive/object?lifetime=P1D", "for a week");
+        assertThat(AdminCaller.document(new AdminCaller(node).signedIn().get(path)).text("EndsAt").orElseThrow())
+                .startsWith(object.text("EndsAt").orElseThrow().split("T")[0]);
+        browser.show(path);
+        browser.awaitText("or longer if");
+
+        browser.show("objects/" + text("Root"));
+        browser.awaitText("As long as a file");
+
+        send("/api/drive/object", "for a week");
+        browser.show(path);
+        browser.awaitText("Until deleted");
+        new AdminCaller(node).signedIn().delete(path);
+    }
+
+    @Test
     void blocks_and_deletes_an_object_after_its_root_was_typed() throws Exception {
         Document object = send("/api/drive/object?name=a.txt", "an object without a path");
         String root = object.text("Root").orElseThrow();
