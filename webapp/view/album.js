@@ -6,6 +6,8 @@ import { NotFound, address, describe } from '../page/object.js';
 import { openViewer } from '../page/preview.js';
 import { Row } from '../page/row.js';
 
+const DOWNLOAD_PAUSE_MS = 300; // browsers drop downloads that start too close together
+
 /** Describes the objects that still exist. Throws NotFound if there is none. */
 export async function describeAll(ids) {
   const objects = await Promise.all(ids.map((id) => describe(id)
@@ -19,6 +21,14 @@ export async function describeAll(ids) {
 /** An object in the form that preview.js takes. */
 export const fileOf = ({ name, size, type, url }) => ({ Name: name ?? 'A file without a name', Size: size,
   MediaType: type, url });
+
+/** Starts the download of each file that is listed in `list`. */
+export async function downloadAll(list) {
+  for (const link of list.querySelectorAll('a[download]')) {
+    link.click();
+    await new Promise((resolve) => setTimeout(resolve, DOWNLOAD_PAUSE_MS));
+  }
+}
 
 export function album(objects) {
   const files = objects.map(fileOf);

@@ -7,7 +7,7 @@ import { preview } from '../page/preview.js';
 import { showSession } from '../page/session.js';
 import { TransientError } from '../page/tus.js';
 import { bytes, plural } from '../page/format.js';
-import { album, describeAll, fileOf } from './album.js';
+import { album, describeAll, downloadAll, fileOf } from './album.js';
 import { details } from './details.js';
 
 const byId = (id) => document.getElementById(id);
@@ -21,6 +21,8 @@ async function show() {
     byId(part).hidden = true;
   }
   byId('home').hidden = false;
+  byId('download').hidden = ids.length > 1;
+  byId('download-all').hidden = ids.length === 1;
   byId('stage').replaceChildren();
   document.querySelector('.viewer')?.close();
   if (location.hash === '') {
@@ -63,6 +65,7 @@ function presentAlbum(objects, missing) {
   const size = bytes(objects.reduce((sum, object) => sum + object.size, 0));
   title(plural(objects.length, 'shared file'), missing > 0 ? `${size} · ${missing} more deleted or expired` : size);
   byId('stage').replaceChildren(album(objects));
+  byId('actions').hidden = false;
   byId('stage').hidden = false;
 }
 
@@ -93,6 +96,11 @@ function title(name, about) {
 }
 
 byId('again').addEventListener('click', show);
+byId('download-all').addEventListener('click', async ({ currentTarget: button }) => {
+  button.disabled = true;
+  await downloadAll(byId('stage'));
+  button.disabled = false;
+});
 byId('copy').addEventListener('click',
   ({ currentTarget }) => copyWithFeedback(currentTarget, link(location.hash.slice(1))));
 document.querySelector('[data-skip]').addEventListener('click', (event) => {

@@ -83,6 +83,9 @@ class UploadListIT extends PageFixture {
         browser.open(URI.create((String) browser.driver.executeScript("return navigator.clipboard.readText()")));
 
         browser.assertFitsAndIsAccessible("view-several");
+        browser.click("Download all");
+        assertThat(browser.download("when_.txt")).hasContent("at noon");
+        assertThat(browser.download("where.txt")).hasContent("at the lake");
         browser.click("View: when?.txt");
         browser.awaitText("at noon");
         browser.click("Next file");
