@@ -15,7 +15,7 @@ const ADD = ['see read add', 'See, download and add files'];
 const EDIT = ['see read add change delete', 'See, download, add, change and delete'];
 const CHANGE = ['see read change', 'See, download and change'];
 const COLLECT = ['add', 'Only add files', 'They do not see what is in the folder'];
-const CUSTOM = ['custom', 'Do only what you choose'];
+const CUSTOM = ['custom', 'Custom rights'];
 const RIGHTS = { see: 'See', read: 'Download', add: 'Add', change: 'Change', delete: 'Delete' };
 const ON_DATE = 'date';
 const DEBOUNCE_MS = 150; // ms after the last keystroke until names are suggested
@@ -48,7 +48,7 @@ export function openShareDialog(target) {
 }
 
 function linkPanel(target, create) {
-  const limit = field('Downloads', { name: 'limit', type: 'number', min: 1, placeholder: 'No limit' });
+  const limit = field('Download limit', { name: 'limit', type: 'number', min: 1, placeholder: 'No limit' });
   const settings = form([
     rightsField('Anyone with the link can', target),
     el('div', { class: 'columns' }, field('Password', { name: 'password', placeholder: 'None', ...VERBATIM }),
@@ -58,7 +58,7 @@ function linkPanel(target, create) {
       Kind: 'link', Password: values.password || undefined,
       MaxDownloads: values.limit && !limit.hidden ? Number(values.limit) : undefined,
     });
-    show(qrCode(share.Url), copyField('Your new link', share.Url, 'primary'),
+    show(copyField('Your new link', share.Url, 'primary'), qrCode(share.Url),
       el('div', { class: 'buttons' }, button('Create another link', () => show(settings), 'quiet')));
   });
   const panel = el('div', { class: 'stack' }, settings);
@@ -149,7 +149,7 @@ async function showExisting(box, target) {
   const shareRow = (share) => row({ tile: share.With ? faceTile(share.With) : iconTile('link'), name: subjectOf(share),
     about: termsOf(share) },
     share.Url && iconButton('qr', 'QR code', nameOf(target), () => openDialog(`Link to “${nameOf(target)}”`)
-      .show(qrCode(share.Url), copyField('Link', share.Url, 'primary'))),
+      .show(copyField('Link', share.Url, 'primary'), qrCode(share.Url))),
     ...actionsOf(share, () => showExisting(box, target)));
   try {
     const shares = (await allShares('shares'))

@@ -71,9 +71,9 @@ const heading = (item) => el('div', { class: 'heading' }, el('h2', {}, item.Name
 function access(item) {
   const shares = (isOwn(item) ? account.shares : account.received).filter((one) => contains(one, item));
   const shareLine = (one) => line(subjectOf(one),
-    termsOf(one) + (isSame(one, item) ? '' : ` · through “${titleOf(one)}”`),
+    termsOf(one) + (isSame(one, item) ? '' : ` · set on the folder “${titleOf(one)}”`),
     one.Url && isSame(one, item) && copyButton('Copy link', item.Name, one.Url));
-  return [el('div', { class: 'heading' }, el('h3', {}, 'Who can open it'),
+  return [el('div', { class: 'heading' }, el('h3', {}, 'Who has access'),
     isOwn(item) && button('Share', () => share(item))),
   el('ul', {}, line(ownerOf(item, shares.length > 0)), shares.map(shareLine))];
 }

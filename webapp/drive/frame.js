@@ -8,7 +8,7 @@ import { faceTile, icon } from '../page/icons.js';
 import { empty } from '../page/parts.js';
 import { signOut } from '../page/session.js';
 import { toast } from '../page/toast.js';
-import { PUBLIC, account, foldersAbove, isOwn, isReceived, may, titleOf, topFolders } from './account.js';
+import { account, foldersAbove, isOwn, isReceived, may, titleOf, topFolders } from './account.js';
 import { folderHash, trashHash } from './address.js';
 import { createFolder, deleteForever, share } from './changes.js';
 import { openMenu } from './menu.js';
@@ -59,11 +59,12 @@ function places({ folder, hash, isTrash }) {
   const current = isTrash ? '#trash' : top ?? hash;
   const link = (href, picture, text) => el('a', { href, 'aria-current': href === current && 'page' },
     icon(picture), text);
-  const [own, ...others] = topFolders();
+  const [own, ...groups] = topFolders();
+  const publicFiles = groups.pop();
   return [link(folderHash(own), 'folder', titleOf(own)), link('#received', 'people', 'Shared with me'),
-    link('#shared', 'link', 'Shared by me'), link('#trash', 'delete', 'Trash'),
-    el('p', {}, others.length > 1 && 'Groups'),
-    ...others.map((other) => link(folderHash(other), other.Space === PUBLIC ? 'globe' : 'people', titleOf(other)))];
+    link('#shared', 'link', 'Shared by me'), link(folderHash(publicFiles), 'globe', titleOf(publicFiles)),
+    link('#trash', 'delete', 'Trash'), groups.length > 0 && el('p', {}, 'Groups'),
+    ...groups.map((group) => link(folderHash(group), 'people', titleOf(group)))];
 }
 
 function trashTabs({ space }) {

@@ -27,7 +27,7 @@ const show = router(async () => {
 
 function errorView(failure) {
   if (failure.status === 401) {
-    return pageCard('Enter the password', 'The sender of this link knows it.',
+    return pageCard('Enter the password', 'This link is protected. Ask its sender for the password.',
       form([field('Password', { name: 'password', type: 'password', required: true, autocomplete: 'off' })],
         [submit('Open')], unlock));
   }

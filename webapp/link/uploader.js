@@ -15,7 +15,7 @@ const EXISTS = 412;
 const MESSAGES = {
   401: 'The password is needed again. Reload the page.',
   404: 'This folder is no longer shared.',
-  [EXISTS]: 'A different file is already there.',
+  [EXISTS]: 'A file with this name is already there.',
   507: 'There is not enough room for this file.',
 };
 

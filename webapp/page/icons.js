@@ -46,8 +46,16 @@ export const iconTile = (name) => tile('', icon(name));
 
 export const folderTile = () => tile('folder', icon('folder'));
 
-/** Shows the extension of the name, if it has one. */
-export const fileTile = (name) => tile('', /\.(\w{1,4})$/.exec(name)?.[1].toUpperCase() ?? icon('file'));
+const FILE_KINDS = {
+  'is-pdf': /\.pdf$/i,
+  'is-text': /\.(docx?|odt|rtf|txt|md)$/i,
+  'is-table': /\.(xlsx?|ods|csv)$/i,
+  'is-media': /\.(jpe?g|png|gif|webp|heic|svg|mp[34]|m4a|wav|flac|ogg|mov|mkv|webm)$/i,
+};
+
+/** Shows the extension of the name, if it has one, in the colour for its kind of file. */
+export const fileTile = (name) => tile(Object.keys(FILE_KINDS).find((kind) => FILE_KINDS[kind].test(name)) ?? '',
+  /\.(\w{1,4})$/.exec(name)?.[1].toUpperCase() ?? icon('file'));
 
 /** Shows the initials of a person or group. */
 export const faceTile = (name) => tile('face', name.split(/\s+/, 2).map(([first]) => first).join('').toUpperCase());

@@ -21,8 +21,8 @@
     for (const button of document.querySelectorAll('[data-theme-toggle]')) {
       const show = () => {
         const now = root.dataset.theme ?? 'system';
-        button.textContent = { system: '◐ System', light: '☀ Light', dark: '☾ Dark' }[now];
-        button.setAttribute('aria-label', `Colours: ${now}. Change`);
+        button.textContent = { system: '◐ Theme', light: '☀ Light', dark: '☾ Dark' }[now];
+        button.setAttribute('aria-label', `Theme: ${now}. Change`);
       };
       button.addEventListener('click', () => {
         const next = choices[(choices.indexOf(root.dataset.theme ?? 'system') + 1) % choices.length];

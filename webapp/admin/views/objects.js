@@ -26,7 +26,7 @@ export const objects = {
     view.replaceChildren(head('Objects', 'On all servers'), card('',
       el('form', { class: 'row', role: 'search', submit: search },
         el('label', {}, 'Root or hash', id), el('button', { type: 'submit' }, 'Find')),
-      el('p', { class: 'hint' }, 'An object is the bytes of a file, or bytes that a program stored without a name. '
+      el('p', { class: 'hint' }, 'An object is the content of a file or of an upload. '
         + 'Find it by its root, SHA-1, SHA-256 or SHA-512. '
         + 'To find a file by its name, open ',
         el('a', { href: '#files' }, 'Files'), '.')), box);

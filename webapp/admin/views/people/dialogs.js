@@ -124,7 +124,7 @@ function membersField(members, accounts) {
   return accounts.length > 0 && el('fieldset', {}, el('legend', {}, 'Members'),
     el('div', { class: 'members' }, accounts.map((one) =>
     option(titleOf(one), { type: 'checkbox', name: `member:${one.Name}`, checked: members.includes(one.Name) },
-      one.Name))));
+      titleOf(one) !== one.Name && one.Name))));
 }
 
 const displayNameField = (value) => field('Full name (optional)', { name: 'displayName', autocomplete: 'off', value });
