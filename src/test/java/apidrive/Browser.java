@@ -45,11 +45,11 @@ public class Browser implements AutoCloseable {
     public final ChromeDriver driver;
     private final Path downloads;
 
-    /** Downloads go to {@code downloads}. */
-    public Browser(Path downloads) {
+    /** Downloads go to a new folder in {@code folder}. */
+    public Browser(Path folder) {
         assumeTrue(CHROMIUM.canExecute() && DRIVER.canExecute(),
                 "Chromium is missing: install chromium-headless-shell and chromium-driver");
-        this.downloads = downloads;
+        this.downloads = folder.resolve("downloads");
         LoggingPreferences logs = new LoggingPreferences();
         logs.enable(LogType.BROWSER, Level.ALL);
         logs.enable(LogType.PERFORMANCE, Level.ALL);
@@ -154,7 +154,7 @@ public class Browser implements AutoCloseable {
         }
     }
 
-    protected final Path downloads() {
+    public final Path downloads() {
         return downloads;
     }
 

@@ -14,8 +14,8 @@ import org.openqa.selenium.By;
 /** A browser that operates the admin page of a node. */
 final class AdminBrowser extends Browser {
     /** Downloads go to {@code downloads}. */
-    AdminBrowser(Path downloads) {
-        super(downloads);
+    AdminBrowser(Path folder) {
+        super(folder);
     }
 
     /** Signs in with a fresh link, on a wide screen. */

@@ -222,7 +222,7 @@ class AccountPagesIT {
         browser.click("Sign in to upload");
         signIn("mara");
         browser.awaitText("Any size.");
-        assertThat(browser.get(browser.put(file), "closed (1).txt")).hasContent("for members");
+        assertThat(browser.get(browser.put(file), "closed.txt")).hasContent("for members");
         browser.choose("#share-input", file);
         browser.awaitState("done");
 

@@ -20,8 +20,8 @@ final class PageBrowser extends Browser {
     private String list = "#upload-rows";
 
     /** Downloads go to {@code downloads}. */
-    PageBrowser(Path downloads) {
-        super(downloads);
+    PageBrowser(Path folder) {
+        super(folder);
     }
 
     void type(String field, CharSequence... keys) {

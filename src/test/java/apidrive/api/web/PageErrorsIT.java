@@ -42,7 +42,7 @@ class PageErrorsIT extends PageFixture {
             browser.awaitState("done");
             browser.press("Save .apidrive file");
             Path manifest = browser.download("patient.bin.apidrive");
-            assertThat(browser.get(manifest, "patient (1).bin")).hasSameBinaryContentAs(file);
+            assertThat(browser.get(manifest, "patient.bin")).hasSameBinaryContentAs(file);
         }
     }
 
@@ -124,7 +124,7 @@ class PageErrorsIT extends PageFixture {
             browser.awaitState("failed");
             assertThat(browser.row())
                     .contains("is damaged: it is not what the .apidrive file describes", "Nothing was saved");
-            assertThat(folder.resolve("changed (1).bin")).doesNotExist();
+            assertThat(browser.downloads().resolve("changed.bin")).doesNotExist();
         }
     }
 

@@ -31,7 +31,7 @@ class PageIT extends PageFixture {
         Path file = file("film.bin", 40_000_000, 1);
 
         Path manifest = browser.put(file);
-        Path retrieved = browser.get(manifest, "film (1).bin");
+        Path retrieved = browser.get(manifest, "film.bin");
         assertThat(retrieved).hasSameBinaryContentAs(file);
 
         browser.choose("#put-input", file);
@@ -72,7 +72,7 @@ class PageIT extends PageFixture {
             assertThat(browser.row()).isEqualTo(pausedRow).contains("Paused");
             browser.press("Resume");
             browser.awaitState("done");
-            assertThat(browser.download("paused (1).bin")).hasSameBinaryContentAs(file);
+            assertThat(browser.download("paused.bin")).hasSameBinaryContentAs(file);
         }
     }
 
@@ -88,7 +88,7 @@ class PageIT extends PageFixture {
         Path cliManifest = folder.resolve("own.apidrive");
         assertThat(run("put", file, "--server", node.uri(""), "--out", cliManifest)).isZero();
         assertThat(cliManifest).hasSameTextualContentAs(manifest);
-        assertThat(browser.get(cliManifest, "both ways ü (1).bin")).hasSameBinaryContentAs(file);
+        assertThat(browser.get(cliManifest, "both ways ü.bin")).hasSameBinaryContentAs(file);
     }
 
     @Test
@@ -125,7 +125,7 @@ class PageIT extends PageFixture {
     void stores_and_retrieves_an_empty_file() throws IOException {
         browser.open(node.uri("/"));
         Path file = file("empty.bin", 0, 0);
-        assertThat(browser.get(browser.put(file), "empty (1).bin")).isEmptyFile();
+        assertThat(browser.get(browser.put(file), "empty.bin")).isEmptyFile();
     }
 
     @Test
