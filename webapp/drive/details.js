@@ -11,6 +11,7 @@ import { fileUrl, info, thumbnailUrl, versions } from './api.js';
 import { restoreVersion, share } from './changes.js';
 
 const PICTURE_SIZE = 640; // px
+const SHARES_SHOWN = 3;
 const DIGESTS = { Sha1: 'SHA-1', Sha256: 'SHA-256', Sha512: 'SHA-512' };
 const dateAndTime = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
 const panel = document.getElementById('panel');
@@ -75,7 +76,9 @@ function access(item) {
     one.Url && isSame(one, item) && copyButton('Copy link', item.Name, one.Url));
   return [el('div', { class: 'heading' }, el('h3', {}, 'Who has access'),
     isOwn(item) && button('Share', () => share(item))),
-  el('ul', {}, line(ownerOf(item, shares.length > 0)), shares.map(shareLine))];
+  el('ul', {}, line(ownerOf(item, shares.length > 0)), shares.slice(0, SHARES_SHOWN).map(shareLine)),
+  shares.length > SHARES_SHOWN && el('details', {}, el('summary', {}, `${shares.length - SHARES_SHOWN} more`),
+    el('ul', {}, shares.slice(SHARES_SHOWN).map(shareLine)))];
 }
 
 function ownerOf(item, isShared) {

@@ -2,6 +2,7 @@
 // icon, heading and text for the case that it is `empty`. It may have a `folder`, and a line `about` itself.
 
 import { isFolder, subjectOf } from '../account/shares.js';
+import { plural } from '../page/format.js';
 import { HttpError, drive, send } from '../page/http.js';
 import { PUBLIC, account, contains, isReceived, isSame, locationOf, may, titleOf, topFolders } from './account.js';
 import { info, listFolder, listTrash } from './api.js';
@@ -10,7 +11,12 @@ const MOST_RESULTS = 50;
 const LOCATION = { title: 'Location', text: locationOf };
 const SHARED_WITH = {
   title: 'Shared with',
-  text: (item) => distinct(sharesOf(item).map((share) => (share.Kind === 'link' ? 'Link' : share.With ?? 'Everyone'))),
+  text: (item) => {
+    const shares = sharesOf(item);
+    const people = shares.filter((share) => share.Kind !== 'link').map((share) => share.With ?? 'Everyone');
+    const links = shares.length - people.length;
+    return distinct(links > 0 ? [...people, plural(links, 'link')] : people);
+  },
   icon: (item) => (sharesOf(item).some((share) => share.Kind === 'link') ? 'link' : 'people'),
 };
 const SHARED_BY = {

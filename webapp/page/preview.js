@@ -83,8 +83,9 @@ async function contentOf(file, signal) {
     return placeholder('This file is empty.');
   }
   if (kind === 'video' || kind === 'audio') {
-    return el(kind, { controls: true, preload: 'metadata', playsinline: true, 'aria-label': file.Name,
+    const player = el(kind, { controls: true, preload: 'metadata', playsinline: true, 'aria-label': file.Name,
       src: file.url });
+    return kind === 'audio' ? [el('div', { class: 'cover' }, icon('music')), player] : player;
   }
   if (kind === 'image') { // the scripts of an SVG do not run in an img element
     return zoomable(el('img', { alt: file.Name, src: file.url, draggable: 'false' }), 'Picture');

@@ -272,7 +272,7 @@ class DrivePageIT extends PageFixture {
         browser.awaitText("Shared with jonas, anyone with the link");
         browser.click("Shared by me");
 
-        browser.awaitText("jonas, Link");
+        browser.awaitText("jonas, 1 link");
         assertThat(mara.signedOut().status("GET", file)).isEqualTo(401);
         assertThat(mara.signedOut().basic("blue heron").read(file)).isEqualTo("text of floor.txt");
         assertThat(jonas.read(FILES + "Plans/floor.txt")).isEqualTo("text of floor.txt");
