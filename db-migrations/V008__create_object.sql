@@ -10,7 +10,8 @@ CREATE TABLE apidrive.object (
     sha256     bytea  NOT NULL CHECK (octet_length(sha256) = 32),
     sha512     bytea  NOT NULL CHECK (octet_length(sha512) = 64),
     media_type text   NOT NULL,
-    file_name  text
+    file_name  text,
+    encoding   text
 );
 
 -- Find an object by the hash of its bytes.
@@ -26,6 +27,7 @@ COMMENT ON COLUMN apidrive.object.sha256 IS 'SHA-256 of the bytes';
 COMMENT ON COLUMN apidrive.object.sha512 IS 'SHA-512 of the bytes';
 COMMENT ON COLUMN apidrive.object.media_type IS 'Media type that a client gave when it last stored these bytes';
 COMMENT ON COLUMN apidrive.object.file_name IS 'File name that the same client gave; null: none';
+COMMENT ON COLUMN apidrive.object.encoding IS 'Content-Encoding of the first upload, unless a later one removed it; null: none';
 
 CREATE TABLE apidrive.object_pin (
     pin       uuid        NOT NULL PRIMARY KEY,

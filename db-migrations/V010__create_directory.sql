@@ -130,6 +130,7 @@ CREATE TABLE apidrive.version (
     version     integer     NOT NULL CHECK (version > 0),
     content     uuid        NOT NULL,
     media_type  text        NOT NULL,
+    headers     jsonb       NOT NULL DEFAULT '{}',
     metadata    jsonb       NOT NULL,
     modified_at timestamptz NOT NULL,
     modified_by uuid,
@@ -147,6 +148,7 @@ COMMENT ON COLUMN apidrive.version.entry IS 'Number of the file''s entry';
 COMMENT ON COLUMN apidrive.version.version IS 'Number of the version, 1 for the first';
 COMMENT ON COLUMN apidrive.version.content IS 'Content of the version; copies of a file share it';
 COMMENT ON COLUMN apidrive.version.media_type IS 'Media type that the client gave';
+COMMENT ON COLUMN apidrive.version.headers IS 'HTTP headers that each download repeats, such as Content-Encoding';
 COMMENT ON COLUMN apidrive.version.metadata IS 'Metadata that the client gave';
 COMMENT ON COLUMN apidrive.version.modified_at IS 'When the version was written';
 COMMENT ON COLUMN apidrive.version.modified_by IS

@@ -31,8 +31,8 @@ export function isId(text) {
 }
 
 /**
- * Returns an object's {id, url, name, type, size, sha256, sha512}. `name` is null if it is unknown, `size` if a proxy
- * removed the header. Throws NotFound, or TransientError if a retry may help.
+ * Returns an object's {id, url, name, type, size, encoding, sha256, sha512}. `name` is null if it is unknown, `size` if
+ * a proxy removed the header. Throws NotFound, or TransientError if a retry may help.
  */
 export async function describe(id) {
   const answer = await request(address(id), 'HEAD');
@@ -43,7 +43,7 @@ export async function describe(id) {
   };
   return { id, url: address(id), name: fileName(field('Content-Disposition')), type: field('Content-Type'),
     size: answer.headers.has('Content-Length') ? Number(field('Content-Length')) : null,
-    sha256: digest('sha-256'), sha512: digest('sha-512') };
+    encoding: field('Content-Encoding'), sha256: digest('sha-256'), sha512: digest('sha-512') };
 }
 
 /** Whether the server has the object; also true if the request fails. */

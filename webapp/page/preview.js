@@ -98,14 +98,34 @@ async function contentOf(file, signal) {
 }
 
 async function text(file, signal) {
-  const headers = { Range: `bytes=0-${MAX_TEXT_BYTES - 1}`, ...csrfHeader() };
-  const answer = await fetch(file.url, { headers, signal });
+  // A browser cannot decode a range of an encoded file. The extra byte shows whether the text goes on.
+  const range = file.ContentEncoding ? {} : { Range: `bytes=0-${MAX_TEXT_BYTES}` };
+  const answer = await fetch(file.url, { headers: { ...range, ...csrfHeader() }, signal });
   if (!answer.ok) {
     return placeholder('The text cannot be loaded now.');
   }
+  const start = await readBeyond(answer.body, MAX_TEXT_BYTES);
+  const shown = await start.slice(0, MAX_TEXT_BYTES).arrayBuffer();
   return [el('pre', { tabindex: 0, role: 'region', 'aria-label': 'Text of the file' },
-    decoder(file.MediaType).decode(await answer.arrayBuffer(), { stream: true })), // the last character may be cut
-  file.Size > MAX_TEXT_BYTES && el('p', {}, 'This is only the beginning. Download the file to read all of it.')];
+    decoder(file.MediaType).decode(shown, { stream: true })), // the last character may be cut
+  start.size > MAX_TEXT_BYTES && el('p', {}, 'This is only the beginning. Download the file to read all of it.')];
+}
+
+/** Reads a stream into a Blob, and stops as soon as that has more than `limit` bytes. */
+async function readBeyond(stream, limit) {
+  const reader = stream.getReader();
+  const parts = [];
+  let size = 0;
+  while (size <= limit) {
+    const { done, value } = await reader.read();
+    if (done) {
+      break;
+    }
+    parts.push(value);
+    size += value.length;
+  }
+  await reader.cancel();
+  return new Blob(parts);
 }
 
 function decoder(type) {

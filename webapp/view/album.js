@@ -19,8 +19,8 @@ export async function describeAll(ids) {
 }
 
 /** An object in the form that preview.js takes. */
-export const fileOf = ({ name, size, type, url }) => ({ Name: name ?? 'A file without a name', Size: size,
-  MediaType: type, url });
+export const fileOf = ({ name, size, type, encoding, url }) => ({ Name: name ?? 'A file without a name', Size: size,
+  MediaType: type, ContentEncoding: encoding, url });
 
 /** Starts the download of each file that is listed in `list`. */
 export async function downloadAll(list) {

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 import apidrive.api.auth.AccessFilter;
+import apidrive.api.auth.CorsFilter;
 import apidrive.api.drive.ApiPathFilter;
 import apidrive.api.drive.BatchResource;
 import apidrive.api.drive.HealthResource;
@@ -31,6 +32,7 @@ import apidrive.api.http.ContentNegotiation;
 import apidrive.api.http.DocumentWriter;
 import apidrive.api.http.ProblemMapper;
 import apidrive.api.http.RequestDrainer;
+import apidrive.api.route.ExactPathFilter;
 import apidrive.api.route.ProtocolFilter;
 import apidrive.api.web.PageFilter;
 import apidrive.config.NodeConfig;
@@ -219,9 +221,13 @@ public final class Node implements AutoCloseable {
     private List<Filter> createFilters() {
         List<Filter> all = new ArrayList<>();
         all.add(new AbortedResponseFilter());
+        all.add(new ExactPathFilter());
         all.add(access.forwardedVerifier());
-        all.add(new ProtocolFilter(drive.protocols(), context.config().protocols(), PageFilter::isNative,
-                access.authenticator(), traffic.metrics()));
+        ProtocolFilter protocols = new ProtocolFilter(drive.protocols(), context.config().protocols(),
+                PageFilter::isNative, access.authenticator(), traffic.metrics());
+        all.add(new CorsFilter(context.config().access().corsOrigins(), protocols::isOpenToAllOrigins,
+                traffic.metrics()));
+        all.add(protocols);
         all.add(new PageFilter());
         access.proxy().ifPresent(proxy -> all.add(new ForwardingFilter(proxy, traffic.metrics())));
         all.add(new AccessFilter(access.authenticator(), traffic.metrics()));

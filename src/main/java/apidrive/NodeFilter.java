@@ -12,6 +12,7 @@ import java.util.Optional;
 
 import apidrive.api.http.ApiServlet;
 import apidrive.api.http.ContentNegotiation;
+import apidrive.api.http.PlainTypeFilter;
 import apidrive.api.http.ProblemAnswers;
 import apidrive.api.http.RequestPath;
 import apidrive.api.web.PageFilter;
@@ -89,7 +90,7 @@ final class NodeFilter implements Filter {
         }
         DriveApplication application = new DriveApplication(node.resources(), PageFilter.folders());
         ServletContainer resources = new ServletContainer(application);
-        List<Filter> last = List.of(new Servlets(node.servlets()), resources);
+        List<Filter> last = List.of(new Servlets(node.servlets()), new PlainTypeFilter(), resources);
         List<Filter> filters = new ArrayList<>(node.filters());
         filters.addAll(last);
         for (Filter filter : filters) {

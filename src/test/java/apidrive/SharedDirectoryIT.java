@@ -56,7 +56,8 @@ class SharedDirectoryIT {
         settings.put("directory-jdbc-user", TestDatabase.RUNNER);
         second = TestNode.start(settings);
         JoinToken token = new JoinToken(first.uri(""), first.uri(""), new NodeConfig.Key(Files.readAllBytes(key)));
-        third = TestNode.start(Map.of("join", token.text(), "gossip-period", "PT0.5S", "allow-private-peers", "true"));
+        third = TestNode.start(Map.of("join", token.text(), "gossip-period", "PT0.5S", "allow-private-peers", "true",
+                "cors-origins", "https://app.example"));
         Awaitility.await().until(() -> List.of(first, second, third).stream().allMatch(node -> active(node) == 3));
     }
 
@@ -159,6 +160,21 @@ class SharedDirectoryIT {
 
         first.database().execute("UPDATE apidrive.right SET ends_at = now() WHERE ends_at IS NOT NULL");
         assertThat(stranger.status("GET", Person.FILES + "ben/")).isEqualTo(401);
+    }
+
+    @Test
+    void other_nodes_keep_long_headers_semicolons_and_encodings() {
+        String metadata = "%E4%B8%AD".repeat(1_200);
+        String[] headers = {"Origin", "https://app.example", "Content-Encoding", "br", "Apidrive-Meta-A", metadata};
+        Web web = new Web(third);
+        String root = Web.document(web.call("PUT", PATH + "a;b?ack=all", Web.random(21), headers))
+                .text("Root").orElseThrow();
+
+        HttpResponse<byte[]> read = web.call("GET", PATH + "a%3Bb", null, "Origin", "https://other.example");
+        assertThat(Web.header(read, "Apidrive-Meta-A")).isEqualTo(metadata);
+        assertThat(Web.header(read, "Content-Encoding")).isEqualTo("br");
+        assertThat(read.headers().allValues("Access-Control-Allow-Origin")).containsExactly("*");
+        assertThat(Web.header(web.call("GET", "/api/drive/object/" + root, null), "Content-Encoding")).isEqualTo("br");
     }
 
     @Test

@@ -100,6 +100,8 @@ public final class TestNode implements AutoCloseable {
 
     private void addConnector(int port) {
         HttpConfiguration http = new HttpConfiguration();
+        http.setRequestHeaderSize(32 * 1024);
+        http.setMaxResponseHeaderSize(40 * 1024);
         http.setUriCompliance(UriCompliance.from(
                 "DEFAULT,AMBIGUOUS_PATH_ENCODING,AMBIGUOUS_PATH_SEPARATOR,AMBIGUOUS_EMPTY_SEGMENT"));
         ServerConnector connector = new ServerConnector(server, new HttpConnectionFactory(http));

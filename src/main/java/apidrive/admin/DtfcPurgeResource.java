@@ -14,6 +14,7 @@ import apidrive.admin.auth.AdminOnly;
 import apidrive.api.dtfc.Purge;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
+import apidrive.wire.Lifetime;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -70,13 +71,13 @@ public final class DtfcPurgeResource {
     private static Duration age(String text) {
         try {
             Duration age = Duration.parse(text);
-            if (!age.isNegative()) {
+            if (!age.isNegative() && age.compareTo(Lifetime.MAX) <= 0) {
                 return age;
             }
         } catch (DateTimeParseException e) {
             throw MALFORMED.because("age must be an ISO-8601 duration such as P7D", e);
         }
-        throw MALFORMED.because("age must not be negative");
+        throw MALFORMED.because("age must be from 0 to " + Lifetime.MAX.toDays() + " days");
     }
 
     private static int parseLimit(String text) {

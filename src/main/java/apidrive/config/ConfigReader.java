@@ -15,7 +15,9 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -38,6 +40,7 @@ final class ConfigReader {
     private static final Pattern COPY_RULE = Pattern.compile("([^=\\s]+) *= *([1-9])");
     private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9._-]{1,64}");
     private static final Pattern ROLE_NAME = Pattern.compile("[A-Za-z0-9._@-]{1,63}");
+    private static final Pattern ORIGIN = Pattern.compile("\\*|[a-z][a-z0-9+.-]*://[\\w.:\\[\\]-]+");
     private static final String NONE = "none";
     private static final int MAX_PORT = 65_535;
     private static final int PASSWORD_FILE_MAX_BYTES = 4_096;
@@ -115,7 +118,20 @@ final class ConfigReader {
             errors.add(name(PUBLIC_ACCESS) + "=none needs " + name(NETWORK_KEY_FILE)
                     + " to join a network: in an open network any node can read all chunks");
         }
-        return new NodeConfig.Access(access, flag(REGISTRATION), optionalPath(MASTER_KEY_FILE), smtp());
+        return new NodeConfig.Access(access, flag(REGISTRATION), optionalPath(MASTER_KEY_FILE), smtp(), origins());
+    }
+
+    /** Returns the origins as browsers send them: in lower case, and without a default port or a final slash. */
+    private Set<String> origins() {
+        Set<String> origins = new HashSet<>();
+        for (String text : list(Setting.CORS_ORIGINS)) {
+            String origin = text.toLowerCase(Locale.ROOT).replaceFirst("/$", "");
+            if (!ORIGIN.matcher(origin).matches()) {
+                errors.add(name(Setting.CORS_ORIGINS) + ": " + text + " is not like https://app.example.org");
+            }
+            origins.add(origin.replaceFirst(origin.startsWith("https:") ? ":443$" : ":80$", ""));
+        }
+        return Set.copyOf(origins);
     }
 
     private Optional<NodeConfig.Smtp> smtp() {

@@ -72,7 +72,7 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
 
     /** {@code masterKeyFile} is empty unless the setting names a file. */
     public record Access(PublicAccess publicAccess, boolean isRegistrationOpen, Optional<Path> masterKeyFile,
-            Optional<Smtp> smtp) {
+            Optional<Smtp> smtp, Set<String> corsOrigins) {
     }
 
     /** A mail server. The URL has a host, a port, and perhaps a user. {@link #toString()} hides the password. */

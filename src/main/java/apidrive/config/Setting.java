@@ -86,6 +86,8 @@ public enum Setting {
             + "/index.html"),
     PUBLIC_ACCESS("write", "What clients may do without signing in, in all protocols: write (add and read public "
             + "files), read, or none; shared links always work"),
+    CORS_ORIGINS("", "Origins whose pages may write, such as https://app.example.org, comma-separated, "
+            + "or * for all; any origin may read public files"),
     REGISTRATION("false", "Whether people can create their own accounts, without an invitation"),
     MASTER_KEY_FILE("", "File with the key that encrypts shared links and signs JWTs, created if it is missing; "
             + "empty: the network's key, or else DATA/master.key"),

@@ -28,9 +28,9 @@ final class EntryRows {
                   FROM created, (SELECT ?::text) AS given (owner) WHERE owner IS NOT NULL)""";
     private static final String INSERT_FOLDER = INSERT + "SELECT entry FROM created";
     private static final String INSERT_FILE = INSERT + """
-            INSERT INTO apidrive.version (space, entry, version, content, media_type, metadata, modified_at,
+            INSERT INTO apidrive.version (space, entry, version, content, media_type, headers, metadata, modified_at,
                                           modified_by)
-            SELECT space, entry, ?, ?, ?, ?::jsonb, ?, ?::uuid FROM created
+            SELECT space, entry, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?::uuid FROM created
             RETURNING entry""";
     private static final String LOCK = """
             SELECT entry, version FROM apidrive.entry WHERE space = ? AND parent = ? AND key = ? FOR UPDATE""";
@@ -64,8 +64,8 @@ final class EntryRows {
         FileVersion version = first.version();
         return Sql.first(connection, INSERT_FILE, row -> row.getLong(1), space, parent, key, version.number(),
                 version.modifiedAt(), version.modifiedAt(), owner, version.number(), first.content(),
-                version.object().label().mediaType(), FileRows.json(version.metadata()), version.modifiedAt(),
-                author.orElse(null));
+                version.object().label().mediaType(), FileRows.json(version.object().label().headers()),
+                FileRows.json(version.metadata()), version.modifiedAt(), author.orElse(null));
     }
 
     static Optional<Long> find(Connection connection, int space, long parent, String key) throws SQLException {

@@ -37,7 +37,7 @@ final class FileRows {
      */
     static final String COLUMNS = """
             version.version, root, size, sha1, sha256, sha512, media_type, metadata::text, version.modified_at,
-            content, aes_key, deflated, md5""";
+            content, aes_key, deflated, md5, headers::text""";
 
     private static final String VERSION = """
             SELECT %s FROM apidrive.version JOIN apidrive.content USING (space, content)
@@ -48,9 +48,9 @@ final class FileRows {
             SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?
             WHERE NOT EXISTS (SELECT FROM apidrive.content WHERE content = ?)""";
     private static final String INSERT_VERSION = """
-            INSERT INTO apidrive.version (space, entry, version, content, media_type, metadata, modified_at,
+            INSERT INTO apidrive.version (space, entry, version, content, media_type, headers, metadata, modified_at,
                                           modified_by)
-            VALUES (?, ?, ?, ?, ?, ?::jsonb, ?, ?::uuid)""";
+            VALUES (?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?::uuid)""";
     private static final String DELETE_OLD = """
             DELETE FROM apidrive.version
              WHERE space = ? AND entry = ?
@@ -86,7 +86,7 @@ final class FileRows {
     static Stored version(ResultSet row, int first, String name) throws SQLException {
         StoredObject object = new StoredObject(Digest.ofBytes(row.getBytes(first + 1)), row.getLong(first + 2),
                 ObjectDigests.of(row.getBytes(first + 3), row.getBytes(first + 4), row.getBytes(first + 5)),
-                new Label(row.getString(first + 6), Optional.of(name)));
+                new Label(row.getString(first + 6), Optional.of(name), metadata(row.getString(first + 13))));
         byte[] key = row.getBytes(first + 10);
         Optional<PrivateContent> encrypted = key == null ? Optional.empty() : Optional.of(new PrivateContent(
                 new ContentEncoding(new ContentKey(key), row.getBoolean(first + 11)),
@@ -121,8 +121,8 @@ final class FileRows {
             throws SQLException {
         FileVersion version = stored.version();
         Sql.run(connection, INSERT_VERSION, space, entry, version.number(), stored.content(),
-                version.object().label().mediaType(), json(version.metadata()), version.modifiedAt(),
-                author.orElse(null));
+                version.object().label().mediaType(), json(version.object().label().headers()),
+                json(version.metadata()), version.modifiedAt(), author.orElse(null));
     }
 
     static Map<String, String> metadata(String json) {

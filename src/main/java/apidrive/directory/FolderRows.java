@@ -57,9 +57,9 @@ final class FolderRows {
                        CASE WHEN copy.version IS NOT NULL THEN 1 END, now, now
                   FROM given, numbered AS copy LEFT JOIN numbered AS above ON above.entry = copy.parent),
             versions AS (
-                INSERT INTO apidrive.version (space, entry, version, content, media_type, metadata, modified_at,
-                                              modified_by)
-                SELECT space, number, 1, content, media_type, metadata, now, ?::uuid
+                INSERT INTO apidrive.version (space, entry, version, content, media_type, headers, metadata,
+                                              modified_at, modified_by)
+                SELECT space, number, 1, content, media_type, headers, metadata, now, ?::uuid
                   FROM given JOIN apidrive.version USING (space) JOIN numbered USING (entry, version))
             INSERT INTO apidrive.right (space, entry, subject, is_recursive,
                                         may_see, may_read, may_add, may_change, may_delete)

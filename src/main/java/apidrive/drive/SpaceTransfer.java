@@ -73,7 +73,7 @@ public record SpaceTransfer(Files files, Directory directory, Listing listing, C
     private void copyFile(FilePath from, Optional<Integer> version, FilePath to) throws IOException {
         Files.Open source = files.open(from, caller, version);
         StoredObject object = source.version().object();
-        Label label = new Label(object.label().mediaType(), Optional.of(to.name()));
+        Label label = object.label().withFileName(to.name());
         try (OpenObject.RangeReader all = source.object().openRange(0, object.size())) {
             Precondition isFree = existing -> existing.ifPresent(file -> requireOverwrite(to));
             directory.requirePut(to, caller, isFree);  // put stores small public files before it checks rights

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
@@ -121,7 +122,7 @@ public final class ZipArchive implements AutoCloseable {
             throw BUSY.because("this node is sending too many zip files", Duration.ofMinutes(1));
         }
         usedKib += kib;
-        items.add(new Item(path, names.assign(path), entry.modifiedAt()));
+        items.add(new Item(path, names.assign(path, suffix(entry)), entry.modifiedAt()));
     }
 
     private void write(Item item, ZipOutputStream zip) throws IOException {
@@ -133,6 +134,14 @@ public final class ZipArchive implements AutoCloseable {
                 all.writeTo(zip);
             }
         }
+    }
+
+    /** Returns {@code .gz} or the like for a file with a Content-Encoding, because its bytes stay encoded. */
+    private static String suffix(Entry entry) {
+        String suffix = entry.version().flatMap(version -> version.object().label().contentEncoding())
+                .map(encodings -> "." + encodings.toLowerCase(Locale.ROOT).replaceAll("[, ]+", ".")
+                        .replaceAll("(x-)?gzip", "gz").replace("zstd", "zst")).orElse("");
+        return entry.name().endsWith(suffix) ? "" : suffix;
     }
 
     private static String path(Entry entry) {

@@ -26,11 +26,17 @@ final class ZipNames {
 
     /** Returns the name for a relative path; for a folder, both end in a slash. Throws TOO_LARGE. */
     String assign(String path) {
+        return assign(path, "");
+    }
+
+    /** Returns the name for a relative path, with {@code suffix} added to a file's name. Throws TOO_LARGE. */
+    String assign(String path, String suffix) {
         if (folders.containsKey(path)) {
             return folders.get(path);
         }
         FilePath parsed = FilePath.parse("", path);
-        String name = unused(assign(parsed.parent().toString()), UNSAFE.matcher(parsed.name()).replaceAll("_"));
+        String name = unused(assign(parsed.parent().toString()),
+                UNSAFE.matcher(parsed.name() + suffix).replaceAll("_"));
         if (name.getBytes(UTF_8).length >= MAX_BYTES) {
             throw TOO_LARGE.because("a path is too long for a zip file");
         }

@@ -27,6 +27,8 @@ final class JettyServer {
     private static final int THREAD_IDLE_MILLIS = 30_000;
     private static final int INPUT_BYTES = 72 * 1024;  // a request with a chunk fits into one read
     private static final int OUTPUT_BYTES = 96 * 1024;  // a response with a chunk fits into one write
+    private static final int REQUEST_HEADER_BYTES = 32 * 1024;  // a long path and all metadata, percent-encoded
+    private static final int RESPONSE_HEADER_BYTES = 40 * 1024;  // an answer can repeat what a request sent
     private static final int BUFFER_STEP_BYTES = 4096;
     /** Allows percent signs in file names, and empty folder names. Also needs WEB-INF/jetty-ee10-web.xml. */
     private static final UriCompliance ANY_FILE_NAME =
@@ -49,6 +51,8 @@ final class JettyServer {
         HttpConfiguration http = new HttpConfiguration();
         http.setSendServerVersion(false);
         http.setOutputBufferSize(OUTPUT_BYTES);
+        http.setRequestHeaderSize(REQUEST_HEADER_BYTES);
+        http.setMaxResponseHeaderSize(RESPONSE_HEADER_BYTES);
         http.setUriCompliance(ANY_FILE_NAME);
         this.connector = addConnector(port, http);
         extraPorts.forEach(other -> addConnector(other, http));

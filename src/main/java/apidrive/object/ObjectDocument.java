@@ -14,11 +14,13 @@ public final class ObjectDocument {
     }
 
     public static Document of(StoredObject object) {
-        return new Document().with("Root", object.id()).with("RootDigest", object.root().toString())
+        Document document = new Document().with("Root", object.id()).with("RootDigest", object.root().toString())
                 .with("Size", object.size())
                 .with("Sha1", object.digests().sha1()).with("Sha256", object.digests().sha256())
                 .with("Sha512", object.digests().sha512()).with("MediaType", object.label().mediaType())
                 .with("FileName", object.label().fileName().orElse(null));
+        object.label().contentEncoding().ifPresent(encoding -> document.with("ContentEncoding", encoding));
+        return document;
     }
 
     /** Reads what another node wrote. Throws MALFORMED. */
@@ -27,7 +29,8 @@ public final class ObjectDocument {
         return new StoredObject(Digest.parse(text(document, "RootDigest")).orElseThrow(() -> malformed("RootDigest")),
                 document.number("Size").orElseThrow(() -> malformed("Size")),
                 new ObjectDigests(text(document, "Sha1"), text(document, "Sha256"), text(document, "Sha512")),
-                new Label(mediaType, document.text("FileName")));
+                new Label(mediaType, document.text("FileName"))
+                        .withContentEncoding(document.text("ContentEncoding").orElse(null)));
     }
 
     private static String text(Document document, String member) {

@@ -54,7 +54,8 @@ class NodeConfigTest {
                 Set.of(ProtocolName.values()), Map.of(), true,
                 new NodeConfig.Dtfc(false, false, 32, List.of(), Optional.empty(), Optional.empty())));
         assertThat(config.access())
-                .isEqualTo(new NodeConfig.Access(PublicAccess.WRITE, false, Optional.empty(), Optional.empty()));
+                .isEqualTo(new NodeConfig.Access(PublicAccess.WRITE, false, Optional.empty(), Optional.empty(),
+                        Set.of()));
         assertThat(config.clients().rateChunks()).isEqualTo(1_000_000);
         assertThat(config.clients().ratePeriod()).isEqualTo(Duration.ofDays(1));
         assertThat(config.clients().trustedProxies()).isEmpty();

@@ -29,7 +29,7 @@ public final class AccessFilter extends HttpFilter {
     private static final long serialVersionUID = 1L;
     private static final Set<String> EXEMPT = Set.of("/api/admin", "/api/peer", "/health", "/metrics",
             "/api/drive/openapi.json");
-    private static final Set<String> READ_BY_POST = Set.of("/api/drive/retrieve", "/api/drive/batch/retrieve",
+    static final Set<String> READ_BY_POST = Set.of("/api/drive/retrieve", "/api/drive/batch/retrieve",
             "/api/drive/batch/renew");
 
     private final transient Authenticator authenticator;

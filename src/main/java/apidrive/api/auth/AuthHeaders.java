@@ -29,7 +29,7 @@ public final class AuthHeaders {
 
     static final String CSRF = "X-CSRF-Token";
     private static final String CLOUDSTRYPE_CSRF = "X-CSRFToken";
-    private static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS");
+    static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS");
     private static final String BASIC_CHALLENGE = "Basic realm=\"apidrive\", charset=\"UTF-8\"";
 
     private AuthHeaders() {
@@ -62,7 +62,11 @@ public final class AuthHeaders {
         return secret;
     }
 
+    /** Returns a cookie; empty if a page of another origin made the browser send it. */
     public static Optional<String> cookie(HttpServletRequest request, String name) {
+        if (isCrossOrigin(request)) {
+            return Optional.empty();
+        }
         return Stream.ofNullable(request.getCookies()).flatMap(Arrays::stream)
                 .filter(cookie -> cookie.getName().equals(name)).map(Cookie::getValue).findFirst();
     }
@@ -75,7 +79,8 @@ public final class AuthHeaders {
     /** Whether a page from another origin made the browser send this request (RFC 6454 §7). */
     public static boolean isCrossOrigin(HttpServletRequest request) {
         String origin = request.getHeader("Origin");
-        return origin != null && !origin.replaceFirst("^https?://", "").equalsIgnoreCase(request.getHeader("Host"));
+        return origin != null && !origin.replaceFirst("^https?://", "").equalsIgnoreCase(request.getHeader("Host"))
+                && !"same-origin".equals(request.getHeader("Sec-Fetch-Site"));  // a proxy may have changed Host
     }
 
     /** Returns a 401 error. Our pages get no Basic challenge, for which the browser would show its own dialog. */

@@ -18,6 +18,7 @@ import apidrive.api.http.Conditions;
 import apidrive.api.http.ContentNegotiation;
 import apidrive.api.http.RequestMetrics;
 import apidrive.api.http.StoreRateLimit;
+import apidrive.api.object.StoreRequest;
 import apidrive.chunk.ChunkInfo;
 import apidrive.chunk.ChunkProblems;
 import apidrive.chunk.StoredChunk;
@@ -105,6 +106,7 @@ public final class RawChunkServlet extends ApiServlet {
      * that already exists.
      */
     private Answer put(HttpServletRequest request) throws IOException {
+        StoreRequest.requireUnencoded(request);
         Optional<ChunkId> wanted = request.getPathInfo() == null ? Optional.empty() : Optional.of(id(request));
         boolean mustBeNew = wanted.isPresent() && "*".equals(request.getHeader("If-None-Match"));
         if (mustBeNew && chunks.info(wanted.get()).isPresent()) {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 
+import apidrive.api.http.Conditions;
 import apidrive.chunk.ChunkService;
 import apidrive.peer.Membership;
 import apidrive.peer.member.LoadReport;
@@ -25,6 +26,7 @@ import apidrive.wire.Format;
 import apidrive.wire.NodeId;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -32,7 +34,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.EntityTag;
-import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
 
 /** The servers of the network as this node knows them. */
@@ -70,16 +71,15 @@ public final class ServersResource {
     @GET
     public Response servers(@QueryParam("zone") String zone, @QueryParam("state") String state,
             @QueryParam("near") String nearTo, @QueryParam("after") @DefaultValue("") String after,
-            @QueryParam("limit") @DefaultValue("1000") String limit, @Context Request request) {
+            @QueryParam("limit") @DefaultValue("1000") String limit, @Context HttpServletRequest request) {
         Predicate<Member> filter = filter(zone, state);
         NodeId first = after.isEmpty() ? NodeId.LOWEST
                 : NodeId.parse(after).orElseThrow(() -> MALFORMED.because("after is not a server's id"));
         int maxRows = limit(limit);
         EntityTag tag = new EntityTag(salt + "-" + membership.table().revision()
                 + (nearTo == null ? "" : "-" + today()), true);
-        Response.ResponseBuilder unchanged = request.evaluatePreconditions(tag);
-        if (unchanged != null) {
-            return unchanged.build();
+        if (Conditions.isNotModified(request, '"' + tag.getValue() + '"')) {
+            return Response.notModified(tag).build();
         }
         if (nearTo != null) {
             return Response.ok(near(nearTo.isEmpty() ? membership.self().profile().zone() : nearTo).stream()

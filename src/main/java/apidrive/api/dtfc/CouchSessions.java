@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
+import apidrive.api.auth.AuthHeaders;
 import apidrive.problem.ProblemException;
 import apidrive.wire.Digest;
 import apidrive.wire.Document;
@@ -54,7 +55,7 @@ final class CouchSessions {
      * or CouchDB does not answer.
      */
     Optional<String> user(HttpServletRequest request, String address) {
-        if (sessionUrl.isEmpty() || request.getCookies() == null) {
+        if (sessionUrl.isEmpty() || request.getCookies() == null || AuthHeaders.isCrossOrigin(request)) {
             return Optional.empty();
         }
         return Arrays.stream(request.getCookies()).filter(cookie -> cookie.getName().equals(COOKIE))

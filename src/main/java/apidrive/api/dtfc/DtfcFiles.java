@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
@@ -97,12 +98,14 @@ public final class DtfcFiles {
 
     /**
      * Hides the bytes from all clients of dtfc, and returns their description. Other files with the same bytes stay.
+     * {@code condition} can prevent this by throwing.
      */
-    Optional<DtfcFile> delete(String sha512, Caller caller) {
+    Optional<DtfcFile> delete(String sha512, Caller caller, Consumer<DtfcFile> condition) {
         Optional<DtfcFile> content = find(sha512, caller);
         content.ifPresent(found -> {
+            condition.accept(found);
             tombstones.recordDelete(sha512);
-            delete(sha512, caller, Precondition.NONE);
+            deleteFile(sha512, caller, Precondition.NONE);
         });
         return content;
     }
@@ -117,7 +120,7 @@ public final class DtfcFiles {
      * whether they were deleted.
      */
     boolean purge(String sha512, Instant before, Caller caller) {
-        boolean isDeleted = delete(sha512, caller, current -> {
+        boolean isDeleted = deleteFile(sha512, caller, current -> {
             if (current.isPresent() && !current.get().modifiedAt().isBefore(before)) {
                 throw PRECONDITION_FAILED.because("the bytes were stored again meanwhile");
             }
@@ -128,7 +131,7 @@ public final class DtfcFiles {
         return isDeleted;
     }
 
-    private boolean delete(String sha512, Caller caller, Precondition condition) {
+    private boolean deleteFile(String sha512, Caller caller, Precondition condition) {
         try {
             directory.delete(path(sha512), caller, condition, false);
             return true;

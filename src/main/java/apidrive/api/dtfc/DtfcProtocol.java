@@ -11,6 +11,7 @@ import apidrive.api.http.ClientAddressResolver;
 import apidrive.api.route.Protocol;
 import apidrive.config.NodeConfig;
 import apidrive.config.ProtocolName;
+import apidrive.manifest.Label;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** The routes of dtfc: {@code PUT /{name}}, {@code GET|HEAD|DELETE /{sha512}[/option]}, and two pages. */
@@ -145,7 +146,9 @@ public final class DtfcProtocol implements Protocol {
             return downloads.metadata(found.get()).map(values -> AttachmentStub.withMetadata(found.get(), values))
                     .orElseGet(() -> DtfcErrors.of(422));
         }
-        return downloads.download(found.get(), request);
+        Answer answer = downloads.download(found.get(), request);
+        // An original server would decode the bytes before it checks their hash.
+        return target.isNoPeerLoad() ? answer.without(Label.CONTENT_ENCODING) : answer;
     }
 
     private Answer delete(DtfcPath target, HttpServletRequest request) {

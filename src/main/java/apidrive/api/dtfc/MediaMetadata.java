@@ -87,7 +87,7 @@ final class MediaMetadata {
         try {
             Path file = folder.resolve("file");
             copy(object, file);
-            return run(folder, file, fileName);
+            return run(folder, file, fileName, TIMEOUT);
         } finally {
             try (Stream<Path> left = Files.walk(folder)) {
                 left.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
@@ -116,15 +116,18 @@ final class MediaMetadata {
         }
     }
 
-    private static Optional<Map<String, Object>> run(Path folder, Path file, String fileName) throws IOException {
+    /** Runs the process in {@code folder}; returns empty if it fails or exceeds {@code limit}. */
+    static Optional<Map<String, Object>> run(Path folder, Path file, String fileName, Duration limit)
+            throws IOException {
         List<String> command = new ArrayList<>(COMMAND);
         command.addAll(List.of("-Djava.io.tmpdir=" + folder, "-cp", classPath(), MediaProbe.class.getName(),
-                file.toString(), fileName, Long.toString(TIMEOUT.toSeconds())));
+                file.toString(), fileName, Long.toString(limit.toSeconds())));
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile())
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
         builder.environment().clear();
         Process process = builder.start();
-        try (DelayedAction timeout = new DelayedAction(TIMEOUT, process::destroyForcibly);
+        // Process.destroyForcibly would also close the output, so that reading it fails.
+        try (DelayedAction timeout = new DelayedAction(limit, process.toHandle()::destroyForcibly);
                 InputStream output = process.getInputStream()) {
             byte[] bytes = output.readNBytes(MAX_BYTES);
             process.getOutputStream().close();

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
 
-import apidrive.problem.ProblemException;
 import apidrive.wire.Disposition;
+import apidrive.wire.HeaderText;
 import org.apache.hc.core5.http.Header;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -102,11 +102,7 @@ final class PeerDownload extends InputStream {
     }
 
     private static Optional<String> name(String field) {
-        try {
-            return Disposition.fileName(field).filter(name -> !name.isBlank());
-        } catch (ProblemException e) {
-            return Optional.empty();
-        }
+        return Disposition.fileName(HeaderText.decode(field)).filter(name -> !name.isBlank());
     }
 
     /** The server is too slow. */

@@ -9,7 +9,10 @@ import java.util.Optional;
 
 import apidrive.access.ClientAddresses;
 import apidrive.api.http.ClientAddressResolver;
+import apidrive.api.http.Conditions;
 import apidrive.api.http.StoreRateLimit;
+import apidrive.api.object.ObjectResponder;
+import apidrive.api.object.StoreRequest;
 import apidrive.directory.right.Caller;
 import apidrive.drive.Files;
 import apidrive.manifest.Label;
@@ -43,11 +46,11 @@ public final class UploadHandler {
         if (request.getHeader("Content-Range") != null) {
             throw MALFORMED.because("a file cannot be stored in parts");
         }
-        Label label = Label.of(FileNames.type(fileName).orElse(request.getContentType()), fileName);
+        Label label = Label.of(FileNames.type(fileName).orElse(request.getHeader("Content-Type")), fileName);
         writer.requireAllowed(request.getContentLengthLong(), StorePreconditions.NONE);
         rateLimit.requireRemaining(request, ObjectWriter.chunks(Math.max(0, request.getContentLengthLong())));
-        return write(request.getInputStream(), StorePreconditions.NONE, label, label.fileName().orElseThrow(),
-                request);
+        return write(request.getInputStream(), StorePreconditions.NONE, StoreRequest.withHeaders(label, request),
+                label.fileName().orElseThrow(), request);
     }
 
     /**
@@ -69,7 +72,8 @@ public final class UploadHandler {
     }
 
     Optional<DtfcFile> delete(String sha512, HttpServletRequest request) {
-        return files.delete(sha512, caller(request));
+        return files.delete(sha512, caller(request), file -> Conditions.require(request,
+                Optional.of(ObjectResponder.tag(file.object())), Optional.of(file.storedAt())));
     }
 
     /** The protocol has no accounts: all clients may write and delete everything. */

@@ -25,10 +25,12 @@ public final class FileDocuments {
     }
 
     static Document file(String name, FileVersion version) {
-        return new Document().with("Name", name).with("Kind", "file").with("Size", version.object().size())
+        Document file = new Document().with("Name", name).with("Kind", "file").with("Size", version.object().size())
                 .with("MediaType", version.object().label().mediaType()).with("ModifiedAt", version.modifiedAt())
                 .with("ETag", tag(version)).with("Version", version.number())
                 .with("Root", version.encrypted().isPresent() ? null : version.object().id());
+        version.object().label().contentEncoding().ifPresent(encoding -> file.with("ContentEncoding", encoding));
+        return file;
     }
 
     /** A version with its metadata and digests. */

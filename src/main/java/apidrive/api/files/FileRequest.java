@@ -6,10 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 
 import apidrive.api.http.Answer;
-import apidrive.api.http.Conditions;
 import apidrive.api.http.ContentNegotiation;
+import apidrive.api.object.ObjectResponder;
 import apidrive.directory.FilePath;
-import apidrive.directory.FileVersion;
 import apidrive.directory.Precondition;
 import apidrive.wire.Document;
 import jakarta.servlet.http.HttpServletRequest;
@@ -77,8 +76,7 @@ final class FileRequest {
     }
 
     Precondition condition() {
-        return current -> Conditions.require(http, current.map(FileDocuments::tag),
-                current.map(FileVersion::modifiedAt));
+        return ObjectResponder.precondition(http);
     }
 
     Answer answer(Document document) {

@@ -29,7 +29,6 @@ import apidrive.directory.right.Caller;
 import apidrive.drive.Files;
 import apidrive.drive.Thumbnail;
 import apidrive.drive.Thumbnails;
-import apidrive.manifest.Label;
 import apidrive.object.ContentKey;
 import apidrive.object.write.StorePreconditions;
 import apidrive.replication.ReplicatedChunks;
@@ -122,9 +121,9 @@ public abstract class FileRoutes extends ApiServlet {
     /** Builds an upload from the body and headers of a PUT. */
     private Files.Upload upload(FileRequest request) {
         HttpServletRequest http = request.http();
-        StoreRequest sent = StoreRequest.of(http, null);
+        StoreRequest sent = StoreRequest.of(http, "");  // the path gives the name, not Content-Disposition
         return new Files.Upload(new LazyBody(http), sent.length(),
-                new Label(sent.label().mediaType(), Optional.of(request.path().name())), MetadataHeaders.read(http),
+                sent.label().withFileName(request.path().name()), MetadataHeaders.read(http),
                 StorePreconditions.ofSha256(sent.condition().expected()), writeConcern(request), () -> admit(http));
     }
 

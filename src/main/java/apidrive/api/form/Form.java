@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import apidrive.api.http.Bodies;
+import apidrive.api.object.StoreRequest;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import jakarta.servlet.http.HttpServletRequest;
@@ -39,11 +40,12 @@ public final class Form {
 
     /**
      * Reads a JSON, URL-encoded or multipart body, up to its file. Fields after the file appear once its bytes have
-     * been read to the end. Throws MALFORMED, and TOO_LARGE if the fields exceed 64 KiB.
+     * been read to the end. Throws MALFORMED, UNSUPPORTED_MEDIA_TYPE, and TOO_LARGE above 64 KiB of fields.
      */
     public static Form read(HttpServletRequest request) {
+        StoreRequest.requireUnencoded(request);
         try {
-            return read(String.valueOf(request.getContentType()), request.getInputStream());
+            return read(String.valueOf(request.getHeader("Content-Type")), request.getInputStream());
         } catch (IOException e) {
             throw MALFORMED.because("the body is incomplete", e);
         }

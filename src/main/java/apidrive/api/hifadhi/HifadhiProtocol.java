@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.security.MessageDigest;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,7 +25,7 @@ import apidrive.wire.Document;
 import apidrive.wire.Format;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** Finds the route of a request, checks the key, and writes errors and CORS headers as Hifadhi does. */
+/** Finds the route of a request, checks the key, and writes errors as Hifadhi does. */
 final class HifadhiProtocol implements Protocol {
     private static final Pattern PATH = Pattern.compile("/api/v1/([^/]+)(/.*)?", Pattern.DOTALL);
     private static final Route LANDING_PAGE = new Route("GET", "", Route.Guard.PUBLIC, StatusRoutes::landingPage);
@@ -64,7 +63,7 @@ final class HifadhiProtocol implements Protocol {
     public Answer answer(HttpServletRequest http, String path) {
         Answer answer;
         try {
-            answer = withCors(dispatch(http, path));
+            answer = dispatch(http, path);
         } catch (IOException e) {
             answer = refusal(MALFORMED.because("the body is incomplete", e), http);
         } catch (RuntimeException e) {
@@ -79,8 +78,7 @@ final class HifadhiProtocol implements Protocol {
         Answer answer = cause instanceof HifadhiError refusal ? Answer.of(refusal.status())
                 : ProblemAnswers.of(cause, http);
         boolean isForClient = cause instanceof HifadhiError || cause instanceof ProblemException;
-        return withCors(Answers.withText(answer, isForClient ? Answers.escape(cause.getMessage())
-                : "Not available now"));
+        return Answers.withText(answer, isForClient ? Answers.escape(cause.getMessage()) : "Not available now");
     }
 
     private Answer dispatch(HttpServletRequest http, String path) throws IOException {
@@ -97,7 +95,7 @@ final class HifadhiProtocol implements Protocol {
                 return route.handler().answer(request);
             }
         }
-        Answer answer = method.equals("OPTIONS") ? preflight() : Answer.of(405).body(Format.JSON_TYPE,
+        Answer answer = method.equals("OPTIONS") ? Answers.ok("") : Answer.of(405).body(Format.JSON_TYPE,
                 Format.JSON.write(new Document().with("detail", "Method \"" + method + "\" not allowed.")));
         return answer.with("Allow", candidates.stream().map(Route::method)
                 .collect(Collectors.joining(", ", "", ", OPTIONS")));
@@ -139,17 +137,5 @@ final class HifadhiProtocol implements Protocol {
     private static boolean matches(Optional<NodeConfig.Key> secret, HifadhiRequest request) {
         return secret.flatMap(key -> request.header(ShardClient.KEY)
                 .filter(sent -> MessageDigest.isEqual(sent.getBytes(UTF_8), key.bytes()))).isPresent();
-    }
-
-    private static Answer preflight() {
-        return Answers.ok("").with("Access-Control-Allow-Methods", "DELETE, GET, OPTIONS, PATCH, POST, PUT")
-                .with("Access-Control-Allow-Headers",
-                        "accept, authorization, content-type, range, shard-key, x-csrftoken, x-requested-with")
-                .with("Access-Control-Max-Age", Duration.ofDays(1).toSeconds());
-    }
-
-    private static Answer withCors(Answer answer) {
-        return answer.with("Access-Control-Allow-Origin", "*")
-                .with("Access-Control-Expose-Headers", "Accept-Ranges, Content-Disposition, Content-Range, ETag");
     }
 }

@@ -9,7 +9,6 @@ import java.util.regex.Pattern;
 
 import apidrive.access.ClientAddresses;
 import apidrive.api.auth.Authenticator;
-import apidrive.api.files.FileUrl;
 import apidrive.api.form.Form;
 import apidrive.config.PublicAccess;
 import apidrive.directory.HifadhiSpace;
@@ -92,10 +91,9 @@ final class HifadhiRequest {
         return header(ShardClient.RELAYED).isPresent();
     }
 
-    /** The file at the end of the path. Containers would cut it off at a semicolon, so this reads the raw path. */
+    /** The file at the end of the path. */
     QueryString fileInPath() {
-        String uri = http.getRequestURI();
-        return QueryString.parse(FileUrl.decoded(uri.substring(uri.lastIndexOf('/') + 1)));
+        return QueryString.parse(path.substring(path.lastIndexOf('/') + 1));
     }
 
     QueryString fileInForm() {

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /** One range of bytes, both ends included (RFC 9110 §14). */
 public record ByteRange(int first, int last) {
-    private static final Pattern SINGLE = Pattern.compile("bytes *= *(\\d{0,18}) *- *(\\d{0,18})",
+    private static final Pattern SINGLE = Pattern.compile("bytes *= *+(\\d*) *- *(\\d*)",
             Pattern.CASE_INSENSITIVE);
 
     /**
@@ -27,15 +27,15 @@ public record ByteRange(int first, int last) {
         long first;
         long last = size - 1L;
         if (matcher.group(1).isEmpty()) {
-            long suffix = Long.parseLong(matcher.group(2));
+            long suffix = number(matcher.group(2));
             first = suffix == 0 ? size : Math.max(0, size - suffix);
         } else {
-            first = Long.parseLong(matcher.group(1));
+            first = number(matcher.group(1));
             if (!matcher.group(2).isEmpty()) {
-                if (Long.parseLong(matcher.group(2)) < first) {
+                if (number(matcher.group(2)) < first) {
                     return Optional.empty();
                 }
-                last = Math.min(last, Long.parseLong(matcher.group(2)));
+                last = Math.min(last, number(matcher.group(2)));
             }
         }
         if (first >= size) {
@@ -43,6 +43,15 @@ public record ByteRange(int first, int last) {
                     .with("Content-Range", "bytes */" + size);
         }
         return Optional.of(new ByteRange((int) first, (int) last));
+    }
+
+    /** Parses the digits of a range. A number of any length is valid (RFC 9110 §14.1.2), so large ones are capped. */
+    public static long number(String digits) {
+        try {
+            return Long.parseLong(digits);
+        } catch (NumberFormatException e) {
+            return Long.MAX_VALUE;
+        }
     }
 
     /** The value of Content-Range. */

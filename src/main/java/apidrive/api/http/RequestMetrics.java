@@ -49,7 +49,8 @@ public final class RequestMetrics implements ApplicationEventListener {
     /** Times a JAX-RS request. Event streams are skipped: they stay open, and would distort load and latency. */
     @Override
     public RequestEventListener onRequest(RequestEvent start) {
-        if (start.getContainerRequest().getAcceptableMediaTypes().contains(MediaType.SERVER_SENT_EVENTS_TYPE)) {
+        String accept = start.getContainerRequest().getHeaderString("Accept");  // not parsed: it may be malformed
+        if (accept != null && accept.contains(MediaType.SERVER_SENT_EVENTS)) {
             return null;
         }
         Exchange exchange = begin(start.getContainerRequest().getMethod());

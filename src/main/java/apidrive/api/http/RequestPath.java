@@ -5,7 +5,7 @@ import java.util.Set;
 
 import jakarta.servlet.http.HttpServletRequest;
 
-/** The path of a request below the context path, decoded by the container. */
+/** The decoded path of a request below the context path. */
 public final class RequestPath {
     private RequestPath() {
     }

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import apidrive.api.http.ByteRange;
+
 /** The Range field of a request (RFC 9110 §14). */
 public final class ByteRanges {
     /** Ranges in one answer. With more, the whole object is sent, which is cheaper than seeking. */
@@ -15,7 +17,7 @@ public final class ByteRanges {
     /** Ranges at most this many bytes apart are merged: about the size of a part's header. */
     static final long MERGE_GAP = 128;
     private static final Pattern UNIT = Pattern.compile("bytes[ \\t]*=(.*)", Pattern.CASE_INSENSITIVE);
-    private static final Pattern SPEC = Pattern.compile("(\\d{0,18})[ \\t]*-[ \\t]*(\\d{0,18})");
+    private static final Pattern SPEC = Pattern.compile("(\\d*)[ \\t]*-[ \\t]*(\\d*)");
 
     /** A range of bytes, both ends included. */
     public record Span(long first, long last) {
@@ -72,14 +74,14 @@ public final class ByteRanges {
     /** Returns null for an invalid range, and for a suffix of an empty object; the whole object is sent then. */
     private static Span span(String first, String last, long size) {
         if (first.isEmpty()) {
-            long suffix = Long.parseLong(last);
+            long suffix = ByteRange.number(last);
             if (size == 0 && suffix > 0) {
                 return null;
             }
             return new Span(suffix == 0 ? size : Math.max(0, size - suffix), size - 1);
         }
-        long from = Long.parseLong(first);
-        long to = last.isEmpty() ? Long.MAX_VALUE : Long.parseLong(last);
+        long from = ByteRange.number(first);
+        long to = last.isEmpty() ? Long.MAX_VALUE : ByteRange.number(last);
         return to < from ? null : new Span(from, Math.min(to, size - 1));
     }
 

@@ -1,6 +1,7 @@
 package apidrive.api.object;
 
 import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.problem.Problem.TOO_LARGE;
 
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
+import apidrive.wire.HeaderText;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
@@ -18,18 +20,26 @@ import jakarta.servlet.http.HttpServletRequest;
  */
 public final class MetadataHeaders {
     private static final String META = "apidrive-meta-";
+    // Percent-encoding can triple the size, and the result must fit into 32 KiB of headers together with a path.
+    private static final int MAX_BYTES = 4_096;
+    private static final int MAX_NAMES = 64;
 
     private MetadataHeaders() {
     }
 
-    /** The metadata that comes with a request; throws MALFORMED. */
+    /** The metadata that comes with a request; throws MALFORMED and TOO_LARGE. */
     public static Map<String, String> read(HttpServletRequest request) {
         Map<String, String> metadata = new HashMap<>();
         for (String field : Collections.list(request.getHeaderNames())) {
             String lower = field.toLowerCase(Locale.ROOT);
             if (lower.startsWith(META) && lower.length() > META.length()) {
-                metadata.put(lower.substring(META.length()), decode(request.getHeader(field)));
+                metadata.put(lower.substring(META.length()), decode(HeaderText.decode(request.getHeader(field))));
             }
+        }
+        int bytes = metadata.entrySet().stream()
+                .mapToInt(entry -> (entry.getKey() + entry.getValue()).getBytes(StandardCharsets.UTF_8).length).sum();
+        if (bytes > MAX_BYTES || metadata.size() > MAX_NAMES) {
+            throw TOO_LARGE.because("metadata has at most " + MAX_NAMES + " names and " + MAX_BYTES + " bytes");
         }
         return metadata;
     }

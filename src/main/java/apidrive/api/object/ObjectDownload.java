@@ -1,7 +1,5 @@
 package apidrive.api.object;
 
-import static apidrive.problem.Problem.PRECONDITION_FAILED;
-
 import java.net.URI;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -9,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import apidrive.api.http.Conditions;
 import apidrive.batch.Bulkhead;
 import apidrive.manifest.Label;
 import apidrive.manifest.StoredObject;
@@ -17,7 +16,6 @@ import apidrive.wire.ChunkId;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.EntityTag;
 import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
 
@@ -44,6 +42,7 @@ public final class ObjectDownload {
             boolean isDownload = download != null && !download.equals("false");
             Optional<String> fileName = Label.of(null, name).fileName();
             ContentHeaders.fields(object.label(), isDownload, fileName).forEach(answer::header);
+            object.label().headers().forEach(answer::header);
             return answer.tag(tag(object)).header("Accept-Ranges", "bytes")
                     .header(HttpHeaders.CACHE_CONTROL, CACHE_CONTROL)
                     .header(StoreRequest.REPR_DIGEST, "sha-256=:" + base64(object.digests().sha256())
@@ -52,9 +51,9 @@ public final class ObjectDownload {
     }
 
     /** Returns the answer to a GET. */
-    Response.ResponseBuilder get(OpenObject object, Options options, HttpServletRequest request, Request conditions) {
+    Response.ResponseBuilder get(OpenObject object, Options options, HttpServletRequest request) {
         EntityTag tag = tag(object.object());
-        Response.ResponseBuilder notModified = notModified(conditions, tag);
+        Response.ResponseBuilder notModified = notModified(request, tag);
         if (notModified != null) {
             return notModified;
         }
@@ -67,8 +66,8 @@ public final class ObjectDownload {
     }
 
     /** Returns the answer to a HEAD. */
-    Response.ResponseBuilder head(StoredObject object, Options options, Request conditions) {
-        Response.ResponseBuilder notModified = notModified(conditions, tag(object));
+    Response.ResponseBuilder head(StoredObject object, Options options, HttpServletRequest request) {
+        Response.ResponseBuilder notModified = notModified(request, tag(object));
         return notModified != null ? notModified
                 : options.describe(object, Response.ok()).header(HttpHeaders.CONTENT_LENGTH, object.size());
     }
@@ -84,13 +83,9 @@ public final class ObjectDownload {
     }
 
     /** Returns 304 if the client has these bytes, else null. Throws PRECONDITION_FAILED. */
-    private static Response.ResponseBuilder notModified(Request conditions, EntityTag tag) {
-        Response.ResponseBuilder notModified = conditions.evaluatePreconditions(tag);
-        if (notModified != null
-                && notModified.build().getStatus() == Response.Status.PRECONDITION_FAILED.getStatusCode()) {
-            throw PRECONDITION_FAILED.because("the object's tag is " + quoted(tag));
-        }
-        return notModified == null ? null : notModified.tag(tag).header(HttpHeaders.CACHE_CONTROL, CACHE_CONTROL);
+    private static Response.ResponseBuilder notModified(HttpServletRequest request, EntityTag tag) {
+        return Conditions.isNotModified(request, quoted(tag))
+                ? Response.notModified(tag).header(HttpHeaders.CACHE_CONTROL, CACHE_CONTROL) : null;
     }
 
     private static String quoted(EntityTag tag) {

@@ -44,7 +44,6 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
-import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
 
 /** Stores, returns and deletes objects of any size. */
@@ -99,9 +98,8 @@ public final class ObjectResource {
     @Path("{root}")
     @Produces(MediaType.WILDCARD)
     public Response get(@PathParam("root") String root, @QueryParam("download") String download,
-            @QueryParam("name") String name, @Context HttpServletRequest request, @Context Request conditions) {
-        return downloads.get(reader.open(root), new ObjectDownload.Options(download, name), request,
-                conditions).build();
+            @QueryParam("name") String name, @Context HttpServletRequest request) {
+        return downloads.get(reader.open(root), new ObjectDownload.Options(download, name), request).build();
     }
 
     /** Returns the headers that a GET without ranges would return. */
@@ -109,9 +107,9 @@ public final class ObjectResource {
     @Path("{root}")
     @Produces(MediaType.WILDCARD)
     public Response head(@PathParam("root") String root, @QueryParam("download") String download,
-            @QueryParam("name") String name, @Context Request conditions) {
+            @QueryParam("name") String name, @Context HttpServletRequest request) {
         return downloads.head(reader.open(root).object(), new ObjectDownload.Options(download, name),
-                conditions).build();
+                request).build();
     }
 
     /**

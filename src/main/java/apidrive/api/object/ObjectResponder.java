@@ -8,6 +8,8 @@ import apidrive.api.http.Answer;
 import apidrive.api.http.Conditions;
 import apidrive.api.http.HttpDate;
 import apidrive.batch.Bulkhead;
+import apidrive.directory.FileVersion;
+import apidrive.directory.Precondition;
 import apidrive.manifest.Label;
 import apidrive.manifest.StoredObject;
 import apidrive.object.read.OpenObject;
@@ -41,6 +43,7 @@ public final class ObjectResponder {
         Answer answer = withValidators(Answer.of(isHead ? 200 : ranges.status()), tag, changed)
                 .with("Accept-Ranges", "bytes");
         ContentHeaders.fields(label, false, Optional.empty()).forEach(answer::with);
+        object.object().label().headers().forEach(answer::with);
         fields.forEach(answer::with);
         if (isHead) {
             return answer.with("Content-Length", object.object().size());
@@ -49,8 +52,14 @@ public final class ObjectResponder {
         return answer.body(ranges::writeTo);
     }
 
+    /** Returns the conditions of a request that changes a file. They refer to the tag and date that reads send. */
+    public static Precondition precondition(HttpServletRequest request) {
+        return current -> Conditions.require(request, current.map(version -> tag(version.object())),
+                current.map(FileVersion::modifiedAt));
+    }
+
     /** The strong tag of an object's bytes, in its quotes. */
-    static String tag(StoredObject object) {
+    public static String tag(StoredObject object) {
         return '"' + object.digests().sha256() + '"';
     }
 

@@ -30,6 +30,9 @@ final class RangeResponse {
             Bulkhead downloadLimit) {
         long size = object.object().size();
         List<ByteRanges.Span> spans = rangeApplies ? ByteRanges.parse(request.getHeader("Range"), size) : List.of();
+        if (spans.size() > 1 && object.object().label().contentEncoding().isPresent()) {
+            spans = List.of();  // clients would try to decode the multipart body
+        }
         List<ByteRanges.Span> sent = spans.isEmpty() ? List.of(new ByteRanges.Span(0, size - 1)) : spans;
         Bulkhead.Permit permit = downloadLimit.acquire();
         try {

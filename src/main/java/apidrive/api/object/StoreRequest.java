@@ -4,6 +4,7 @@ import static apidrive.problem.Problem.MALFORMED;
 import static apidrive.problem.Problem.UNSUPPORTED_MEDIA_TYPE;
 
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import apidrive.manifest.Label;
 import apidrive.object.write.StorePreconditions;
 import apidrive.wire.Digest;
 import apidrive.wire.Disposition;
+import apidrive.wire.HeaderText;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
@@ -34,21 +36,30 @@ public record StoreRequest(Label label, StorePreconditions condition, long lengt
     public static StoreRequest of(HttpServletRequest request, String name) {
         Optional<String> fileName = Optional.ofNullable(name)
                 .or(() -> Optional.ofNullable(request.getHeader(HttpHeaders.CONTENT_DISPOSITION))
-                        .flatMap(Disposition::fileName));
+                        .map(HeaderText::decode).flatMap(Disposition::fileName));
         Label label = Label.of(request.getHeader(HttpHeaders.CONTENT_TYPE), fileName.orElse(null));
         requireWhole(request, label);
-        return new StoreRequest(label, condition(request), request.getContentLengthLong());
+        return new StoreRequest(withHeaders(label, request), condition(request), request.getContentLengthLong());
     }
 
-    /** Refuses partial bodies, and encoded or multipart ones, which would later be served as if they were plain. */
-    private static void requireWhole(HttpServletRequest request, Label label) {
-        if (label.plainType().equals(MediaType.MULTIPART_FORM_DATA)) {
-            throw UNSUPPORTED_MEDIA_TYPE.because("an object is stored as it is; send its raw bytes, not a form");
-        }
-        String encoding = request.getHeader(HttpHeaders.CONTENT_ENCODING);
-        if (encoding != null && !encoding.strip().equalsIgnoreCase("identity")) {
-            throw UNSUPPORTED_MEDIA_TYPE.because("an object is stored as it is; send it without Content-Encoding")
+    /** Adds the request's headers that are stored with its body, in every protocol. Throws MALFORMED. */
+    public static Label withHeaders(Label label, HttpServletRequest request) {
+        List<String> encodings = Collections.list(request.getHeaders(Label.CONTENT_ENCODING));
+        return label.withContentEncoding(String.join(", ", encodings));
+    }
+
+    /** Refuses a Content-Encoding where it cannot be stored: on a chunk, a form or a part of a file. */
+    public static void requireUnencoded(HttpServletRequest request) {
+        if (withHeaders(Label.NONE, request).contentEncoding().isPresent()) {
+            throw UNSUPPORTED_MEDIA_TYPE.because("only a whole file or object can have a Content-Encoding")
                     .with("Accept-Encoding", "identity");
+        }
+    }
+
+    /** Refuses a body that is not the object: a part of it, or a posted form that contains it. */
+    private static void requireWhole(HttpServletRequest request, Label label) {
+        if (request.getMethod().equals("POST") && label.plainType().equals(MediaType.MULTIPART_FORM_DATA)) {
+            throw UNSUPPORTED_MEDIA_TYPE.because("an object is stored as it is; send its raw bytes, not a form");
         }
         if (request.getHeader("Content-Range") != null) {
             throw MALFORMED.because("an object is stored whole; use /api/drive/upload to send it in parts");

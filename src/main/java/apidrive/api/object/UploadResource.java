@@ -12,6 +12,7 @@ import apidrive.api.auth.AuthHeaders;
 import apidrive.api.auth.Authenticator;
 import apidrive.api.http.HttpDate;
 import apidrive.api.http.StoreRateLimit;
+import apidrive.manifest.Label;
 import apidrive.object.upload.Checksum;
 import apidrive.object.upload.Upload;
 import apidrive.object.upload.UploadMetadata;
@@ -81,6 +82,7 @@ public final class UploadResource {
     @POST
     public Response create(InputStream body, @QueryParam("copies") String copies, @QueryParam("ack") String ack,
             @Context HttpServletRequest request) throws IOException {
+        StoreRequest.requireUnencoded(request);
         OptionalLong length = number(request, LENGTH);
         String defer = request.getHeader(DEFER);
         boolean isValid = defer == null ? length.isPresent() : length.isEmpty() && defer.strip().equals("1");
@@ -128,6 +130,7 @@ public final class UploadResource {
             // JAX-RS treats a missing media type as a wildcard
             throw UNSUPPORTED_MEDIA_TYPE.because("a part of an upload must have the media type " + PART);
         }
+        StoreRequest.requireUnencoded(request);
         long offset = number(request, OFFSET)
                 .orElseThrow(() -> MALFORMED.because("the field " + OFFSET + " is missing"));
         Upload upload = uploads.append(id, offset, number(request, LENGTH), body, request.getContentLengthLong(),
@@ -158,8 +161,7 @@ public final class UploadResource {
     }
 
     private static boolean isPart(HttpServletRequest request) {
-        return request.getContentType() != null
-                && request.getContentType().split(";")[0].strip().equalsIgnoreCase(PART);
+        return Label.of(request.getHeader(HttpHeaders.CONTENT_TYPE), null).plainType().equals(PART);
     }
 
     private static Optional<Checksum> checksum(HttpServletRequest request) {

@@ -68,19 +68,27 @@ public final class ProtocolFilter extends HttpFilter {
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         if (authenticator.publicAccess(request) == PublicAccess.NONE) {
-            response.setHeader("Vary", "Authorization, Cookie");  // a shared cache must not answer other clients
+            response.setHeader("Vary", "Origin, Authorization, Cookie");  // a cache must not answer other clients
         }
-        String path = RequestPath.of(request);
-        ProtocolGroup dedicated = ports.get(request.getLocalPort());
-        Optional<Route> route = dedicated == null
-                ? route(shared, request.getMethod(), path).or(() -> fallbackRoute(request, path))
-                : route(dedicated, request.getMethod(), path)
-                        .or(() -> Optional.of(new Route(last(dedicated.protocols()), path)));
+        Optional<Route> route = route(request);
         if (route.isEmpty()) {
             chain.doFilter(request, response);
         } else {
             answer(route.get(), request, response);
         }
+    }
+
+    /** Whether any origin may write. Only Hifadhi allows this, as the original does; its writes need a key. */
+    public boolean isOpenToAllOrigins(HttpServletRequest request) {
+        return route(request).filter(route -> route.protocol().name() == ProtocolName.HIFADHI).isPresent();
+    }
+
+    private Optional<Route> route(HttpServletRequest request) {
+        String path = RequestPath.of(request);
+        ProtocolGroup dedicated = ports.get(request.getLocalPort());
+        return dedicated == null ? route(shared, request.getMethod(), path).or(() -> fallbackRoute(request, path))
+                : route(dedicated, request.getMethod(), path)
+                        .or(() -> Optional.of(new Route(last(dedicated.protocols()), path)));
     }
 
     private void answer(Route route, HttpServletRequest request, HttpServletResponse response) throws IOException {

@@ -14,6 +14,7 @@ import apidrive.api.http.Answer;
 import apidrive.api.http.ClientAddressResolver;
 import apidrive.api.http.StoreRateLimit;
 import apidrive.api.object.ObjectResponder;
+import apidrive.api.object.StoreRequest;
 import apidrive.batch.Bulkhead;
 import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
@@ -84,12 +85,12 @@ public final class Blobs {
         services.writer().requireAllowed(request.getContentLengthLong(), condition);
         rateLimit.requireRemaining(request, ObjectWriter.chunks(Math.max(0, request.getContentLengthLong())));
         Files.Upload upload = new Files.Upload(request.getInputStream(), request.getContentLengthLong(),
-                Metadata.label(metadata), metadata, condition, services.chunks().writeConcern(null, null),
-                () -> rateLimit.admit(request));
+                StoreRequest.withHeaders(Metadata.label(metadata), request), metadata, condition,
+                services.chunks().writeConcern(null, null), () -> rateLimit.admit(request));
         WrittenVersion written = services.files().storePublic(upload, draft -> {
             FilePath path = path(id.orElse(draft.object().digests().sha1()));
-            return metadata.isEmpty() ? commitKeepingMetadata(path, caller(request), draft, Map.of())
-                    : services.directory().put(path, caller(request), Precondition.NONE, draft);
+            return metadata.isEmpty() ? commitKeepingMetadata(path, request, draft, draft)
+                    : services.directory().put(path, caller(request), ObjectResponder.precondition(request), draft);
         });
         StoredObject object = written.version().object();
         return new Stored(id.orElse(object.digests().sha1()), object.size());
@@ -135,31 +136,37 @@ public final class Blobs {
     }
 
     /**
-     * Writes a version with the metadata that the blob already has for the same bytes. If that is not
-     * {@code expected}, reads it and tries again, so that a concurrent upload does not lose its metadata.
+     * Writes a version with the metadata and encoding that the blob already has for the same bytes. If they are not
+     * those of {@code expected}, reads them and tries again, so that a concurrent upload does not lose them.
      */
-    private WrittenVersion commitKeepingMetadata(FilePath path, Caller caller, VersionDraft draft,
-            Map<String, String> expected) {
-        StoredObject sent = draft.object();
-        StoredObject typed = new StoredObject(sent.root(), sent.size(), sent.digests(), Metadata.label(expected));
+    private WrittenVersion commitKeepingMetadata(FilePath path, HttpServletRequest request, VersionDraft sent,
+            VersionDraft expected) {
+        Precondition ofClient = ObjectResponder.precondition(request);
         try {
-            return services.directory().put(path, caller, current -> {
-                if (!metadataToKeep(current, sent).equals(expected)) {
+            return services.directory().put(path, caller(request), current -> {
+                ofClient.require(current);
+                if (!withMetadataOf(current, sent).equals(expected)) {
                     throw PRECONDITION_FAILED.because("the blob has other metadata");
                 }
-            }, new VersionDraft(draft.content(), typed, draft.encrypted(), expected));
+            }, expected);
         } catch (ProblemException e) {
             if (e.problem() != PRECONDITION_FAILED) {
                 throw e;
             }
-            Map<String, String> actual = metadataToKeep(services.files().find(path, caller), sent);
-            return commitKeepingMetadata(path, caller, draft, actual);
+            Optional<FileVersion> current = services.files().find(path, caller(request));
+            ofClient.require(current);
+            return commitKeepingMetadata(path, request, sent, withMetadataOf(current, sent));
         }
     }
 
-    private static Map<String, String> metadataToKeep(Optional<FileVersion> current, StoredObject sent) {
-        return current.filter(file -> file.object().digests().equals(sent.digests())).map(FileVersion::metadata)
-                .orElse(Map.of());
+    private static VersionDraft withMetadataOf(Optional<FileVersion> current, VersionDraft sent) {
+        StoredObject bytes = sent.object();
+        return current.filter(file -> file.object().digests().equals(bytes.digests())).map(file -> {
+            Label label = file.object().label();
+            StoredObject labelled = new StoredObject(bytes.root(), bytes.size(), bytes.digests(),
+                    new Label(label.mediaType(), Optional.empty(), label.headers()));
+            return new VersionDraft(sent.content(), labelled, sent.encrypted(), file.metadata());
+        }).orElse(sent);
     }
 
     private Caller caller(HttpServletRequest request) {

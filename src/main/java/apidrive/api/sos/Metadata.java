@@ -2,8 +2,6 @@ package apidrive.api.sos;
 
 import static apidrive.problem.Problem.TOO_LARGE;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -14,7 +12,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 import apidrive.manifest.Label;
-import apidrive.problem.ProblemException;
+import apidrive.wire.HeaderText;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
@@ -24,10 +22,7 @@ import jakarta.servlet.http.HttpServletRequest;
 final class Metadata {
     /** The header field with the media type of the blob. */
     static final String MIME_TYPE = "X-Mime-Type";
-    /**
-     * The size limit for all names and values together. It is half of the container's limit for response headers,
-     * which leaves room for the other headers.
-     */
+    /** The size limit for all names and values together. They must fit into the headers of an answer. */
     static final int MAX_BYTES = 4_096;
     /** A field name in lower case. */
     private static final Pattern NAME = Pattern.compile("x-[!#$%&'*+.^_`|~0-9a-z-]+");
@@ -59,7 +54,7 @@ final class Metadata {
         Map<String, String> metadata = new TreeMap<>();
         int bytes = 0;
         for (String name : Collections.list(request.getHeaderNames())) {
-            String value = text(request.getHeader(name));
+            String value = HeaderText.decode(request.getHeader(name));
             if (isMetadata(name) && metadata.putIfAbsent(canonical(name), value) == null) {
                 bytes += (name + value).getBytes(StandardCharsets.UTF_8).length;
             }
@@ -83,24 +78,7 @@ final class Metadata {
 
     /** Returns the media type of the blob; {@link Label#NONE} if the client sent none, or an invalid one. */
     static Label label(Map<String, String> metadata) {
-        try {
-            return Label.of(metadata.get(MIME_TYPE), null);
-        } catch (ProblemException e) {
-            return Label.NONE;
-        }
-    }
-
-    /**
-     * Containers decode header fields as ISO 8859-1. Most clients send UTF-8, so a value that is valid UTF-8 is
-     * decoded again.
-     */
-    private static String text(String value) {
-        try {
-            return StandardCharsets.UTF_8.newDecoder()
-                    .decode(ByteBuffer.wrap(value.getBytes(StandardCharsets.ISO_8859_1))).toString();
-        } catch (CharacterCodingException e) {
-            return value;
-        }
+        return Label.of(metadata.get(MIME_TYPE), null);
     }
 
     /**

@@ -25,15 +25,20 @@ import apidrive.wire.Digest;
  * such a row; it sends the row with the chunk to the other nodes. Thread-safe.
  */
 public final class ObjectTable {
-    /** If clients store the same bytes again, the latest media type and file name win, unless both are absent. */
+    /**
+     * If clients store the same bytes again, the latest media type and file name win, unless both are absent. They
+     * cannot add an encoding, because a wrong one makes the object unreadable in browsers.
+     */
     private static final String SAVE = """
-            INSERT INTO apidrive.object (root, size, sha1, sha256, sha512, media_type, file_name)
-            SELECT * FROM unnest(?, ?, ?, ?, ?, ?, ?)
-                ON CONFLICT (root) DO UPDATE SET media_type = excluded.media_type, file_name = excluded.file_name
-             WHERE (object.media_type, object.file_name) IS DISTINCT FROM (excluded.media_type, excluded.file_name)
+            INSERT INTO apidrive.object (root, size, sha1, sha256, sha512, media_type, file_name, encoding)
+            SELECT * FROM unnest(?, ?, ?, ?, ?, ?, ?, ?)
+                ON CONFLICT (root) DO UPDATE SET media_type = excluded.media_type, file_name = excluded.file_name,
+                   encoding = CASE WHEN object.encoding = excluded.encoding THEN object.encoding END
+             WHERE (object.media_type, object.file_name, object.encoding)
+                   IS DISTINCT FROM (excluded.media_type, excluded.file_name, excluded.encoding)
               AND (excluded.media_type <> 'application/octet-stream' OR excluded.file_name IS NOT NULL)""";
     private static final String FIND = """
-            SELECT chunk.digest, object.size, sha1, sha256, sha512, media_type, file_name
+            SELECT chunk.digest, object.size, sha1, sha256, sha512, media_type, file_name, encoding
               FROM apidrive.object JOIN apidrive.chunk ON chunk.id = object.root
              WHERE %s""";
     private static final String BY_ROOT = FIND.formatted("root = ANY (?)");
@@ -55,7 +60,8 @@ public final class ObjectTable {
                 bytes(connection, stored, object -> object.digests().sha256()),
                 bytes(connection, stored, object -> object.digests().sha512()),
                 array(connection, "text", stored, object -> object.label().mediaType()),
-                array(connection, "text", stored, object -> object.label().fileName().orElse(null)));
+                array(connection, "text", stored, object -> object.label().fileName().orElse(null)),
+                array(connection, "text", stored, object -> object.label().contentEncoding().orElse(null)));
     }
 
     /** Returns the objects whose roots are among these chunks. */
@@ -84,7 +90,8 @@ public final class ObjectTable {
     private static StoredObject object(ResultSet row) throws SQLException {
         return new StoredObject(Digest.ofBytes(row.getBytes(1)), row.getLong(2),
                 ObjectDigests.of(row.getBytes(3), row.getBytes(4), row.getBytes(5)),
-                new Label(row.getString(6), Optional.ofNullable(row.getString(7))));
+                new Label(row.getString(6), Optional.ofNullable(row.getString(7)))
+                        .withContentEncoding(row.getString(8)));
     }
 
     private static Array array(Connection connection, String type, List<StoredObject> objects,

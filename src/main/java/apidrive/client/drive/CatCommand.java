@@ -13,7 +13,9 @@ import apidrive.client.http.Http;
 import apidrive.client.transfer.FileDigest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code cat}: writes files of the drive to standard output. */
 @Command(name = "cat", mixinStandardHelpOptions = true, footerHeading = "%nExample:%n",
@@ -28,6 +30,9 @@ public final class CatCommand implements Callable<Integer> {
     @Mixin
     private DriveOptions drive;
 
+    @Spec
+    private CommandSpec spec;
+
     @Override
     public Integer call() throws InterruptedException {
         try (Http http = drive.http()) {
@@ -36,11 +41,12 @@ public final class CatCommand implements Callable<Integer> {
         }
     }
 
-    private static void write(DrivePath path, DriveFiles files) throws IOException, InterruptedException {
+    private void write(DrivePath path, DriveFiles files) throws IOException, InterruptedException {
         DriveFile file = files.require(path);
         if (file.isFolder()) {
             throw new CommandFailure(ExitCode.FAILED, path + " is a folder; apidrive ls lists it");
         }
+        file.encodingNote().ifPresent(spec.commandLine().getErr()::println);
         MessageDigest sha256 = FileDigest.begin();
         new RemoteFileReader(files, RETRY_TIMEOUT).read(path, file, 0, bytes -> write(bytes, sha256));
         if (!FileDigest.finish(sha256).equals(file.sha256())) {

@@ -66,6 +66,7 @@ final class Download {
                     + "run the same command again");
         }
         copyPermissions(target, part);
+        file.encodingNote().ifPresent(progress::printNote);
         return Optional.of(part);
     }
 

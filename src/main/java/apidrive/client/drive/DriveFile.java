@@ -39,6 +39,12 @@ record DriveFile(Document document) {
         return !isFolder() && Files.size(local) == size() && FileDigest.of(local).equals(sha256());
     }
 
+    /** Returns a note for the user if the file has a Content-Encoding, which downloads do not decode. */
+    Optional<String> encodingNote() {
+        return document.text("ContentEncoding").map(encoding -> Table.printable(
+                name() + " was stored with Content-Encoding: " + encoding + "; its bytes are not decoded"));
+    }
+
     /** The headers that make a request fail if the file has other bytes by now. */
     Map<String, String> ifUnchanged() {
         return Map.of("If-Match", '"' + sha256() + '"');

@@ -266,6 +266,7 @@ final class DriveFiles {
         return new DriveFile(new Document().with("Name", path.name()).with("Kind", "file")
                 .with("Size", head.headers().firstValueAsLong("Content-Length").orElse(0))
                 .with("MediaType", head.headers().firstValue("Content-Type").orElse(null))
+                .with("ContentEncoding", head.headers().firstValue("Content-Encoding").orElse(null))
                 .with("ModifiedAt", modified.orElse(null))
                 .with("ETag", head.headers().firstValue("ETag").orElse(null)));
     }

@@ -173,7 +173,7 @@ final class ReplicaDecoder {
                 bytes(ObjectDigests.SHA512_BYTES));
         String mediaType = Label.of(text(), null).mediaType();
         return new ObjectFields(size, digests,
-                new Label(mediaType, Optional.of(text()).filter(name -> !name.isEmpty())));
+                new Label(mediaType, Optional.of(text()).filter(name -> !name.isEmpty())).withContentEncoding(text()));
     }
 
     private byte[] bytes(int length) {

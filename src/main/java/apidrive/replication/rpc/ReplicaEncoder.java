@@ -156,6 +156,7 @@ final class ReplicaEncoder {
         bytes.writeBytes(hex.parseHex(object.digests().sha512()));
         text(object.label().mediaType());
         text(object.label().fileName().orElse(""));
+        text(object.label().contentEncoding().orElse(""));
     }
 
     private ReplicaEncoder data(byte[] data) {

@@ -17,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** DT-4: reading the metadata of files, including malicious ones. */
 @Timeout(120)
@@ -136,6 +138,11 @@ class MediaMetadataIT {
         assertThat(answer.body().length).isLessThan(100_000);
         assertThat(tempFolders()).isEqualTo(before);
         assertThat(web.call("GET", "/" + hash, null).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void a_probe_that_times_out_yields_no_metadata(@TempDir Path folder) throws Exception {
+        assertThat(MediaMetadata.run(folder, folder.resolve("file"), "a.png", Duration.ofMillis(5))).isEmpty();
     }
 
     @Test

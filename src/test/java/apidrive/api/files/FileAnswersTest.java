@@ -39,7 +39,7 @@ class FileAnswersTest {
         List<HttpResponse<byte[]>> answers = List.of(call("PUT", "a/new", DATA), call("PUT", "a/new", DATA),
                 web.call("PUT", path("a/new"), DATA), call("PUT", "a/c/", null),
                 call("PUT", "a/c/", null), call("PUT", "a/linked?root=" + root, null), call("PUT", "a/../b", DATA),
-                call("PUT", "a/b", DATA, "If-None-Match", "*"), call("PUT", "a/b", DATA, "Content-Encoding", "gzip"),
+                call("PUT", "a/b", DATA, "If-None-Match", "*"), call("PUT", "a/z", DATA, "Content-Encoding", "gzip"),
                 call("PUT", "a/b", DATA, "Content-Digest", "sha-256=:" + "A".repeat(43) + "=:"),
                 call("GET", "a/b", null), call("GET", "a/b", null, "Range", "bytes=0-1"),
                 call("GET", "a/b", null, "Range", "bytes=9-"),

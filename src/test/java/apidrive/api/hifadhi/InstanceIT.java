@@ -268,12 +268,14 @@ class InstanceIT {
     @Test
     void hf_33_browsers_of_any_origin_may_send_the_key() {
         HttpResponse<byte[]> preflight = instance.web()
-                .call("OPTIONS", API + "store", null, "Origin", "http://a.test");
+                .call("OPTIONS", API + "store", null, "Origin", "http://a.test",
+                        "Access-Control-Request-Method", "POST", "Access-Control-Request-Headers", "shard-key");
 
         assertThat(summary(preflight)).isEqualTo("200 ");
         assertThat(Web.header(preflight, "Access-Control-Allow-Headers")).contains("shard-key");
         assertThat(Web.header(preflight, "Access-Control-Max-Age")).isEqualTo("86400");
-        assertThat(instance.header("stream/Kalahari@no", "Access-Control-Allow-Origin")).isEqualTo("*");
+        assertThat(Web.header(instance.web().call("POST", API + "store", null, "Origin", "http://a.test"),
+                "Access-Control-Allow-Origin")).isEqualTo("*");
     }
 
     @Test

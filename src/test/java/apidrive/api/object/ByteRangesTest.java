@@ -35,7 +35,7 @@ class ByteRangesTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "bytes", "bytes=", "bytes=9-1", "bytes=a-b", "bytes=-", "items=0-1", "bytes=0-1;2-3",
             "bytes=0-1,x",
-        "bytes=--5", "bytes=0x1-2", "bytes=9999999999999999999-"})
+        "bytes=--5", "bytes=0x1-2"})
     void an_invalid_range_selects_the_whole_object(String field) {
         assertThat(ByteRanges.parse(field, 10_000)).isEmpty();
     }

@@ -56,13 +56,11 @@ class NamesTest {
     }
 
     @Test
-    void accepts_a_missing_name_and_refuses_other_charsets() {
+    void accepts_a_missing_name_and_other_charsets() {
         assertThat(Disposition.fileName("attachment")).isEmpty();
         assertThat(Disposition.of(true, Optional.empty())).isEqualTo("attachment");
-        assertThatThrownBy(() -> Disposition.fileName("attachment; filename*=iso-8859-1''%e4"))
-                .isInstanceOf(ProblemException.class);
-        assertThatThrownBy(() -> Disposition.fileName("attachment; filename*=utf-8''%e4"))
-                .isInstanceOf(ProblemException.class);
+        assertThat(Disposition.fileName("attachment; filename*=iso-8859-1''%e4")).contains("ä");
+        assertThat(Disposition.fileName("attachment; filename*=koi8-r''%e4; filename=d")).contains("d");
     }
 
     @Test
@@ -85,8 +83,8 @@ class NamesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"text", "text/", "text/html\r\nX: y", "a/b;c", "a b/c", "text/html; a=\"b"})
-    void refuses_invalid_media_types(String type) {
-        assertThatThrownBy(() -> Label.of(type, null)).isInstanceOf(ProblemException.class);
+    void drops_the_invalid_parts_of_media_types(String type) {
+        assertThat(Label.of(type, null).mediaType()).isEqualTo(type.contains(";") ? type.split(";")[0] : Label.OCTETS);
     }
 
     @ParameterizedTest

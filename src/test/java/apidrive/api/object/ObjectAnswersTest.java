@@ -42,7 +42,8 @@ class ObjectAnswersTest {
         Set<String> answered = new TreeSet<>();
         Stream.of(web.call("PUT", OBJECT, data), web.call("POST", OBJECT, data),
                 web.call("PUT", OBJECT, data, "If-None-Match", tag),
-                web.call("PUT", OBJECT, data, "Content-Encoding", "gzip"),
+                web.call("PUT", OBJECT, new byte[7], "Content-Encoding", "gzip"),
+                web.call("POST", OBJECT, data, "Content-Type", "multipart/form-data; boundary=a"),
                 web.call("PUT", OBJECT, data, "Content-Range", "bytes 0-9/10"),
                 web.call("PUT", OBJECT, data, "Content-Digest",
                         "sha-256=:A5BYxvLAy0ksUzsKTRTvd8wPeKvMztUofYShogEc+4E=:"),

@@ -388,13 +388,8 @@ class ObjectTest {
     }
 
     @Test
-    void refuses_encoded_partial_and_malformed_uploads() {
-        HttpResponse<byte[]> encoded = web.call("PUT", PATH, new byte[3], "Content-Encoding", "gzip");
-
-        assertThat(problem(encoded)).isEqualTo("unsupported-media-type");
-        assertThat(header(encoded, "Accept-Encoding")).isEqualTo("identity");
+    void refuses_partial_and_malformed_uploads() {
         assertThat(problem(web.call("PUT", PATH, new byte[3], "Content-Range", "bytes 3-5/6"))).isEqualTo("malformed");
-        assertThat(web.call("PUT", PATH, new byte[3], "Content-Type", "nonsense").statusCode()).isEqualTo(400);
         assertThat(problem(web.call("PUT", PATH + "?copies=9", new byte[3]))).isEqualTo("malformed");
     }
 

@@ -1,5 +1,6 @@
 package apidrive.api.object;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -10,6 +11,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
+import java.util.zip.GZIPOutputStream;
 
 import apidrive.TestNode;
 import apidrive.wire.Document;
@@ -65,6 +67,14 @@ public final class Web {
     /** Returns the problem type of an answer. */
     public static String problem(HttpResponse<byte[]> answer) {
         return document(answer).text("type").orElseThrow().substring("urn:apidrive:problem:".length());
+    }
+
+    public static byte[] gzip(byte[] bytes) throws IOException {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+            out.write(bytes);
+        }
+        return packed.toByteArray();
     }
 
     public static byte[] random(int size) {

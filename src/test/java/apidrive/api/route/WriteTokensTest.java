@@ -52,7 +52,7 @@ class WriteTokensTest {
 
     @BeforeAll
     static void start() {
-        node = TestNode.start(Map.of("public-access", "read"));
+        node = TestNode.start(Map.of("public-access", "read", "cors-origins", "*"));
         web = new Web(node);
         admin = new AdminCaller(node).signedIn();
         writer = admin.token("writer");

@@ -5,14 +5,14 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
 /** Sends a request over a plain socket, so that no HTTP library changes its bytes. */
-final class Raw {
+public final class Raw {
     private static final int TIMEOUT_MILLIS = 20_000;
 
     private Raw() {
     }
 
     /** Returns everything that the server sends until it closes the connection, one character for each byte. */
-    static String exchange(int port, String request) throws IOException {
+    public static String exchange(int port, String request) throws IOException {
         try (Socket socket = new Socket("127.0.0.1", port)) {
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));

@@ -18,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import apidrive.api.account.Person;
+import apidrive.api.object.Web;
 import apidrive.wire.Format;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -113,6 +114,15 @@ class ViewPageIT extends PageFixture {
         browser.click("Delete");
         browser.awaitText("This folder is empty");
         assertThat(mara.status("GET", sunset)).isEqualTo(404);
+    }
+
+    @Test
+    void shows_the_beginning_of_a_text_with_content_encoding() throws Exception {
+        view(new Web(node).store(Web.gzip("ä".repeat(100_000).getBytes(UTF_8)), "Content-Type", "text/plain",
+                "Content-Encoding", "gzip"));
+
+        assertThat(browser.find("#stage pre").getDomProperty("textContent").length()).isEqualTo(32_768);
+        assertThat(browser.find("#stage p").getText()).startsWith("This is only the beginning.");
     }
 
     @Test

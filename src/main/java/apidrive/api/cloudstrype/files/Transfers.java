@@ -8,6 +8,8 @@ import java.util.function.Supplier;
 import apidrive.api.cloudstrype.Call;
 import apidrive.api.http.Answer;
 import apidrive.api.object.ContentHeaders;
+import apidrive.api.object.ObjectResponder;
+import apidrive.api.object.StoreRequest;
 import apidrive.directory.EntryDetails;
 import apidrive.directory.FilePath;
 import apidrive.drive.Files;
@@ -21,7 +23,10 @@ record Transfers(FilesProtocol.Parts parts) {
     /** Writes a file, or a new version of it. */
     EntryDetails upload(Call call, FilePath path, UploadBody body) throws IOException {
         // The precondition runs again at commit, when the form fields that follow the file have been read.
-        parts.files().put(path, call.caller(), current -> body.checkFields(), content(call, body, path.name()));
+        parts.files().put(path, call.caller(), current -> {
+            body.checkFields();
+            ObjectResponder.precondition(call.request()).require(current);
+        }, content(call, body, path.name()));
         return parts.catalog().get(path, call.caller());
     }
 
@@ -54,7 +59,8 @@ record Transfers(FilesProtocol.Parts parts) {
 
     private Files.Upload content(Call call, UploadBody body, String name) {
         WriteConcern writeConcern = parts.chunks().writeConcern(body.durability().copies().orElse(null), null);
-        return new Files.Upload(body.bytes(), -1, new Label(body.mediaType(name), Optional.empty()), Map.of(),
+        Label label = StoreRequest.withHeaders(new Label(body.mediaType(name), Optional.empty()), call.request());
+        return new Files.Upload(body.bytes(), -1, label, Map.of(),
                 StorePreconditions.NONE, writeConcern, () -> parts.rateLimit().admit(call.request()));
     }
 }

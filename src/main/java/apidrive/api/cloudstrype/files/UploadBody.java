@@ -56,7 +56,7 @@ final class UploadBody {
     /** Reads a multipart form, or takes any other body as the bytes. */
     static UploadBody multipartOrRaw(Call call) throws IOException {
         HttpServletRequest request = call.request();
-        if (String.valueOf(request.getContentType()).toLowerCase(Locale.ROOT).startsWith("multipart/")) {
+        if (String.valueOf(request.getHeader("Content-Type")).toLowerCase(Locale.ROOT).startsWith("multipart/")) {
             return multipart(call);
         }
         Label label = StoreRequest.of(request, null).label();
