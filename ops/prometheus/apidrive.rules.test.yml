@@ -467,3 +467,18 @@ tests:
             exp_annotations:
               summary: The replication status of empty is 1m 40s old
               action: "Alerts about copies use stale data. Check the job replication-status on the admin page, and the log; PostgreSQL may just be busy."
+
+  - name: a disk that is nearly full
+    interval: 1m
+    input_series:
+      - series: apidrive_disk_low{job="apidrive", instance="a", node="a"}
+        values: 0x4 1x5
+    alert_rule_test:
+      - {eval_time: 4m, alertname: ApiDriveDiskLow}
+      - eval_time: 9m
+        alertname: ApiDriveDiskLow
+        exp_alerts:
+          - exp_labels: {job: apidrive, node: a, severity: page}
+            exp_annotations:
+              summary: The disk of a is full or nearly full
+              action: "Delete files and empty the trash, or give the database more disk space. Never delete files of PostgreSQL."

@@ -113,6 +113,14 @@ groups:
           summary: "{{ $labels.node }} has no free slot: new chunks are answered 507"
           action: "Raise APIDRIVE_SLOTS if the disk has room, or add a node. Reads and expiry continue."
 
+      - alert: ApiDriveDiskLow
+        expr: max by (job, node) (apidrive_disk_low{job="apidrive"} == 1)
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "The disk of {{ $labels.node }} is full or nearly full"
+          action: "Delete files and empty the trash, or give the database more disk space. Never delete files of PostgreSQL."
+
       - alert: ApiDriveChunksDamaged
         expr: increase(apidrive_chunks_damaged_total{job="apidrive"}[1h]) > 0
         labels: {severity: page}

@@ -55,6 +55,7 @@ import apidrive.object.check.TreeCheck;
 import apidrive.object.check.TreeFindings;
 import apidrive.object.read.ObjectReader;
 import apidrive.sql.Database;
+import apidrive.sql.Disk;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,6 +69,7 @@ final class AdminModule implements AutoCloseable {
     private final NodeConfig config;
     private final NodeResource.Identity identity;
     private final Database database;
+    private final Disk disk;
     private final Database directory;
     private final StorageModules storage;
     private final JobRunner jobs;
@@ -83,6 +85,7 @@ final class AdminModule implements AutoCloseable {
         this.identity =
                 new NodeResource.Identity(storage.network().membership().id(), config.url(), config.zone(), version);
         this.database = context.database();
+        this.disk = context.disk();
         this.directory = context.directoryDatabase();
         this.storage = storage;
         this.jobs = jobs;
@@ -128,7 +131,8 @@ final class AdminModule implements AutoCloseable {
                 new NodeAdminResource(identity, startedAt, config.settings(), storage.local().service(), table,
                         storage.network().membership()),
                 new StorageResource(new NetworkCapacity(storage.network().membership(), storage.local().service(),
-                        config.network().copies()), database, storage.objects().pins(), storage.network().dumps()),
+                        config.network().copies()), database, storage.objects().pins(), storage.network().dumps(),
+                        disk),
                 new HistoryResource(history),
                 new JobResource(jobs, audit),
                 new ClientResource(database, traffic.quota(), traffic.limits(), audit, clock),

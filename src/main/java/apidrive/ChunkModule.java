@@ -5,6 +5,7 @@ import apidrive.chunk.Lease;
 import apidrive.chunk.LeaseClock;
 import apidrive.chunk.postgres.DeferredDeleteJob;
 import apidrive.chunk.postgres.DeferredDeletes;
+import apidrive.chunk.postgres.DiskSpaceJob;
 import apidrive.chunk.postgres.PartitionSweepJob;
 import apidrive.chunk.postgres.PostgresBlockList;
 import apidrive.chunk.postgres.PostgresChunkStore;
@@ -12,10 +13,12 @@ import apidrive.chunk.postgres.PostgresInventory;
 import apidrive.config.NodeConfig;
 import apidrive.job.JobRunner;
 import apidrive.sql.Database;
+import apidrive.sql.Disk;
 
 /** The part of a node that stores chunks in its own database. It knows nothing about peers. */
 final class ChunkModule implements AutoCloseable {
     private final Database database;
+    private final Disk disk;
     private final LeaseClock clock;
     private final Lease lease;
     private final PostgresChunkStore store;
@@ -26,9 +29,10 @@ final class ChunkModule implements AutoCloseable {
     ChunkModule(NodeContext context) {
         NodeConfig config = context.config();
         this.database = context.database();
+        this.disk = context.disk();
         this.clock = context.leaseClock();
         this.lease = new Lease(config.chunks().lifetime());
-        this.store = new PostgresChunkStore(database, config.chunks().slots(), lease);
+        this.store = new PostgresChunkStore(database, disk, config.chunks().slots(), lease);
         store.createPartitionsAhead(clock.instant());
         this.inventory = new PostgresInventory(database);
         this.blocks = new PostgresBlockList(database);
@@ -59,7 +63,8 @@ final class ChunkModule implements AutoCloseable {
     void start(JobRunner jobs) {
         jobs.start(new PartitionSweepJob(store, lease), clock);
         jobs.start(blocks, clock);
-        jobs.start(new DeferredDeleteJob(new DeferredDeletes(database)));
+        jobs.start(new DeferredDeleteJob(new DeferredDeletes(database), disk));
+        jobs.start(new DiskSpaceJob(disk));
         jobs.start(service.renewals(), clock);
     }
 

@@ -69,7 +69,6 @@ public final class Node implements AutoCloseable {
     private final Set<Object> resources;
     private final List<ApiServlet> servlets;
     private final List<Filter> filters;
-    private final Thread atExit = new Thread(this::stop, "apidrive-exit");
     private boolean stopped;
 
     /**
@@ -127,38 +126,12 @@ public final class Node implements AutoCloseable {
         return resources;
     }
 
-    /** Stops the jobs, flushes pending data, and closes the database. Further calls do nothing. */
+    /**
+     * Stops the jobs, flushes pending data, and closes the database. Further calls do nothing. The container calls
+     * this after the last request; a shutdown hook would stop the node while requests still run.
+     */
     @Override
-    public void close() {
-        try {
-            Runtime.getRuntime().removeShutdownHook(atExit);
-        } catch (IllegalStateException e) {
-            LOG.debug("the process is ending; its hook stops the node as well");
-        }
-        stop();
-    }
-
-    private void startBackgroundWork() {
-        NodeConfig config = context.config();
-        chunks.start(jobs);
-        jobs.start(traffic.quota());
-        jobs.start(new ClockJob(context.clock(), context.leaseClock()));
-        jobs.start(network.membership().persister());
-        replication.start(jobs);
-        objects.start(jobs);
-        drive.start(jobs);
-        admin.start();
-        registerMetrics(config);
-        network.membership().start();
-        Thread warmUp = new Thread(Digest::warmUp, "apidrive-warm-up");
-        warmUp.setDaemon(true);
-        warmUp.start();
-        Runtime.getRuntime().addShutdownHook(atExit);
-        LOG.info("node started version={} url={} slots={} lifetime={}", version, config.url(),
-                config.chunks().slots(), config.chunks().lifetime());
-    }
-
-    private synchronized void stop() {
+    public synchronized void close() {
         if (!stopped) {
             stopped = true;
             admin.close();
@@ -182,6 +155,25 @@ public final class Node implements AutoCloseable {
         }
     }
 
+    private void startBackgroundWork() {
+        NodeConfig config = context.config();
+        chunks.start(jobs);
+        jobs.start(traffic.quota());
+        jobs.start(new ClockJob(context.clock(), context.leaseClock()));
+        jobs.start(network.membership().persister());
+        replication.start(jobs);
+        objects.start(jobs);
+        drive.start(jobs);
+        admin.start();
+        registerMetrics(config);
+        network.membership().start();
+        Thread warmUp = new Thread(Digest::warmUp, "apidrive-warm-up");
+        warmUp.setDaemon(true);
+        warmUp.start();
+        LOG.info("node started version={} url={} slots={} lifetime={}", version, config.url(),
+                config.chunks().slots(), config.chunks().lifetime());
+    }
+
     private Readiness createReadiness() {
         Map<String, BooleanSupplier> checks = new LinkedHashMap<>();
         checks.put("Database", () -> context.database()
@@ -201,7 +193,7 @@ public final class Node implements AutoCloseable {
                 new ServersResource(network.membership(), chunks.service(), load, context.clock()),
                 new NetworkInfoResource(settings.name(), settings.partitionBits(), settings.copies(), settings.ack(),
                         network.isClosed()),
-                new HealthResource(readiness, context.metrics())));
+                new HealthResource(readiness, context.disk(), context.metrics())));
         all.addAll(admin.resources(access.authenticator(), traffic, drive));
         all.addAll(objects.resources());
         all.addAll(access.resources(context.directoryDatabase(), drive.directory()));
@@ -238,6 +230,7 @@ public final class Node implements AutoCloseable {
     private void registerMetrics(NodeConfig config) {
         metrics.registerProcess();
         metrics.registerSlots(config.chunks().slots(), chunks.service());
+        metrics.registerDisk(context.disk());
         metrics.registerMembership(network.membership());
         metrics.registerReplication(replication, context.leaseClock());
         metrics.registerObjects(objects);

@@ -4,6 +4,8 @@ import apidrive.chunk.LeaseClock;
 import apidrive.config.NodeConfig;
 import apidrive.sql.Database;
 import apidrive.sql.DatabaseClock;
+import apidrive.sql.Disk;
+import apidrive.sql.ExternalDisk;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 
@@ -12,15 +14,17 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
  *
  * @param database          this node's own database
  * @param directoryDatabase the database with the directory; the same as {@code database} unless the settings name one
+ * @param disk              the disk of {@code database}
  * @param clock             real time, the same for all WARs on this database
  * @param leaseClock        the node's running time, in which leases expire
  */
-record NodeContext(NodeConfig config, Database database, Database directoryDatabase, DatabaseClock clock,
+record NodeContext(NodeConfig config, Database database, Database directoryDatabase, Disk disk, DatabaseClock clock,
         LeaseClock leaseClock, PrometheusMeterRegistry metrics) {
 
     static NodeContext create(NodeConfig config, NodeDatabase pools) {
         Database database = new Database(pools.runner());
-        return new NodeContext(config, database, new Database(pools.directory()), new DatabaseClock(database),
-                new LeaseClock(database), new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
+        return new NodeContext(config, database, new Database(pools.directory()),
+                pools.disk().orElseGet(ExternalDisk::new), new DatabaseClock(database), new LeaseClock(database),
+                new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
     }
 }

@@ -7,19 +7,17 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
-
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import javax.sql.DataSource;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
+import apidrive.config.NodeConfig;
+import apidrive.sql.Disk;
+import apidrive.sql.EmbeddedDatabase;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-
-import apidrive.config.NodeConfig;
-import apidrive.sql.EmbeddedDatabase;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The connection pools of a node. It uses the database in the settings, or else the container's {@code jdbc/apidrive}
@@ -105,6 +103,11 @@ final class NodeDatabase implements AutoCloseable {
     /** Connections to the directory's database. The node still serves chunks and objects while it is down. */
     DataSource directory() {
         return directory;
+    }
+
+    /** The disk of the embedded PostgreSQL; empty if the database is external. */
+    Optional<Disk> disk() {
+        return embedded.map(EmbeddedDatabase::disk);
     }
 
     /** Closes the owner's connections, which are not needed after the migration. */

@@ -13,6 +13,7 @@ import apidrive.peer.Membership;
 import apidrive.peer.member.ObservedState;
 import apidrive.peer.member.RejectionReason;
 import apidrive.replication.repair.RepairJobs;
+import apidrive.sql.Disk;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -52,6 +53,13 @@ final class NodeMetrics implements AutoCloseable {
     void registerSlots(long offered, ChunkService chunks) {
         gauge("apidrive.slots.offered", "Capacity of this node in chunks", () -> offered);
         databaseGauge("apidrive.slots.used", "Chunks stored on this node", () -> chunks.slots().used());
+    }
+
+    void registerDisk(Disk disk) {
+        Gauge.builder("apidrive.disk.room", () -> disk.room().map(Long::doubleValue).orElse(Double.NaN))
+                .baseUnit("bytes").description("Disk space that uploads may still use").register(registry);
+        gauge("apidrive.disk.low", "1 if the disk of the database is full or nearly full, otherwise 0",
+                () -> disk.state().isLowOrFull() ? 1 : 0);
     }
 
     void registerMembership(Membership membership) {

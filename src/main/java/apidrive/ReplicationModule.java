@@ -1,12 +1,14 @@
 package apidrive;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
 
@@ -43,6 +45,9 @@ import apidrive.replication.status.ReplicationStatusTable;
 import apidrive.replication.write.ReplicatedWriter;
 import apidrive.replication.write.WriteConcern;
 import apidrive.sql.Database;
+import apidrive.sql.Disk;
+import apidrive.wire.Chunk;
+import apidrive.wire.ChunkId;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 
@@ -96,8 +101,13 @@ final class ReplicationModule implements AutoCloseable {
             membership.requireNoSuccessor(peer);  // a node that was replaced must not release pins
             return peers.replicaStore(peer);
         };
-        this.releaseJob = new PinReleaseJob(releases, network, receivers, localChunks::evict,
-                () -> isLowOnSpace(localChunks.slots()), context.clock(), clock, calls);
+        Disk disk = context.disk();
+        Consumer<Collection<ChunkId>> onDeleted = ids -> {
+            localChunks.evict(ids);
+            disk.recordChange((long) ids.size() * Chunk.MAX_BYTES);
+        };
+        this.releaseJob = new PinReleaseJob(releases, network, receivers, onDeleted,
+                () -> isLowOnSpace(localChunks.slots(), disk), context.clock(), clock, calls);
         this.collector = new PinCollectorJob(network, peers, new PostgresPins(database), releaseJob,
                 repair.heal()::pollMissedRelease);
         this.replicaStore = new LocalReplicaStore(localChunks, network, queue, releaseJob, lease, clock);
@@ -159,8 +169,8 @@ final class ReplicationModule implements AutoCloseable {
         calls.shutdownNow();
     }
 
-    private static boolean isLowOnSpace(Slots slots) {
-        return slots.free() * LOW_SPACE_DIVISOR < slots.total();
+    private static boolean isLowOnSpace(Slots slots, Disk disk) {
+        return slots.free() * LOW_SPACE_DIVISOR < slots.total() || disk.state().isLowOrFull();
     }
 
     private void publish(ReplicationStatus replicationStatus) {

@@ -30,6 +30,7 @@ export function problemsOf({ here, repair, storage, servers = [], jobs = [], spa
   return [
     failures.length > 0 && unchecked(failures, tools),
     storage?.DamagedChunks > 0 && damaged(storage.DamagedChunks),
+    ['low', 'full'].includes(storage?.Disk) && diskFull(storage.Disk === 'low' ? 'nearly full' : 'full', tools),
     ...away.map((server) => serverAway(server, away.length, tools)),
     here && repair && copies(repair, here),
     ...servers.filter(({ State, Slots }) => State === 'active' && isNearlyFull(Slots.Used, Slots.Total))
@@ -71,6 +72,13 @@ const damaged = (chunks) => ({
   text: 'A good copy on another server replaces a damaged one. If there is none, “apidrive fsck” names the files '
     + 'to upload again.',
   actions: [['Show repairs', '#partitions']],
+});
+
+const diskFull = (level, tools) => ({
+  key: 'disk', state: `disk ${level}`, title: `The disk of this server is ${level}`,
+  text: 'A server with a full disk refuses uploads. Delete files and empty the trash, or give its database more '
+    + 'disk space.',
+  actions: [['Show files', '#files'], ['Free deleted files', () => freeDeleted(tools)]],
 });
 
 const serverAway = (server, all, tools) => ({

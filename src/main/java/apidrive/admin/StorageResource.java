@@ -7,6 +7,7 @@ import apidrive.api.hifadhi.Capacity;
 import apidrive.directory.dump.DumpList;
 import apidrive.object.ObjectPins;
 import apidrive.sql.Database;
+import apidrive.sql.Disk;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import jakarta.ws.rs.GET;
@@ -23,13 +24,16 @@ public final class StorageResource {
     private final CachedQuery<Long> uploads;
     private final DumpList dumps;
     private final DatabaseStatistics statistics;
+    private final Disk disk;
 
-    public StorageResource(Supplier<Capacity> capacity, Database database, ObjectPins pins, DumpList dumps) {
+    public StorageResource(Supplier<Capacity> capacity, Database database, ObjectPins pins, DumpList dumps,
+            Disk disk) {
         this.capacity = capacity;
         this.damaged = new CachedQuery<>(new ChunkTable(database)::countDamaged);
         this.uploads = new CachedQuery<>(pins::countUploads);
         this.dumps = dumps;
         this.statistics = new DatabaseStatistics(database);
+        this.disk = disk;
     }
 
     @GET
@@ -38,6 +42,6 @@ public final class StorageResource {
         return new Document().with("TotalBytes", room.total()).with("UsedBytes", room.total() - room.free())
                 .with("DamagedChunks", damaged.result()).with("Uploads", uploads.result())
                 .with("DumpedAt", dumps.lastStoredAt().orElse(null))
-                .with("UnsafeSettings", statistics.unsafeSettings());
+                .with("UnsafeSettings", statistics.unsafeSettings()).with("Disk", disk.state().text());
     }
 }

@@ -24,7 +24,8 @@ public final class ChunkProblems {
             case ID_TAKEN -> "different bytes are stored under the id " + id;
             case CHUNK_BLOCKED -> "an administrator blocked chunk " + id;
             case OBJECT_DELETED -> "the object that chunk " + id + " is stored for was deleted";
-            case NO_FREE_SLOT -> "every slot of this node is taken; see /api/drive/servers for others";
+            case NO_FREE_SLOT -> "the slots or the disk of this node are full; delete files and empty the trash, "
+                    + "or see /api/drive/servers for other nodes";
             default -> "chunk " + id + " was refused";
         });
     }

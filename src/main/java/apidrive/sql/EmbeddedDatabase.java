@@ -43,11 +43,13 @@ public final class EmbeddedDatabase implements AutoCloseable {
     private final EmbeddedServer server;
     private final FileChannel lockFile;
     private final Properties passwords;
+    private final Disk disk;
 
     private EmbeddedDatabase(EmbeddedServer server, FileChannel lockFile, Properties passwords) {
         this.server = server;
         this.lockFile = lockFile;
         this.passwords = passwords;
+        this.disk = server.disk(NAME);
     }
 
     /**
@@ -71,9 +73,7 @@ public final class EmbeddedDatabase implements AutoCloseable {
         } catch (IOException | IllegalStateException e) {
             release(lockFile);
             throw new IllegalStateException("The embedded PostgreSQL in " + folder + " did not start: "
-                    + e.getMessage()
-                    + (isRoot() ? ". As root it needs the command unshare and user namespaces: run as another user, "
-                    + "or name a database with APIDRIVE_JDBC_URL." : "."), e);
+                    + e.getMessage() + "." + advice(String.valueOf(e.getMessage())), e);
         }
     }
 
@@ -129,6 +129,10 @@ public final class EmbeddedDatabase implements AutoCloseable {
     /** The process id of the server. */
     public long pid() {
         return server.pid();
+    }
+
+    public Disk disk() {
+        return disk;
     }
 
     public String password(String role) {
@@ -192,8 +196,12 @@ public final class EmbeddedDatabase implements AutoCloseable {
         }
     }
 
-    private static boolean isRoot() {
-        return "root".equals(System.getProperty("user.name"));
+    private static String advice(String failure) {
+        if (failure.contains("No space left")) {
+            return " Free some space on its disk, but delete nothing in this folder.";
+        }
+        return failure.contains("as root") ? " As root it needs the command unshare and user namespaces: run as "
+                + "another user, or name a database with APIDRIVE_JDBC_URL." : "";
     }
 
     private static Properties passwords(Path folder) throws IOException {

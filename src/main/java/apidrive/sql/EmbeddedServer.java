@@ -2,20 +2,20 @@ package apidrive.sql;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
-import java.util.logging.Level;
+import javax.sql.DataSource;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import org.postgresql.ds.PGSimpleDataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,38 +24,46 @@ final class EmbeddedServer implements AutoCloseable {
     static final String SUPERUSER = "postgres";
 
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedServer.class);
-    /** These loggers repeat all output of PostgreSQL. Without a strong reference they would lose their level. */
-    private static final List<java.util.logging.Logger> NOISY_LOGGERS = List.of(
-            java.util.logging.Logger.getLogger("io.zonky"), java.util.logging.Logger.getLogger("java.util.Iterator"));
     /** The major version of the bundled binaries. Each major version has its own data folder. */
     private static final int MAJOR = 15;
+    private static final String HOST = "127.0.0.1";
     private static final String HBA = "host all all 127.0.0.1/32 scram-sha-256\n";
-    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);  // crash recovery replays up to max_wal_size
+    private static final String SETTINGS = "-c fsync=on -c synchronous_commit=on -c full_page_writes=on "
+            + "-c listen_addresses=" + HOST + " -c unix_socket_directories= -c timezone=UTC -c shared_buffers=128MB";
+    private static final int WAL_DIVISOR = 8;  // the write-ahead log may use an eighth of the free space
+    private static final long MIN_WAL_MIB = 32;  // PostgreSQL's minimum
+    private static final long MAX_WAL_MIB = 2_048;
+    private static final Duration START_TIMEOUT = Duration.ofHours(1);  // for crash recovery on a slow disk
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration ORPHAN_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);  // lets old backends release shared memory
-    private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
 
     private final Path folder;
     private final String password;
     private final int connections;
-    private EmbeddedPostgres postgres;
-    private volatile boolean isClosing;
+    private final PostgresPrograms programs;
+    private final DiskReserve reserve;
+    private final Thread watcher = new Thread(this::watch, "apidrive-database");
+    private int port;
 
-    private EmbeddedServer(Path folder, String password, int connections) {
+    private EmbeddedServer(Path folder, String password, int connections) throws IOException {
         this.folder = folder;
         this.password = password;
         this.connections = connections;
+        this.programs = PostgresPrograms.unpack(folder.resolve("postgresql"));
+        this.reserve = new DiskReserve(folder);
     }
 
     /** Starts the server whose data is in {@code folder}. The first start sets the superuser's password. */
     static EmbeddedServer start(Path folder, String password, int connections) throws IOException {
-        NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
         EmbeddedServer server = new EmbeddedServer(folder, password, connections);
-        server.launch(settings -> { });
-        Thread watch = new Thread(server::watch, "apidrive-database");
-        watch.setDaemon(true);
-        watch.start();
+        server.initialize();
+        server.port = freePort();
+        server.launch();
+        server.watcher.setDaemon(true);
+        server.watcher.start();
         return server;
     }
 
@@ -65,17 +73,18 @@ final class EmbeddedServer implements AutoCloseable {
     }
 
     /** Returns the port, which stays the same after a crash. */
-    synchronized int port() {
-        return postgres.getPort();
+    int port() {
+        return port;
     }
 
     /** Opens a connection as the superuser. */
     Connection connect() throws SQLException {
-        EmbeddedPostgres running;
-        synchronized (this) {
-            running = postgres;
-        }
-        return running.getPostgresDatabase().getConnection();
+        return superuser("postgres").getConnection();
+    }
+
+    /** Returns the server's disk, for the node that uses this database. */
+    Disk disk(String database) {
+        return new EmbeddedDisk(reserve, new Database(superuser(database)));
     }
 
     long pid() {
@@ -88,50 +97,78 @@ final class EmbeddedServer implements AutoCloseable {
 
     /** Shuts the server down cleanly. */
     @Override
-    public void close() throws IOException {
-        isClosing = true;
-        synchronized (this) {
-            postgres.close();
+    public void close() {
+        watcher.interrupt();
+        boolean isInterrupted = Thread.interrupted();  // an interrupted caller must stop the server too
+        try {
+            watcher.join();
+            if (process().isPresent()) {
+                control("stop", STOP_TIMEOUT, "--mode=fast");
+            }
+        } catch (IOException e) {
+            LOG.warn("the embedded PostgreSQL has not stopped yet cause={}", e.getMessage());
+        } catch (InterruptedException e) {
+            isInterrupted = true;
+        }
+        if (isInterrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 
-    private synchronized void launch(Consumer<EmbeddedPostgres.Builder> settings) throws IOException {
-        stopOrphan();
+    private DataSource superuser(String database) {
+        PGSimpleDataSource source = new PGSimpleDataSource();
+        source.setServerNames(new String[] {HOST});
+        source.setPortNumbers(new int[] {port});
+        source.setDatabaseName(database);
+        source.setUser(SUPERUSER);
+        source.setPassword(password);
+        return source;
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0)) {
+            return socket.getLocalPort();
+        }
+    }
+
+    /** Creates the data folder at the first start. */
+    private void initialize() throws IOException {
+        if (Files.exists(data(folder).resolve("postgresql.conf"))) {
+            return;
+        }
         Path passwordFile = Files.createTempFile(folder, "initdb", null);
         try {
             Files.writeString(passwordFile, password);
-            EmbeddedPostgres.Builder builder = EmbeddedPostgres.builder()
-                    .setOverrideWorkingDirectory(folder.resolve("postgresql").toFile())
-                    .setDataDirectory(data(folder))
-                    .setCleanDataDirectory(false)
-                    .setRegisterShutdownHook(false)
-                    .setPGStartupWait(START_TIMEOUT)
-                    // initdb uses the last --auth option, so even the first start is closed to other local users
-                    .setLocaleConfig("auth", "scram-sha-256")
-                    .setLocaleConfig("pwfile", passwordFile.toString())
-                    .setDataDirectoryCustomizer(EmbeddedServer::restrictAccess)
-                    .setConnectConfig("password", password)
-                    .setServerConfig("fsync", "on")
-                    .setServerConfig("synchronous_commit", "on")
-                    .setServerConfig("full_page_writes", "on")
-                    .setServerConfig("listen_addresses", "127.0.0.1")
-                    .setServerConfig("unix_socket_directories", "")
-                    .setServerConfig("max_connections", Integer.toString(connections))
-                    .setServerConfig("shared_buffers", "128MB")
-                    .setServerConfig("max_wal_size", "2GB");
-            settings.accept(builder);
-            postgres = builder.start();
+            programs.run("initdb", "--pgdata=" + data(folder), "--encoding=UTF-8", "--username=" + SUPERUSER,
+                    "--auth=scram-sha-256", "--pwfile=" + passwordFile);
         } finally {
             Files.delete(passwordFile);
         }
+        Files.writeString(data(folder).resolve("pg_hba.conf"), HBA, StandardOpenOption.TRUNCATE_EXISTING,
+                StandardOpenOption.SYNC);
     }
 
-    /** Restarts the process whenever it ends. Polls, because it is not a child of this process. */
+    private void launch() throws IOException {
+        reserve.releaseForStart();
+        stopOrphan();
+        long walMib = Math.min(MAX_WAL_MIB, reserve.freeBytes() / DiskReserve.MIB / WAL_DIVISOR);
+        control("start", START_TIMEOUT, "--options=" + SETTINGS + " -p " + port + " -c max_connections=" + connections
+                + " -c max_wal_size=" + Math.max(MIN_WAL_MIB, walMib) + "MB");
+        reserve.adjust();
+    }
+
+    private void control(String action, Duration timeout, String option) throws IOException {
+        programs.run("pg_ctl", action, "--pgdata=" + data(folder), "--silent", "--timeout=" + timeout.toSeconds(),
+                option);
+    }
+
+    /** Adjusts the reserve, and restarts the process whenever it ends. Polls, because it is not a child process. */
     private void watch() {
         try {
-            while (!isClosing) {
+            while (true) {
                 Thread.sleep(POLL_INTERVAL.toMillis());
-                if (!isClosing && process().isEmpty()) {
+                reserve.adjust();
+                if (process().isEmpty() && !watcher.isInterrupted()) {
                     restart();
                 }
             }
@@ -143,45 +180,21 @@ final class EmbeddedServer implements AutoCloseable {
     /** Retries until the server runs. Meanwhile requests get 503, as in any database outage. */
     private void restart() throws InterruptedException {
         LOG.error("the embedded PostgreSQL has ended; restarting it");
-        for (Duration pause = FIRST_PAUSE; !isClosing; pause = backOff(pause)) {
+        for (Duration pause = FIRST_PAUSE; ; pause = backOff(pause)) {
             Thread.sleep(pause.toMillis());
             try {
-                if (replace()) {
-                    LOG.info("the embedded PostgreSQL runs again");
-                    return;
-                }
-            } catch (IOException | IllegalStateException e) {
-                LOG.error("the embedded PostgreSQL did not start; retrying", e);
+                launch();
+                LOG.info("the embedded PostgreSQL runs again");
+                return;
+            } catch (IOException | RuntimeException e) {
+                LOG.error("the embedded PostgreSQL did not start; retrying cause={}", e.getMessage());
             }
         }
-    }
-
-    private synchronized boolean replace() throws IOException {
-        if (isClosing) {
-            return false;
-        }
-        NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.OFF));  // stopping a dead server logs an error
-        try {
-            postgres.close();
-        } finally {
-            NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
-        }
-        int port = postgres.getPort();
-        launch(settings -> settings.setPort(port));
-        return true;
     }
 
     private static Duration backOff(Duration pause) {
         Duration twice = pause.multipliedBy(2);
         return twice.compareTo(MAX_PAUSE) < 0 ? twice : MAX_PAUSE;
-    }
-
-    private static void restrictAccess(java.io.File data) {
-        try {
-            Files.writeString(data.toPath().resolve("pg_hba.conf"), HBA);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** Stops a server that still runs on this data folder because its node was killed. */
@@ -192,8 +205,8 @@ final class EmbeddedServer implements AutoCloseable {
         }
         Optional<ProcessHandle> orphan = process();
         if (orphan.isEmpty()) {
-            if (ProcessHandle.of(pidOf(pidFile)).isPresent()) {
-                // Another program has this pid now. PostgreSQL would mistake it for a running server.
+            if (Files.size(pidFile) == 0 || ProcessHandle.of(pidOf(pidFile)).isPresent()) {
+                // PostgreSQL does not start if a crash left the file empty, or if another program has this pid now.
                 Files.delete(pidFile);
             }
             return;  // otherwise PostgreSQL needs the file to detect remaining backends of the last server
@@ -206,6 +219,7 @@ final class EmbeddedServer implements AutoCloseable {
             orphan.get().destroyForcibly();
             orphan.get().onExit().join();
         } catch (InterruptedException | ExecutionException e) {
+            Thread.currentThread().interrupt();
             throw new IOException("interrupted while stopping an earlier PostgreSQL", e);
         }
     }

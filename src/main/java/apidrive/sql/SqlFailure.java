@@ -12,6 +12,7 @@ public final class SqlFailure extends RuntimeException {
     public static final String UNDEFINED_TABLE = "42P01";
     public static final String LOCK_NOT_AVAILABLE = "55P03";
     public static final String SERIALIZATION_FAILURE = "40001";
+    public static final String DISK_FULL = "53100";
     private static final String DEADLOCK_DETECTED = "40P01";
     private static final String FOREIGN_KEY_VIOLATION = "23503";
     private static final String UNIQUE_VIOLATION = "23505";

@@ -12,10 +12,14 @@ import apidrive.api.account.Person;
 import apidrive.wire.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The first line of the admin page, what needs attention, and the shares of all people. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OverviewPageIT {
     private static final String HEALTHY = " of 66 MB · 1 file · 1 copy · healthy";
     @TempDir
@@ -74,6 +78,18 @@ class OverviewPageIT {
         } finally {
             node.database().execute("DELETE FROM apidrive.object_pin");
         }
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)  // the node reports a full disk for some minutes
+    void lists_a_full_disk() {
+        node.database().execute("""
+                CREATE FUNCTION apidrive.fail() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE disk_full; END';
+                CREATE TRIGGER fail BEFORE INSERT ON apidrive.chunk EXECUTE FUNCTION apidrive.fail()""");
+        assertThat(mara.write(Person.FILES + "mara/more.txt", "more")).isEqualTo(507);
+
+        browser.show("overview");
+        browser.awaitText("The disk of this server is full");
     }
 
     @Test

@@ -63,7 +63,7 @@ class PostgresCrashIT {
     }
 
     @Test
-    void restarts_its_embedded_postgres_after_a_kill() throws Exception {
+    void restarts_its_killed_postgres_even_if_the_first_attempt_fails() throws Exception {
         Path data = folder.resolve("data");
         try (Clients clients = new Clients();
              WarProcess node = WarProcess.start(folder.resolve("log"), "--port", "0", "--data", data.toString(),
@@ -72,9 +72,12 @@ class PostgresCrashIT {
             clients.start(url);
             soon().until(() -> clients.acknowledged() >= WRITES_PER_ROUND);
             long refused = clients.count(503);
+            Path settings = Files.writeString(data.resolve("pgdata-15/postgresql.auto.conf"), "not a valid line");
             ProcessHandle.of(postmaster(data)).orElseThrow().destroyForcibly();
             soon().until(() -> clients.count(503) > refused);
             int during = clients.acknowledged();
+            assertThat(node.awaitOutput("did not start; retrying")).contains("contains errors");
+            Files.writeString(settings, "");
 
             soon().until(() -> clients.acknowledged() > during);
             clients.stop();

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Map;
 
 import apidrive.job.SharedRun;
+import apidrive.sql.Disk;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -21,10 +22,12 @@ public final class HealthResource {
     private static final Duration TIMEOUT = Duration.ofMillis(2_500);  // monitors wait for 3 s or longer
 
     private final Readiness readiness;
+    private final Disk disk;
     private final SharedRun<String> scrape;
 
-    public HealthResource(Readiness readiness, PrometheusMeterRegistry metrics) {
+    public HealthResource(Readiness readiness, Disk disk, PrometheusMeterRegistry metrics) {
         this.readiness = readiness;
+        this.disk = disk;
         this.scrape = new SharedRun<>("apidrive-metrics", metrics::scrape, TIMEOUT);
     }
 
@@ -34,7 +37,7 @@ public final class HealthResource {
         return new Document().with("Status", "up");
     }
 
-    /** Answers 503 while any readiness check fails. */
+    /** Answers 503 while any readiness check fails. A node with a full disk is ready: it can read and delete. */
     @GET
     @Path("health/ready")
     public Response ready() {
@@ -43,7 +46,8 @@ public final class HealthResource {
         results.forEach((check, isPassed) -> details.with(check, isPassed ? "up" : "down"));
         boolean isReady = !results.containsValue(false);
         return Response.status(isReady ? 200 : 503)
-                .entity(new Document().with("Status", isReady ? "up" : "down").with("Checks", details)).build();
+                .entity(new Document().with("Status", isReady ? "up" : "down").with("Checks", details)
+                        .with("Disk", disk.state().text())).build();
     }
 
     /** Returns the metrics in the Prometheus text format 0.0.4. */

@@ -54,6 +54,9 @@ public final class ProblemAnswers {
             if (!Outage.logIfOutage(thrown)) {
                 LOG.warn("request refused: {}", outage.get().getMessage());
             }
+            if (outage.get().is(SqlFailure.DISK_FULL)) {
+                return answer(Problem.NO_FREE_SLOT, "the disk of the database is full", Optional.empty(), request);
+            }
             return answer(NOT_READY, "the database cannot be used now", Optional.of(OUTAGE_RETRY), request);
         }
         if (thrown instanceof IOException) {

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 import apidrive.job.Job;
+import apidrive.sql.Disk;
+import apidrive.wire.Chunk;
 
 /** Deletes the bytes of deleted chunks, whose slots are free already. */
 public final class DeferredDeleteJob implements Job {
@@ -12,9 +14,11 @@ public final class DeferredDeleteJob implements Job {
     private static final Duration IDLE = Duration.ofSeconds(1);
 
     private final DeferredDeletes deferredDeletes;
+    private final Disk disk;
 
-    public DeferredDeleteJob(DeferredDeletes deferredDeletes) {
+    public DeferredDeleteJob(DeferredDeletes deferredDeletes, Disk disk) {
         this.deferredDeletes = deferredDeletes;
+        this.disk = disk;
     }
 
     @Override
@@ -29,6 +33,8 @@ public final class DeferredDeleteJob implements Job {
 
     @Override
     public Duration step(Instant now) {
-        return deferredDeletes.delete(BATCH) == BATCH ? PAUSE : IDLE;
+        int deleted = deferredDeletes.delete(BATCH);
+        disk.recordChange((long) deleted * Chunk.MAX_BYTES);
+        return deleted == BATCH ? PAUSE : IDLE;
     }
 }

@@ -9,9 +9,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import apidrive.sql.Database;
+import apidrive.sql.Disk;
 import apidrive.sql.Instants;
 import apidrive.sql.Sql;
 import apidrive.sql.SqlFailure;
+import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,12 +69,14 @@ final class PartitionSweeper {
     }
 
     private final Database database;
+    private final Disk disk;
     private final ExpiryPartitions partitions;
     /** Partitions whose lock timed out since the last idle step. */
     private final Set<Integer> timedOut = ConcurrentHashMap.newKeySet();
 
-    PartitionSweeper(Database database, ExpiryPartitions partitions) {
+    PartitionSweeper(Database database, Disk disk, ExpiryPartitions partitions) {
         this.database = database;
+        this.disk = disk;
         this.partitions = partitions;
     }
 
@@ -128,6 +132,7 @@ final class PartitionSweeper {
         }
         int moved = moveLiveChunks(connection, partition, now);
         if (moved > 0) {
+            disk.recordChange((long) moved * Chunk.MAX_BYTES);
             LOG.debug("chunks moved expiry_partition={} count={}", partition.number(), moved);
             return true;
         }
@@ -159,7 +164,7 @@ final class PartitionSweeper {
     private int moveLiveChunks(Connection connection, ExpiryPartitions.Partition partition, Instant now)
             throws SQLException {
         Optional<ExpiryPartitions.Partition> target = target(connection, partition, now);
-        if (target.isEmpty()) {
+        if (target.isEmpty() || !disk.hasWorkingSpace()) {
             return 0;
         }
         ExpiryPartitions.Partition to = target.get();

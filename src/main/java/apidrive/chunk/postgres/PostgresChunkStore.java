@@ -4,6 +4,7 @@ import static apidrive.problem.Problem.CHUNK_DAMAGED;
 import static apidrive.problem.Problem.CHUNK_NOT_FOUND;
 import static apidrive.problem.Problem.ID_TAKEN;
 import static apidrive.problem.Problem.NOT_READY;
+import static apidrive.problem.Problem.NO_FREE_SLOT;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 import apidrive.chunk.ChunkInfo;
 import apidrive.chunk.ChunkProblems;
@@ -24,8 +26,11 @@ import apidrive.chunk.Put;
 import apidrive.chunk.PutResult;
 import apidrive.chunk.Slots;
 import apidrive.sql.Database;
+import apidrive.sql.Disk;
+import apidrive.sql.ExternalDisk;
 import apidrive.sql.Instants;
 import apidrive.sql.Sql;
+import apidrive.sql.SqlFailure;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 
@@ -44,16 +49,23 @@ public final class PostgresChunkStore implements ChunkStore {
              WHERE expiry_partition IN (SELECT expiry_partition FROM apidrive.expiry_partition WHERE ends_at <= ?)""";
 
     private final Database database;
+    private final Disk disk;
     private final SlotCounter slotCounter;
     private final ExpiryPartitions partitions;
     private final PartitionSweeper sweeper;
 
-    /** Creates a store with {@code slots} slots. The time span of its partitions depends on {@code lease}. */
+    /** Creates a store with {@code slots} slots, on a disk that it cannot see. */
     public PostgresChunkStore(Database database, long slots, Lease lease) {
+        this(database, new ExternalDisk(), slots, lease);
+    }
+
+    /** Creates a store with {@code slots} slots. The time span of its partitions depends on {@code lease}. */
+    public PostgresChunkStore(Database database, Disk disk, long slots, Lease lease) {
         this.database = database;
+        this.disk = disk;
         this.slotCounter = new SlotCounter(slots);
         this.partitions = new ExpiryPartitions(database, lease);
-        this.sweeper = new PartitionSweeper(database, partitions);
+        this.sweeper = new PartitionSweeper(database, disk, partitions);
     }
 
     @Override
@@ -124,18 +136,46 @@ public final class PostgresChunkStore implements ChunkStore {
     }
 
     private Function<Put, PutResult> store(Map<ChunkId, PreparedPut> batch, Lease.Term term) {
+        try {
+            Function<Put, PutResult> results = disk.mayGrow()
+                    ? storeConcurrently(batch, term).orElseGet(() -> storeExclusively(batch, term, prepared -> true))
+                    : storeExclusively(batch, term, this::tryReuseSpace);
+            disk.recordChange(batch.values().stream().filter(one -> results.apply(one.put()).refusal().isEmpty())
+                    .mapToLong(one -> one.chunk().size()).sum());
+            return results;
+        } catch (SqlFailure failure) {
+            if (!failure.is(SqlFailure.DISK_FULL)) {
+                throw failure;
+            }
+            disk.recordFull();
+            return put -> PutResult.refused(NO_FREE_SLOT);
+        }
+    }
+
+    /** Returns empty, and stores nothing, if there may be too few slots. */
+    private Optional<Function<Put, PutResult>> storeConcurrently(Map<ChunkId, PreparedPut> batch, Lease.Term term) {
         return database.inTransaction(connection -> {
             PutTransaction transaction = new PutTransaction(connection, term, slotCounter);
             if (transaction.put(batch)) {
-                return Optional.<Function<Put, PutResult>>of(transaction::result);
+                return Optional.of(transaction::result);
             }
             connection.rollback();
-            return Optional.<Function<Put, PutResult>>empty();
-        }).orElseGet(() -> database.inTransaction(connection -> {
+            return Optional.empty();
+        });
+    }
+
+    private Function<Put, PutResult> storeExclusively(Map<ChunkId, PreparedPut> batch, Lease.Term term,
+            Predicate<PreparedPut> fitsOnDisk) {
+        return database.inTransaction(connection -> {
             PutTransaction transaction = new PutTransaction(connection, term, slotCounter);
-            transaction.putExclusively(batch);
+            transaction.putExclusively(batch, fitsOnDisk);
             return transaction::result;
-        }));
+        });
+    }
+
+    /** Deleted files leave their space in the table of pinned chunks; see {@link DiskSpaceJob}. */
+    private boolean tryReuseSpace(PreparedPut prepared) {
+        return prepared.expiryPartition() == ExpiryPartitions.PINNED && disk.tryReuse(prepared.chunk().size());
     }
 
     private PreparedPut prepare(Put put) {

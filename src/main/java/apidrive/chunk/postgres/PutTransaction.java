@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -85,8 +86,11 @@ final class PutTransaction {
         return true;
     }
 
-    /** Stores chunks like {@link #put}, but under the exclusive slot lock, so that even the last slot can be used. */
-    void putExclusively(Map<ChunkId, PreparedPut> requested) throws SQLException {
+    /**
+     * Stores chunks like {@link #put}, but under the exclusive slot lock, so that even the last slot can be used.
+     * Calls {@code fitsOnDisk} once for each new chunk that has a slot.
+     */
+    void putExclusively(Map<ChunkId, PreparedPut> requested, Predicate<PreparedPut> fitsOnDisk) throws SQLException {
         Map<ChunkId, PreparedPut> batch = unreleased(requested);
         SlotCounter.Permit permit = slotCounter.acquireExclusive(connection);
         Set<ChunkId> known = selectExisting(batch.keySet()).keySet();
@@ -95,7 +99,7 @@ final class PutTransaction {
             if (known.contains(prepared.id())) {
                 continue;
             }
-            if (fresh.size() < permit.room()) {
+            if (fresh.size() < permit.room() && fitsOnDisk.test(prepared)) {
                 fresh.add(prepared);
             } else {
                 results.put(prepared.id(), PutResult.refused(NO_FREE_SLOT));

@@ -62,7 +62,7 @@ public final class PinReleaseJob implements Job {
     private int failures;  // consecutive failures to send the current batch
 
     /**
-     * {@code onDeleted} gets the ids of deleted chunks. If {@code isFull} is true, few slots are free, and pins are
+     * {@code onDeleted} gets the ids of deleted chunks. If {@code isFull} is true, little room is left, and pins are
      * released before their restore window ends. {@code executor} runs calls to peers.
      */
     public PinReleaseJob(Releases releases, ClusterView network, ReplicaStores peers,

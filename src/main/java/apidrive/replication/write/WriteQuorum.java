@@ -132,6 +132,10 @@ final class WriteQuorum {
                 return permanent.because(detail);
             }
         }
-        return refusals.size() == failures.size() ? NO_FREE_SLOT.because(detail) : BUSY.because(detail, RETRY);
+        if (refusals.size() < failures.size()) {
+            return BUSY.because(detail, RETRY);
+        }
+        return NO_FREE_SLOT.because(detail + ". The slots or the disk of a server are full: delete files and empty "
+                + "the trash, or ask the administrator for more space.");
     }
 }

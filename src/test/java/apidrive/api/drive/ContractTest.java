@@ -229,7 +229,7 @@ class ContractTest {
         assertThat(text(caller.call("GET", "/health/live", null))).isEqualTo("{\"Status\":\"up\"}");
         assertThat(text(caller.call("GET", "/health/ready", null)))
                 .isEqualTo("{\"Status\":\"up\",\"Checks\":"
-                        + "{\"Database\":\"up\",\"Partitions\":\"up\",\"Identity\":\"up\"}}");
+                        + "{\"Database\":\"up\",\"Partitions\":\"up\",\"Identity\":\"up\"},\"Disk\":\"unknown\"}");
         assertThat(text(caller.call("GET", "/metrics", null)))
                 .contains("apidrive_slots_offered", "apidrive_slots_used",
                 "apidrive_store_seconds", "apidrive_retrieve_seconds", "apidrive_store_queue",

@@ -17,7 +17,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import apidrive.TestDatabase;
 import apidrive.chunk.Put;
 import apidrive.chunk.PutResult;
+import apidrive.problem.Problem;
 import apidrive.sql.Database;
+import apidrive.sql.Disk;
+import apidrive.sql.ExternalDisk;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
@@ -45,6 +48,24 @@ class SlotCounterTest {
     @Test
     void concurrent_batches_fill_an_empty_store_exactly() throws Exception {
         assertThat(storeAtOnce(16, 2_400, 12, 1_500)).isEqualTo(1_500);
+    }
+
+    @Test
+    void no_slot_is_free_while_an_external_postgres_reports_a_full_disk() {
+        Disk disk = new ExternalDisk();
+        PostgresChunkStore store = new PostgresChunkStore(new Database(database.runner()), disk, 10, MONTH);
+        store.createPartitionsAhead(NOON);
+        List<Put> puts = List.of(Put.leased(chunk("one"), 3, List.of()));
+        database.execute("""
+                CREATE FUNCTION apidrive.fail() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE disk_full; END';
+                CREATE TRIGGER fail BEFORE INSERT ON apidrive.chunk_data
+                    FOR EACH ROW EXECUTE FUNCTION apidrive.fail()""");
+
+        assertThat(store.put(puts, MONTH.from(NOON))).containsExactly(PutResult.refused(Problem.NO_FREE_SLOT));
+        assertThat(disk.state()).isEqualTo(Disk.State.FULL);
+
+        database.execute("DROP FUNCTION apidrive.fail CASCADE");
+        assertThat(store.put(puts, MONTH.from(NOON)).get(0).refusal()).isEmpty();
     }
 
     /** Stores {@code count} chunks concurrently, {@code batchSize} per transaction; returns how many were accepted. */
