@@ -97,14 +97,11 @@ final class JettyServer {
         server.join();
     }
 
-    /** Stops the server. The lock keeps {@link Main} from deleting the unpacked libraries meanwhile. */
     private void stop() {
-        synchronized (Runtime.getRuntime()) {
-            try {
-                server.stop();
-            } catch (Exception e) {
-                LOG.warn("server did not stop cleanly", e);
-            }
+        try {
+            server.stop();
+        } catch (Exception e) {
+            LOG.warn("server did not stop cleanly", e);
         }
     }
 }

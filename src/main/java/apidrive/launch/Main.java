@@ -1,8 +1,8 @@
 package apidrive.launch;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -11,14 +11,12 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.logging.LogManager;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The entry point of {@code java -jar apidrive.war}: unpacks libraries and runs the command. Uses only the JDK. */
 public final class Main {
@@ -40,9 +38,20 @@ public final class Main {
         }
         System.setProperty("java.util.logging.manager", Logs.class.getName());
         Path war = war();
-        Path unpacked = Files.createTempDirectory(FOLDER_PREFIX + ProcessHandle.current().pid() + "-");
-        deleteStaleFolders(unpacked.getParent());
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(unpacked)));
+        Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
+        try {
+            deleteStaleFolders(temporary);
+            Path unpacked = Files.createTempDirectory(temporary, FOLDER_PREFIX + ProcessHandle.current().pid() + "-");
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> deleteAfterHooks(unpacked.toFile())));
+            run(war, unpacked, args);
+        } catch (IOException e) {
+            System.err.println("apidrive: cannot unpack the program into " + temporary + " (" + e + "). If that disk "
+                    + "is full, free some space, or name another folder: java -Djava.io.tmpdir=FOLDER -jar ...");
+            System.exit(1);
+        }
+    }
+
+    private static void run(Path war, Path unpacked, String[] args) throws Exception {
         URLClassLoader loader = new URLClassLoader(unpack(war, unpacked, libraries(args)),
                 ClassLoader.getPlatformClassLoader());
         Thread.currentThread().setContextClassLoader(loader);
@@ -95,23 +104,30 @@ public final class Main {
                 Matcher name = FOLDER.matcher(folder.getFileName().toString());
                 if (name.matches() && ProcessHandle.of(Long.parseLong(name.group(1))).isEmpty()
                         && Files.isWritable(folder)) {
-                    delete(folder);
+                    delete(folder.toFile());
                 }
             }
         }
     }
 
-    /** Deletes a folder after the server has stopped: the server's shutdown hook holds this lock until then. */
-    private static void delete(Path folder) {
-        synchronized (Runtime.getRuntime()) {
-            try (Stream<Path> files = Files.walk(folder)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.deleteIfExists(file);
-                }
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
+    /** Deletes a file or folder. Ignores failures, because another process may be deleting it too. */
+    private static void delete(File file) {
+        children(file).forEach(Main::delete);
+        file.delete();
+    }
+
+    /**
+     * Marks a file or folder for deletion. Shutdown hooks run concurrently, and the others still need the libraries.
+     * The JVM deletes marked files when all hooks have ended, in reverse order.
+     */
+    private static void deleteAfterHooks(File file) {
+        file.deleteOnExit();
+        children(file).forEach(Main::deleteAfterHooks);
+    }
+
+    private static List<File> children(File file) {
+        File[] children = Files.isSymbolicLink(file.toPath()) ? null : file.listFiles();
+        return children == null ? List.of() : List.of(children);
     }
 
     /** Keeps the log open during shutdown. The JDK's manager would close it before the node logs its stop. */

@@ -1,9 +1,14 @@
 package apidrive.launch;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -12,6 +17,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -50,7 +56,7 @@ class ServeIT {
     }
 
     @Test
-    void refuses_a_second_node_in_the_same_folder() throws Exception {
+    void refuses_a_second_node_in_its_folder_and_stops_in_order() throws Exception {
         String data = folder.resolve("data").toString();
         try (Clients clients = new Clients();
              WarProcess first = WarProcess.start(folder.resolve("first"), "--port", "0", "--data", data)) {
@@ -62,7 +68,8 @@ class ServeIT {
             assertThat(servers(data)).as("PostgreSQL of the first").isNotEmpty();
             assertStores(clients, url);
 
-            assertThat(first.stop()).isEqualTo(143);
+            assertFinishesUploadAfterSigterm(first, url);
+            assertThat(first.awaitExit()).isEqualTo(143);
             assertThat(servers(data)).as("PostgreSQL left behind").isEmpty();
             try (Stream<Path> left = Files.list(folder)) {
                 assertThat(left.filter(path -> path.getFileName().toString().startsWith("apidrive-")))
@@ -137,6 +144,27 @@ class ServeIT {
         HttpResponse<String> answer = HttpClient.newHttpClient()
                 .send(HttpRequest.newBuilder(URI.create(url)).build(), BodyHandlers.ofString());
         return answer.statusCode() + " " + answer.body();
+    }
+
+    /** The node and its unpacked libraries must outlast a running request. */
+    private void assertFinishesUploadAfterSigterm(WarProcess node, URI url) throws Exception {
+        try (Socket socket = new Socket(url.getHost(), url.getPort())) {
+            socket.setSoTimeout(60_000);
+            OutputStream out = socket.getOutputStream();
+            BufferedReader in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+            out.write(("PUT /api/drive/chunk HTTP/1.1\r\nHost: 127.0.0.1\r\nExpect: 100-continue\r\n"
+                    + "Transfer-Encoding: chunked\r\n\r\n").getBytes(UTF_8));
+            assertThat(in.readLine()).contains(" 100 ");
+
+            node.signal("TERM");
+            Awaitility.await().during(Duration.ofSeconds(1)).untilAsserted(() -> {
+                out.write("1\r\nx\r\n".getBytes(UTF_8));
+                assertThat(folder).isDirectoryContaining(path -> Files.exists(path.resolve("webapp")));
+            });
+            out.write("0\r\n\r\n".getBytes(UTF_8));
+
+            assertThat(in.lines().filter(line -> line.startsWith("HTTP/")).findFirst()).hasValue("HTTP/1.1 200 OK");
+        }
     }
 
     private static void assertStores(Clients clients, URI url) throws Exception {
