@@ -21,6 +21,9 @@ import apidrive.sql.EmbeddedDatabase;
 final class Demo implements AutoCloseable {
     private static final int OWN_CONNECTIONS = 10;
     private static final int OWNER_CONNECTIONS = 2;  // per node, for schema migrations
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(15);  // twenty nodes on a busy machine
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
+    private static final long POLL_MILLIS = 200;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final Executor RESTART = CompletableFuture.delayedExecutor(3, TimeUnit.SECONDS);
 
@@ -43,20 +46,18 @@ final class Demo implements AutoCloseable {
     /**
      * Starts all nodes and waits until they are ready. Throws {@link IllegalStateException} with a message for the
      * user if one does not start, or {@link apidrive.config.ConfigException} for invalid settings. After a failure,
-     * nothing is left running.
+     * nothing is left running. Prints the progress to {@code out}.
      */
     static Demo start(DemoPlan plan, PrintWriter out) throws InterruptedException {
+        DemoMessages.printProgress(out, "starting PostgreSQL");
         EmbeddedDatabase database = EmbeddedDatabase.start(plan.data(),
                 plan.nodes() * (DemoPlan.POOL + OWNER_CONNECTIONS) + OWN_CONNECTIONS);
         Demo demo = new Demo(database, PostgresGuard.start(database.pid(), plan.data()));
         Runtime.getRuntime().addShutdownHook(demo.atExit);
         try {
+            DemoMessages.printProgress(out, "starting the nodes");
             demo.launch(plan);
-            HttpClient http = HttpClient.newHttpClient();
-            for (DemoNode node : demo.nodes) {
-                node.awaitReady(http);
-                DemoMessages.printReady(out, node);
-            }
+            demo.awaitReady(out);
             return demo;
         } catch (RuntimeException | InterruptedException e) {
             demo.close();
@@ -111,23 +112,45 @@ final class Demo implements AutoCloseable {
         return node;
     }
 
+    /** Waits until all nodes are ready; fails as soon as one exits. */
+    private void awaitReady(PrintWriter out) throws InterruptedException {
+        HttpClient http = HttpClient.newHttpClient();
+        long begin = System.nanoTime();
+        long printedAt = begin;
+        for (DemoNode node : nodes) {
+            while (!node.isReady(http)) {
+                Exit exit = exits.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                if (exit != null) {
+                    throw exit.node().failure("did not start (exit code " + exit.exitCode() + ")");
+                }
+                long now = System.nanoTime();
+                if (now - begin > START_TIMEOUT.toNanos()) {
+                    throw node.failure("is not ready after " + START_TIMEOUT.toMinutes() + " minutes");
+                }
+                if (now - printedAt > PROGRESS_INTERVAL.toNanos()) {
+                    printedAt = now;
+                    DemoMessages.printProgress(out,
+                            "waiting for node " + node.number() + "; its log is " + node.log());
+                }
+            }
+            DemoMessages.printProgress(out, "node " + node.number() + " of " + nodes.size() + " is ready");
+        }
+    }
+
     private synchronized void recordExit(DemoNode node, int exitCode) {
         if (!isStopped) {
             exits.add(new Exit(node, exitCode));
         }
     }
 
-    /** Stops everything. The lock keeps {@link Main} from deleting the unpacked libraries meanwhile. */
     private void stop() {
-        synchronized (Runtime.getRuntime()) {
-            synchronized (this) {
-                isStopped = true;
-            }
-            long until = System.nanoTime() + STOP_TIMEOUT.toNanos();
-            nodes.forEach(DemoNode::stop);
-            nodes.forEach(node -> node.awaitExit(until));
-            database.close();
-            guard.close();
+        synchronized (this) {
+            isStopped = true;
         }
+        long until = System.nanoTime() + STOP_TIMEOUT.toNanos();
+        nodes.forEach(DemoNode::stop);
+        nodes.forEach(node -> node.awaitExit(until));
+        database.close();
+        guard.close();
     }
 }

@@ -17,11 +17,6 @@ final class DemoMessages {
     private DemoMessages() {
     }
 
-    static void printReady(PrintWriter out, DemoNode node) {
-        out.printf("%s node %d is ready%n", now(), node.number());
-        out.flush();
-    }
-
     /** Prints the table of nodes and some commands to try. */
     static void greet(PrintWriter out, DemoPlan plan, List<DemoNode> nodes) {
         List<String> links = nodes.stream().map(DemoNode::adminLink).toList();
@@ -44,6 +39,11 @@ final class DemoMessages {
                     plan.healDelay().toSeconds());
         }
         out.println("Ctrl-C stops everything; the same command starts it again with the same data.");
+        out.flush();
+    }
+
+    static void printProgress(PrintWriter out, String step) {
+        out.println(now() + " " + step);
         out.flush();
     }
 

@@ -39,9 +39,7 @@ final class DemoNode {
     private static final String SETTINGS = "apidrive.properties";
     private static final String OWNER_ONLY_FILE = "rw-------";
     private static final int PASSWORD_BYTES = 24;
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(5);  // twenty at once on two cores
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(5);
-    private static final long POLL_MILLIS = 100;
 
     private final int number;
     private final DemoPlan plan;
@@ -120,20 +118,10 @@ final class DemoNode {
         return process;
     }
 
-    /** Waits until the node is ready. Otherwise throws {@link IllegalStateException} with a message for the user. */
-    void awaitReady(HttpClient http) throws InterruptedException {
-        long until = System.nanoTime() + START_TIMEOUT.toNanos();
-        while (!isReady(http)) {
-            if (!process.isAlive()) {
-                throw new IllegalStateException("node " + number + " did not start (exit code " + process.exitValue()
-                        + "). Its log, " + log() + ", ends:\n" + lastLine());
-            }
-            if (System.nanoTime() - until > 0) {
-                throw new IllegalStateException("node " + number + " is not ready after " + START_TIMEOUT.toMinutes()
-                        + " minutes; its log is " + log());
-            }
-            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-        }
+    /** Describes a failed start in one line: what happened to the node, and the last message in its log. */
+    IllegalStateException failure(String event) {
+        return new IllegalStateException("node " + number + " " + event + ". Its log, " + log() + ", ends: "
+                + lastMessage());
     }
 
     /** Asks the process to exit; call {@link #awaitExit} next. */
@@ -162,7 +150,7 @@ final class DemoNode {
         return NodeConfig.of(Settings.of(new Properties(), Map.of(Setting.DATA.environmentKey(), folder.toString())));
     }
 
-    private boolean isReady(HttpClient http) throws InterruptedException {
+    boolean isReady(HttpClient http) throws InterruptedException {
         try {
             return http.send(HttpRequest.newBuilder(url().resolve("/health/ready")).timeout(READY_TIMEOUT).build(),
                     BodyHandlers.discarding()).statusCode() == 200;
@@ -171,10 +159,11 @@ final class DemoNode {
         }
     }
 
-    private String lastLine() {
+    /** Returns the last line of the log that is not a frame of a stack trace. */
+    private String lastMessage() {
         try {
-            List<String> lines = Files.readAllLines(log());
-            return lines.isEmpty() ? "(nothing)" : lines.get(lines.size() - 1);
+            return Files.readAllLines(log()).stream().filter(line -> !line.isBlank() && !line.startsWith("\t"))
+                    .reduce((earlier, later) -> later).orElse("(nothing)");
         } catch (IOException e) {
             return "(it cannot be read: " + e + ")";
         }

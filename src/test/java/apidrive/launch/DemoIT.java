@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.io.Reader;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -58,6 +60,7 @@ class DemoIT {
         int port = freePorts(3);
         try (WarProcess demo = startDemo("first", 3, port)) {
             List<Row> rows = rows(demo.awaitOutput(READY));
+            assertThat(demo.output()).containsSubsequence("node 1 of 3 is ready", "node 3 of 3 is ready", READY);
             assertThat(rows).extracting(Row::zone).containsExactly("zone-1", "zone-2", "zone-3");
             assertThat(rows).extracting(Row::page).containsExactly(URI.create("http://127.0.0.1:" + port),
                     URI.create("http://127.0.0.2:" + (port + 1)), URI.create("http://127.0.0.3:" + (port + 2)));
@@ -125,6 +128,22 @@ class DemoIT {
         try (WarProcess demo = startDemo("fault", 1, freePorts(1), "--heal-delay", "P30D")) {
             assertThat(demo.awaitExit()).isEqualTo(2);
             assertThat(demo.output()).contains("APIDRIVE_HEAL_DELAY").doesNotContain("\tat ");
+        }
+        assertThat(processes()).isEmpty();
+    }
+
+    @Test
+    void shows_progress_and_explains_a_failed_start_in_one_line() throws Exception {
+        int port = freePorts(1);
+        try (WarProcess demo = startDemo("failed", 1, port); Socket other = new Socket()) {
+            demo.awaitOutput("Starting 1 node");
+            other.bind(new InetSocketAddress("127.0.0.1", port));
+
+            assertThat(demo.awaitExit()).isEqualTo(1);
+            assertThat(demo.output().lines().toList()).last().asString()
+                    .contains("node 1 did not start", "Failed to bind", "node.log");
+            assertThat(demo.output()).containsSubsequence("starting PostgreSQL", "starting the nodes")
+                    .doesNotContain("\tat ");
         }
         assertThat(processes()).isEmpty();
     }
