@@ -48,6 +48,7 @@ final class ConfigReader {
     private static final int MAX_COPIES = 8;
     private static final int MIN_PARTITION_BITS = 4;
     private static final int MAX_PARTITION_BITS = 20;
+    private static final long MIN_RATE = 64 << 10;  // one chunk a second
     private static final long MAX_RATE = 1L << 36;
     private static final long MIN_OBJECT = 64 << 10;
     private static final long MAX_OBJECT = 1L << 50;
@@ -154,11 +155,7 @@ final class ConfigReader {
     }
 
     private NodeConfig.Objects objects() {
-        int errorsBefore = errors.size();
-        long max = size(OBJECT_BYTES, MAX_OBJECT);
-        if (max < MIN_OBJECT && errors.size() == errorsBefore) {
-            reject(OBJECT_BYTES, "must be at least " + MIN_OBJECT + " bytes", null);
-        }
+        long max = size(OBJECT_BYTES, MIN_OBJECT, MAX_OBJECT);
         return new NodeConfig.Objects(max, (int) number(READ_AHEAD, 2, 256), (int) number(UPLOADS, 1, MAX_TRANSFERS),
                 (int) number(DOWNLOADS, 1, MAX_TRANSFERS),
                 duration(UPLOAD_LIFETIME, Duration.ofSeconds(1), Duration.ofDays(366)));
@@ -261,7 +258,7 @@ final class ConfigReader {
                 duration(GOSSIP_PERIOD, Duration.ofMillis(50), Duration.ofMinutes(1)),
                 duration(HEAL_DELAY, Duration.ofSeconds(1), Duration.ofDays(7)), (int) number(COPIES, 1, MAX_COPIES),
                 settings.text(ACK).equals("all") ? MAX_COPIES : (int) number(ACK, 1, MAX_COPIES), partitionBits(),
-                size(REPAIR_RATE, MAX_RATE));
+                size(REPAIR_RATE, MIN_RATE, MAX_RATE));
     }
 
     private int partitionBits() {
@@ -294,6 +291,15 @@ final class ConfigReader {
             // reported below, with the range
         }
         return reject(setting, "must be a whole number from " + min + " to " + max, 0L);
+    }
+
+    private long size(Setting setting, long min, long max) {
+        int errorsBefore = errors.size();
+        long size = size(setting, max);
+        if (size < min && errors.size() == errorsBefore) {
+            return reject(setting, "must be at least " + min + " bytes", min);
+        }
+        return size;
     }
 
     private long size(Setting setting, long max) {

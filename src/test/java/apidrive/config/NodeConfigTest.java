@@ -100,6 +100,14 @@ class NodeConfigTest {
     }
 
     @Test
+    void refuses_a_repair_rate_that_would_stop_repair() {
+        assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_REPAIR_RATE", "0"))))
+                .hasMessageContainingAll("APIDRIVE_REPAIR_RATE", "at least 65536 bytes");
+        assertThat(NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_REPAIR_RATE", "64KiB"))).network().repairRate())
+                .isEqualTo(65_536);
+    }
+
+    @Test
     void validates_the_ranges_of_object_limits() {
         NodeConfig config =
                 NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "64KiB", "APIDRIVE_READ_AHEAD", "2",
