@@ -57,8 +57,8 @@ final class ReplicateCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE.apidrive", arity = "0..*", description = "The manifests.")
     private List<Path> manifestPaths = List.of();
 
-    @Option(names = "--min-copies", paramLabel = "N", required = true,
-            description = "How many copies each chunk needs, 1 to 8.")
+    @Option(names = "--min-copies", paramLabel = "N", defaultValue = "2",
+            description = "How many copies each chunk needs, 1 to 8. Default: ${DEFAULT-VALUE}.")
     private int copies;
 
     @Option(names = "--all", description = "Check every chunk of each --server instead of manifests.")

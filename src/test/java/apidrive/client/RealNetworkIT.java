@@ -113,6 +113,19 @@ class RealNetworkIT {
     }
 
     @Test
+    void replicate_does_not_wait_for_lost_nodes() {
+        assertThat(Cli.run("put", file, "--server", nodes.get(0).uri(""), "--ack", "all").code()).isZero();
+        nodes.remove(0).close();
+        nodes.remove(0).close();
+
+        Cli.Run run = Cli.run("replicate", "--min-copies", 3, manifestPath, "--retry-timeout", 20);
+
+        assertThat(run.code()).isEqualTo(4);
+        assertThat(run.out()).as(run.err()).contains("0 of them none: too few servers are available");
+        assertThat(nodes).allSatisfy(node -> assertThat(node.database().number(COUNT)).isEqualTo(CHUNKS));
+    }
+
+    @Test
     void get_verify_and_renew_survive_two_lost_nodes() throws Exception {
         assertThat(Cli.run("put", file, "--server", nodes.get(0).uri(""), "--ack", "all").code()).isZero();
         nodes.forEach(node -> node.database().execute(BACKDATE));

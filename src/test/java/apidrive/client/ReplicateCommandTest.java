@@ -58,6 +58,30 @@ class ReplicateCommandTest {
     }
 
     @Test
+    void makes_two_copies_by_default() {
+        servers.get(1).chunks.clear();
+
+        assertThat(Cli.run("replicate", manifestPath, "--server", servers.get(2).url()).code()).isZero();
+        assertThat(servers.stream().mapToInt(server -> server.chunks.size()).sum()).isEqualTo(2 * CHUNKS);
+    }
+
+    @Test
+    void does_not_wait_for_a_copy_on_an_unreachable_server() throws Exception {
+        try (FakeNetwork network = new FakeNetwork("ours", 3)) {
+            Cli.run("put", folder.resolve("film.bin"), "--server", network.servers.get(0).url());
+            network.kill(network.servers.get(2), false);
+            network.servers.get(1).chunks.remove(manifest().id(0));
+            network.writeConcerns.clear();
+
+            Cli.Run run = replicate(3);
+
+            assertThat(run.code()).isEqualTo(4);
+            assertThat(run.err()).containsOnlyOnce(network.servers.get(2).url());
+            assertThat(network.writeConcerns).containsOnly("3/2");
+        }
+    }
+
+    @Test
     void transfers_nothing_if_no_copy_is_missing() throws Exception {
         Cli.Run run = replicate(2);
 

@@ -70,6 +70,11 @@ public final class Server {
         return isGivenUp;
     }
 
+    /** Whether the client gave up because requests failed, and not because the server refused them. */
+    public synchronized boolean isUnreachable() {
+        return isGivenUp && failures > 0;
+    }
+
     /** The reason for the last failure; empty if there is none. */
     synchronized String lastError() {
         return lastError;
@@ -130,7 +135,7 @@ public final class Server {
         isGivenUp |= failures >= (hasAnswered ? GIVE_UP_AFTER : GIVE_UP_UNKNOWN_AFTER);
         if (isGivenUp && !wasGivenUp) {
             notes.accept("giving up on " + name + ": " + message);
-        } else if (failures == 2) {
+        } else if (failures == 2 && hasAnswered) {
             notes.accept(name + " does not answer: " + message);
         }
     }

@@ -108,6 +108,12 @@ public final class ReplicaCounter {
                 .flatMap(endpoint -> endpoint.url.stream()).toList();
     }
 
+    /** Returns the servers that did not answer during {@link #run}. */
+    List<ServerUrl> unreachable() {
+        return endpoints.values().stream().filter(endpoint -> endpoint.server.isUnreachable())
+                .flatMap(endpoint -> endpoint.url.stream()).toList();
+    }
+
     NetworkFallback fallback() {
         return fallback;
     }

@@ -38,6 +38,7 @@ public final class ReplicationResult {
     }
 
     public void addTo(Report report) {
+        String reason = lastError.isEmpty() ? "too few servers are available" : lastError;
         report.addResult(new Document().with("File", name).with("Chunks", chunks).with("Wanted", wanted)
                 .with("ChunksUnderReplicated", underReplicated).with("CopiesMade", copiesMade)
                 .with("ChunksWithFewerCopies", stillLacking).with("ChunksLost", lost)
@@ -45,7 +46,7 @@ public final class ReplicationResult {
                 name + ": " + chunks + " chunks, " + underReplicated + " had fewer than " + wanted
                 + " copies, " + copiesMade + " copies were made; " + (chunks - stillLacking) + " have enough now"
                 + (stillLacking == 0 ? ""
-                        : ", " + stillLacking + " have fewer, " + lost + " of them none: " + lastError),
+                        : ", " + stillLacking + " have fewer, " + lost + " of them none: " + reason),
                 stillLacking == 0 ? ExitCode.DONE : ExitCode.COPIES_MISSING);
     }
 }

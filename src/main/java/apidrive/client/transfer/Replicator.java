@@ -41,7 +41,8 @@ public final class Replicator {
     private final Map<ServerUrl, Server> servers = new HashMap<>();
     private final Map<Integer, Set<ServerUrl>> replicas = new HashMap<>();  // only chunks that had too few copies
     private final Optional<NetworkView> network;
-    private final Destination destination;
+    private final List<ServerUrl> named;
+    private Destination destination;
     private RequestBatchers batchers;
     private int copiesMade;
     private String lastError = "";
@@ -61,20 +62,24 @@ public final class Replicator {
         this.counter = new ReplicaCounter(http, manifest, false, extraServers, transfer, progress);
         this.fallback = counter.fallback();
         this.network = fallback.network().join();
-        this.destination = network.<Destination>map(known -> new NetworkServers(known, List.of(), wanted, wanted))
-                .orElseGet(() -> new NamedServers(named(extraServers), wanted));
+        this.named = named(extraServers);
     }
 
     public void run(int connections) throws InterruptedException {
         counter.run(wanted, connections);
+        List<ServerUrl> unreachable = counter.unreachable();
+        destination = network.map(known -> networkDestination(known, unreachable))
+                .orElseGet(() -> new NamedServers(named, wanted));
         batchers = new RequestBatchers(http, writing, connections, destination.servers().size(), wanted);
         for (int order = 0; order < manifest.count(); order++) {
             if (counter.live(order) < wanted) {
-                batchers.acquire(1);
-                int current = order;
                 Set<ServerUrl> found = new LinkedHashSet<>(counter.replicasOf(order));
-                recordReplicas(current, found);
-                copy(current, found).whenComplete((placed, failure) -> {
+                recordReplicas(order, found);
+                if (!found.isEmpty() && !hasServerWithoutCopy(order, found, unreachable)) {
+                    continue;
+                }
+                batchers.acquire(1);
+                copy(order, found).whenComplete((placed, failure) -> {
                     if (failure != null) {
                         recordError(NetworkFallback.cause(failure).getMessage());
                     }
@@ -91,7 +96,7 @@ public final class Replicator {
 
     /** How many servers copies may go to. */
     public int servers() {
-        return network.map(NetworkView::size).orElse(destination.servers().size());
+        return network.map(NetworkView::size).orElse(named.size());
     }
 
     /** The number of new copies. */
@@ -153,6 +158,17 @@ public final class Replicator {
         manifest.endpoints().forEach(endpoint -> ServerUrl.ofRetrieve(endpoint).ifPresent(named::add));
         named.addAll(extraServers);
         return List.copyOf(named);
+    }
+
+    /** Waits only for the copies that the network can make now. If asked for more, it would keep answering 503. */
+    private Destination networkDestination(NetworkView known, List<ServerUrl> unreachable) {
+        int available = known.size() - (int) unreachable.stream().filter(known::lists).count();
+        return new NetworkServers(known, List.of(), wanted, Math.max(1, Math.min(wanted, available)));
+    }
+
+    private boolean hasServerWithoutCopy(int order, Set<ServerUrl> found, List<ServerUrl> unreachable) {
+        return network.map(known -> known.ranking(manifest.id(order))).orElse(named).stream()
+                .anyMatch(server -> !found.contains(server) && !unreachable.contains(server));
     }
 
     private CompletableFuture<ChunkPut.Placed> copy(int order, Set<ServerUrl> found) {
