@@ -1,11 +1,14 @@
 package apidrive.client;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.GroupedHelp;
+import apidrive.client.cli.GroupedHelp.Group;
 import apidrive.client.cli.Version;
 import apidrive.client.drive.CatCommand;
 import apidrive.client.drive.CpCommand;
@@ -42,20 +45,39 @@ import picocli.CommandLine.UnmatchedArgumentException;
             SyncReplicasCommand.class, FsckCommand.class, VersionCommand.class, CommandsCommand.class,
             FlagsCommand.class, GenerateCompletion.class, HelpCommand.class})
 public final class ApiDriveCommand {
+    /** Includes the commands that the launcher adds. */
+    private static final List<Group> COMMANDS = List.of(
+            new Group("Files", "login", "logout", "cp", "sync", "ls", "cat", "mv", "mkdir", "rm", "restore", "spaces"),
+            new Group("Links and sharing", "share", "shares", "unshare", "get"),
+            new Group("Files without a path", "put", "renew"),
+            new Group("Server", "serve", "demo", "admin-link", "slots"),
+            new Group("Network", "servers", "join-token", "join", "drain", "state"),
+            new Group("Repair", "fsck", "verify", "replicate", "sync-replicas", "directory"),
+            new Group("Other"));
+    private static final List<Group> OPTIONS = List.of(
+            new Group("Options"),
+            new Group("Connection", "server", "token-file", "writer-token-file", "connections", "timeout",
+                    "retry-timeout"),
+            new Group("Output", "json", "quiet", "verbose", "help", "version"));
+
     private ApiDriveCommand() {
     }
 
     /** Returns all commands of the client. The caller may add more. */
     public static CommandLine commandLine() {
         CommandLine commands = new CommandLine(new ApiDriveCommand());
-        commands.registerConverter(ServerUrl.class, text -> convert(text, ServerUrl::parse));
+        commands.registerConverter(ServerUrl.class, text -> convert(text, ServerUrl::parseArgument));
+        commands.registerConverter(OutputPath.class, text -> convert(text, OutputPath::parse));
         commands.registerConverter(DrivePath.class, text -> convert(text, DrivePath::parse));
         commands.getCommandSpec().usageMessage().exitCodeList(exitCodes());
+        GroupedHelp.groupCommands(commands.getCommandSpec(), COMMANDS);
+        commands.getSubcommands().values()
+                .forEach(command -> GroupedHelp.groupOptions(command.getCommandSpec(), OPTIONS));
         commands.setParameterExceptionHandler((error, arguments) -> {
             CommandLine command = error.getCommandLine();
-            command.getErr().println("apidrive: " + error.getMessage());
             UnmatchedArgumentException.printSuggestions(error, command.getErr());
-            command.getErr().println("Try '" + command.getCommandSpec().qualifiedName() + " --help'.");
+            command.getErr().println("apidrive: " + error.getMessage() + " (see '"
+                    + command.getCommandSpec().qualifiedName() + " --help')");
             return ExitCode.USAGE;
         });
         commands.setExecutionExceptionHandler((failure, command, parsed) -> {

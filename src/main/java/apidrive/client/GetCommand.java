@@ -8,18 +8,25 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;
+import apidrive.client.cli.Prompt;
 import apidrive.client.cli.Report;
+import apidrive.client.drive.Link;
+import apidrive.client.drive.LinkDownload;
 import apidrive.client.http.Http;
+import apidrive.client.http.Reachability;
 import apidrive.client.http.ServerUrl;
+import apidrive.client.login.Login;
 import apidrive.client.transfer.ManifestDownload;
 import apidrive.client.transfer.ObjectTree;
 import apidrive.client.transfer.TransferOptions;
@@ -37,18 +44,21 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code get}: downloads the files of a manifest. */
-@Command(name = "get", description = "Downloads the files of a manifest, or an object.",
-        mixinStandardHelpOptions = true)
+/** {@code get}: downloads a link, an object, or the files of a manifest. */
+@Command(name = "get", description = {"Downloads a link, an object, or the files of a manifest.",
+        "The link of a folder gives a zip file."}, mixinStandardHelpOptions = true)
 final class GetCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "FILE.apidrive|ROOT", description = "The manifest, or the root of an object "
-            + "on --server or the server of your login.")
-    private Path manifestPath;
+    @Parameters(paramLabel = "LINK|ROOT|FILE.apidrive", description = "A link from the web page or from share; the "
+            + "root of an object on --server or the server of your login; or a manifest.")
+    private String source;
 
-    @Option(names = "--out", paramLabel = "PATH",
-            description = "Where to write: a file, or a folder. "
-                    + "Default: the names in the manifest, in the current folder.")
-    private Path out;
+    @Option(names = "--out", paramLabel = "PATH", description = "Where to write: a file, or a folder such as back/. "
+            + "Default: the current folder.")
+    private OutputPath out = OutputPath.CURRENT_FOLDER;
+
+    @Option(names = "--password-file", paramLabel = "FILE", description = "File whose first line is the password of "
+            + "the link; - reads it from standard input. Default: ask if the link needs one.")
+    private String passwordFile;
 
     @Option(names = "--force", description = "Overwrite existing files.")
     private boolean force;
@@ -62,11 +72,15 @@ final class GetCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Report report = new Report(transfer);
+        if (Link.isLink(source)) {
+            report.attempt("link", () -> get(Link.parse(source), report));  // errors must not show its secret
+            return report.finish();
+        }
         Map<Path, Manifest> wanted = new LinkedHashMap<>();
         Optional<ChunkId> root = root();
         List<ServerUrl> servers = root.isPresent() ? options.serversOrDefault() : List.of();
         try (Http http = transfer.http(options.tokens())) {
-            report.attempt(manifestPath.toString(), () -> wanted.putAll(targets(manifests(root, servers, http))));
+            report.attempt(source, () -> wanted.putAll(targets(manifests(root, servers, http))));
             for (Map.Entry<Path, Manifest> entry : wanted.entrySet()) {
                 report.attempt(entry.getKey().toString(), () -> get(entry.getValue(), entry.getKey(), http, report));
             }
@@ -76,14 +90,15 @@ final class GetCommand implements Callable<Integer> {
 
     /** Returns the argument as the root of an object; empty if it is a file or not an id. */
     private Optional<ChunkId> root() {
-        return Files.exists(manifestPath) ? Optional.empty() : ChunkId.parse(manifestPath.toString());
+        return Files.exists(Path.of(source)) ? Optional.empty() : ChunkId.parse(source);
     }
 
     private List<Manifest> manifests(Optional<ChunkId> root, List<ServerUrl> servers, Http http)
             throws IOException, InterruptedException {
         if (root.isEmpty()) {
-            return ManifestReader.read(Files.newInputStream(manifestPath));
+            return ManifestReader.read(Files.newInputStream(Path.of(source)));
         }
+        Reachability.requireAny(http, servers);
         return List.of(new ObjectTree(http, servers, transfer.retryTimeout()).manifest(root.get()));
     }
 
@@ -92,25 +107,36 @@ final class GetCommand implements Callable<Integer> {
             throw MALFORMED.because("the manifest names no file");
         }
         Map<Path, Manifest> targets = new LinkedHashMap<>();
-        if (files.size() == 1 && out != null && !Files.isDirectory(out)) {
-            targets.put(out, files.get(0));
+        if (files.size() == 1 && !out.isFolder()) {
+            targets.put(out.path(), files.get(0));
             return targets;
         }
         for (Manifest file : files) {
-            Path name = name(file);
-            targets.put(out == null ? name : out.resolve(name), file);
-        }
-        if (out != null) {
-            Files.createDirectories(out);
+            targets.put(out.fileInFolder(localName(file.name())), file);
         }
         return targets;
     }
 
-    private static Path name(Manifest file) {
+    private static Path localName(String name) {
         try {
-            return FileName.of(file.name());
+            return FileName.of(name);
         } catch (ProblemException e) {
             throw new CommandFailure(ExitCode.FAILED, e.detail() + "; choose a name with --out");
+        }
+    }
+
+    private void get(Link link, Report report) throws IOException, InterruptedException {
+        long startNanos = System.nanoTime();
+        try (Http http = transfer.http(options.tokens())) {
+            LinkDownload download = LinkDownload.open(http, link, () -> Prompt.password(passwordFile), transfer);
+            Path target = out.isFolder() ? out.fileInFolder(localName(download.name())) : out.path();
+            requireParent(target);
+            boolean isNew = download.saveAs(target, force);
+            long bytes = Files.size(target);
+            Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
+            String text = isNew ? Progress.bytes(bytes) + " in " + Progress.duration(took) : "already downloaded";
+            report.addResult(new Document().with("File", target.toString()).with("Name", download.name())
+                    .with("Bytes", bytes).with("Seconds", took.toNanos() / 1e9), target + ": " + text, ExitCode.DONE);
         }
     }
 
@@ -125,10 +151,8 @@ final class GetCommand implements Callable<Integer> {
                     target + ": already downloaded", ExitCode.DONE);
             return;
         }
-        Path folder = target.toAbsolutePath().getParent();
-        if (!Files.isDirectory(folder)) {
-            throw new CommandFailure(ExitCode.FAILED, "there is no folder " + folder);
-        }
+        requireParent(target);
+        requireReachableServer(manifest, http);
         try (PartialFile partialFile = PartialFile.open(manifest, target)) {
             if (partialFile.writtenChunks() > 0) {
                 transfer.note(target + ": " + partialFile.writtenChunks() + " of " + manifest.count()
@@ -152,6 +176,25 @@ final class GetCommand implements Callable<Integer> {
                     target + ": " + Progress.bytes(bytes) + " in "
                     + manifest.count() + " chunks from " + manifest.endpoints().size() + " servers in "
                     + Progress.duration(Duration.ofNanos(System.nanoTime() - startNanos)), ExitCode.DONE);
+        }
+    }
+
+    private static void requireParent(Path target) {
+        Path folder = target.toAbsolutePath().getParent();
+        if (!Files.isDirectory(folder)) {
+            throw new CommandFailure(ExitCode.FAILED, "there is no folder " + folder);
+        }
+    }
+
+    /** Checks all servers that the download may use, unless the manifest has URLs of another system. */
+    private void requireReachableServer(Manifest manifest, Http http) throws InterruptedException {
+        List<ServerUrl> listed = manifest.endpoints().stream().flatMap(url -> ServerUrl.ofRetrieve(url).stream())
+                .toList();
+        if (!listed.isEmpty() && listed.size() == manifest.endpoints().size()) {
+            Set<ServerUrl> servers = new HashSet<>(listed);
+            servers.addAll(options.servers());
+            Login.read().map(Login::server).ifPresent(servers::add);
+            Reachability.requireAny(http, servers);
         }
     }
 

@@ -19,6 +19,7 @@ import apidrive.client.cli.Report;
 import apidrive.client.http.Discovery;
 import apidrive.client.http.Http;
 import apidrive.client.http.NetworkView;
+import apidrive.client.http.Reachability;
 import apidrive.client.http.ServerUrl;
 import apidrive.client.http.Tokens;
 import apidrive.client.login.Login;
@@ -48,7 +49,9 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code put}: stores files and writes their manifests. */
-@Command(name = "put", description = "Stores files and writes FILE.apidrive, which get needs to download them.",
+@Command(name = "put", description = {
+        "Stores files temporarily and writes FILE.apidrive, which get needs to download them.",
+        "Servers delete these files after 30 days without use, by default. To keep a file, use cp or --object."},
         mixinStandardHelpOptions = true)
 final class PutCommand implements Callable<Integer> {
     private static final String MANIFEST = ".apidrive";
@@ -94,9 +97,9 @@ final class PutCommand implements Callable<Integer> {
             + "seconds, or a duration such as P30D or PT12H. Default: until it is deleted.")
     private String lifetime;
 
-    @Option(names = "--out", paramLabel = "PATH", description = "The file for the manifest, or a folder for several "
-            + "manifests. Default: FILE.apidrive.")
-    private Path out;
+    @Option(names = "--out", paramLabel = "PATH", description = "The file for the manifest, or a folder such as "
+            + "lists/. Default: FILE.apidrive.")
+    private OutputPath out;
 
     @Option(names = "--force", description = "Overwrite any file at the path of the manifest.")
     private boolean force;
@@ -116,7 +119,7 @@ final class PutCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--copies must be at least 1");
         }
         Integer ackCount = ack == null ? null : acknowledgements(ack);
-        if (out != null && files.size() > 1 && !Files.isDirectory(out)) {
+        if (out != null && files.size() > 1 && !out.isFolder()) {
             throw new ParameterException(spec.commandLine(), "--out must be a folder if there are several files");
         }
         if (asObject && (out != null || direct)) {
@@ -160,6 +163,7 @@ final class PutCommand implements Callable<Integer> {
 
     private void putObject(Path file, Http http, Report report) throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
+        Reachability.requireAny(http, servers.subList(0, 1));
         Path journal = file.resolveSibling(file.getFileName() + OBJECT_JOURNAL);
         String query = Stream.of(copies == null ? "" : "copies=" + copies, ack == null ? "" : "ack=" + ack)
                 .filter(parameter -> !parameter.isEmpty()).collect(Collectors.joining("&"));
@@ -180,7 +184,8 @@ final class PutCommand implements Callable<Integer> {
                 ExitCode.DONE);
     }
 
-    private Target target(Http http, List<ServerUrl> named, Integer ackCount) {
+    private Target target(Http http, List<ServerUrl> named, Integer ackCount) throws InterruptedException {
+        Reachability.requireAny(http, named);
         Optional<NetworkView> network = direct ? Optional.empty() : new Discovery(http).common(named);
         return new Target(network, network.<Destination>map(known -> networkDestination(known, named, ackCount))
                 .orElseGet(() -> directDestination(named)));
@@ -216,7 +221,8 @@ final class PutCommand implements Callable<Integer> {
 
     private Destination directDestination(List<ServerUrl> named) {
         int requestedCopies = copies == null ? DEFAULT_COPIES : copies;
-        if (named.size() < requestedCopies) {
+        boolean expectsCopies = copies != null || named.size() > 1;
+        if (expectsCopies && named.size() < requestedCopies) {
             String reason = named.size() == 1 ? "one server is given: each chunk is stored once"
                     : named.size() + " servers are given: each chunk is stored " + named.size() + " times";
             transfer.note("warning: " + requestedCopies + " copies requested, but only " + reason);
@@ -275,16 +281,16 @@ final class PutCommand implements Callable<Integer> {
                 .with("ChunksWithFewerCopies", upload.underReplicated())
                 .with("Seconds", done.took().toNanos() / 1e9),
                 done.file() + ": " + Progress.bytes(manifest.length()) + " in "
-                + manifest.count() + copied + Progress.duration(done.took()) + ", manifest " + done.manifestPath(),
-                ExitCode.DONE);
+                + manifest.count() + copied + Progress.duration(done.took()) + ", manifest " + done.manifestPath()
+                + " (expires if unused; cp stores permanently)", ExitCode.DONE);
     }
 
-    private Path manifestPath(Path file) {
-        if (out != null && !Files.isDirectory(out)) {
-            return out;
+    private Path manifestPath(Path file) throws IOException {
+        if (out != null && !out.isFolder()) {
+            return out.path();
         }
         String name = file.getFileName() == null ? "root" : file.getFileName() + MANIFEST;
-        return out != null ? out.resolve(name) : file.resolveSibling(name);
+        return out != null ? out.fileInFolder(Path.of(name)) : file.resolveSibling(name);
     }
 
     /** Without {@code --force}, allows overwriting only a manifest of the same file. */

@@ -56,6 +56,12 @@ class ClientBasicsTest {
         assertThatThrownBy(() -> ServerUrl.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 
+    @ParameterizedTest
+    @CsvSource({"localhost, http", "a.example:8080/drive, http", "[::1]:1, http", "a.example, https", "a:443, https"})
+    void adds_the_scheme_that_an_argument_lacks(String text, String scheme) {
+        assertThat(ServerUrl.parseArgument(text)).hasToString(scheme + "://" + text);
+    }
+
     @Test
     void a_retrieve_endpoint_leads_to_its_server() {
         assertThat(ServerUrl.ofRetrieve(URI.create("http://a/x/API/Drive/Retrieve/"))).map(ServerUrl::renew)
@@ -162,6 +168,12 @@ class ClientBasicsTest {
             assertThat(progress.line(Duration.ofSeconds(2)))
                     .isEqualTo("get x:  20 % 20.0 MiB of 100.0 MiB, 5.0 MiB/s, 0:16 left");
         }
+    }
+
+    @Test
+    void a_usage_error_is_the_last_line() {
+        assertThat(Cli.run("putt").err().lines()).hasSize(2).last().asString().contains("'putt'", "apidrive --help");
+        assertThat(Cli.run("put").err()).hasLineCount(1).contains("FILE", "apidrive put --help");
     }
 
     @Test

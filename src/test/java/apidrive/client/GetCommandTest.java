@@ -262,7 +262,7 @@ class GetCommandTest {
 
         Cli.Run run = get();
         assertThat(run.code()).isEqualTo(3);
-        assertThat(run.err()).contains("giving up on");
+        assertThat(run.err()).hasLineCount(1).contains("cannot reach " + servers.get(0).url());
     }
 
     @Test

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -55,6 +57,65 @@ class ObjectCommandsTest {
         Path other = Files.createDirectory(folder.resolve("other"));
         assertThat(Cli.run("get", root.toUpperCase(), "--server", node.uri(""), "--out", other).code()).isZero();
         assertThat(other.resolve("naïve film.bin")).hasBinaryContent(DATA);
+    }
+
+    @Test
+    void an_unreachable_server_takes_one_line() throws Exception {
+        Path file = Files.writeString(folder.resolve("a"), "a");
+        String server = "--server=127.0.0.1:1";
+
+        assertThat(List.of(Cli.run("put", file, server), Cli.run("put", "--object", file, server),
+                Cli.run("get", Chunk.of(new byte[] {1}).id(), server), Cli.run("get", "127.0.0.1:1/s/secret"),
+                Cli.run("cp", file, "drive:@public/", server), Cli.run("slots", server))).allSatisfy(run -> {
+                    assertThat(run.code()).isNotZero();
+                    assertThat(run.err()).hasLineCount(1)
+                            .endsWith("cannot reach http://127.0.0.1:1: connection refused\n");
+                });
+    }
+
+    @Test
+    void a_host_with_a_port_means_http() {
+        assertThat(Cli.run("slots", "--server", node.uri("").getAuthority()).code()).isZero();
+    }
+
+    @Test
+    void an_output_path_with_a_final_slash_is_a_folder() throws Exception {
+        Path file = Files.writeString(folder.resolve("a"), "text");
+
+        Cli.run("put", file, "--server", node.uri(""), "--out", folder + "/lists/");
+        Cli.run("get", folder.resolve("lists/a.apidrive"), "--out", folder + "/new/back/");
+
+        assertThat(folder.resolve("new/back/a")).hasContent("text");
+    }
+
+    @Test
+    void get_takes_the_links_of_an_object() throws Exception {
+        byte[] data = Cli.bytes(100_000, 31);
+        Path file = Files.write(folder.resolve("café.bin"), data);
+        String root = Cli.run("put", "--object", file, "--server", node.uri(""), "--json").file().text("Root")
+                .orElseThrow();
+
+        for (String link : List.of("/view/#" + root, "/view/?from=mail#" + Digest.of(data),
+                "/api/drive/object/" + root + "?download")) {
+            Files.delete(file);
+            Cli.Run run = Cli.run("get", node.uri(link), "--out", folder);
+            assertThat(file).as(run.err()).hasBinaryContent(data);
+        }
+        assertThat(Cli.run("get", node.uri("/view/")).err()).contains("names no file");
+    }
+
+    @Test
+    void get_resumes_the_download_of_a_link() throws Exception {
+        byte[] data = Cli.bytes(100_000, 32);
+        String link = "/view/#" + new Web(node).store(data);
+        Path part = folder.resolve("a.part-" + Digest.of(data).toString().substring(0, 8));
+
+        Files.write(part, new byte[1_000]);
+        assertThat(Cli.run("get", node.uri(link), "--out", folder.resolve("a")).err()).contains("damaged");
+        Files.write(part, Arrays.copyOf(data, 1_000));
+        assertThat(Cli.run("get", node.uri(link), "--out", folder.resolve("a")).code()).isZero();
+
+        assertThat(folder.resolve("a")).hasBinaryContent(data);
     }
 
     @Test
@@ -150,7 +211,7 @@ class ObjectCommandsTest {
         assertThat(unknown.code()).isEqualTo(1);
         assertThat(unknown.err()).contains("is not available");
         assertThat(Cli.run("get", root, "--out", folder.resolve("x")).code()).isEqualTo(2);
-        String chunk = Chunk.of(java.util.Arrays.copyOf(Cli.bytes(200_000, 77), 65_536)).id().toString();
+        String chunk = Chunk.of(Arrays.copyOf(Cli.bytes(200_000, 77), 65_536)).id().toString();
         assertThat(Cli.run("get", chunk, "--server", node.uri(""), "--out", folder.resolve("x")).code()).isZero();
         assertThat(Cli.run("put", "--object", file, "--server", node.uri(""), "--out", folder.resolve("m"))
                 .code()).isEqualTo(2);

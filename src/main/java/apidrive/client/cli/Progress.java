@@ -116,6 +116,9 @@ public final class Progress implements Closeable {
         double weight = rate == 0 ? 1 : 1 - Math.exp(-seconds / SMOOTHING_SECONDS);
         rate += weight * (now - rate);
         doneBefore = done;
+        if (total == 0 && done > 0) {  // the total is unknown
+            return label + ": " + unit.apply(done) + ", " + unit.apply(rate) + "/s";
+        }
         double fraction = total == 0 ? 1 : Math.min(1, (double) done / total);
         int filled = (int) (fraction * BAR_WIDTH);
         String bar = isTerminal ? " [" + "#".repeat(filled) + ".".repeat(BAR_WIDTH - filled) + "]" : ":";

@@ -14,6 +14,7 @@ import java.util.Optional;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;
+import apidrive.client.http.StreamedBody;
 import apidrive.client.transfer.FileDigest;
 
 /**
@@ -22,6 +23,11 @@ import apidrive.client.transfer.FileDigest;
  */
 final class Download {
     private static final int TAG_DIGITS = 8;  // SHA-256 digits in a partial file's name; ties it to one version
+
+    /** Writes the bytes of a file from {@code position} on. */
+    interface Source {
+        void read(long position, StreamedBody.Sink sink) throws IOException, InterruptedException;
+    }
 
     private final RemoteFileReader reader;
 
@@ -42,15 +48,16 @@ final class Download {
     /** Returns the complete partial file, which the caller renames; empty if the target has these bytes already. */
     Optional<Path> fetch(DrivePath source, DriveFile file, Path target, Progress progress)
             throws IOException, InterruptedException {
-        if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
-            if (!Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS)) {
-                throw new CommandFailure(ExitCode.FAILED, target + " is not a regular file and stays as it is; "
-                        + "move it away, or copy to another name");
-            }
-            if (file.hasBytesOf(target)) {
-                progress.advance(file.size());
-                return Optional.empty();
-            }
+        return fetch((position, sink) -> reader.read(source, file, position, sink), file, target, progress);
+    }
+
+    /** Fills the partial file from any source and returns it; empty if the target has these bytes already. */
+    static Optional<Path> fetch(Source source, DriveFile file, Path target, Progress progress)
+            throws IOException, InterruptedException {
+        requireRegularOrMissing(target);
+        if (Files.exists(target) && file.hasBytesOf(target)) {
+            progress.advance(file.size());
+            return Optional.empty();
         }
         Path part = target.resolveSibling(target.getFileName() + ".part-" + file.sha256().substring(0, TAG_DIGITS));
         try (FileChannel channel = FileChannel.open(part, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
@@ -58,7 +65,7 @@ final class Download {
             long present = channel.size() > file.size() ? 0 : channel.size();
             channel.truncate(present).position(present);
             progress.advance(present);
-            reader.read(source, file, present, bytes -> write(bytes, channel, progress));
+            source.read(present, bytes -> write(bytes, channel, progress));
         }
         if (!FileDigest.of(part).equals(file.sha256())) {
             Files.delete(part);
@@ -70,7 +77,15 @@ final class Download {
         return Optional.of(part);
     }
 
-    private static void write(ByteBuffer bytes, FileChannel channel, Progress progress) throws IOException {
+    static void requireRegularOrMissing(Path target) {
+        if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)
+                && !Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS)) {
+            throw new CommandFailure(ExitCode.FAILED, target + " is not a regular file and stays as it is; "
+                    + "move it away, or copy to another name");
+        }
+    }
+
+    static void write(ByteBuffer bytes, FileChannel channel, Progress progress) throws IOException {
         int length = bytes.remaining();
         while (bytes.hasRemaining()) {
             channel.write(bytes);

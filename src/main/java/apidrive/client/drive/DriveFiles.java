@@ -85,7 +85,7 @@ final class DriveFiles {
         if (!path.isFolder()) {
             ServerResponse answer = send("HEAD", path, "");
             if (answer.status() != NOT_FOUND && answer.status() != FORBIDDEN) {  // a folder may have other rights
-                return Optional.of(file(path, requireSuccess(path, answer)));
+                return Optional.of(file(path.name(), requireSuccess(path, answer)));
             }
         }
         ServerResponse answer = send("GET", path.asFolder(), "?limit=1");
@@ -241,7 +241,7 @@ final class DriveFiles {
         try {
             return exchange.get();
         } catch (ExecutionException e) {
-            throw new CommandFailure(ExitCode.FAILED, server + ": " + RequestFailure.of(e.getCause()).message());
+            throw new CommandFailure(ExitCode.FAILED, RequestFailure.of(e.getCause()).messageFor(server));
         }
     }
 
@@ -260,10 +260,11 @@ final class DriveFiles {
         return new DriveFile(new Document().with("Name", name).with("Kind", "folder"));
     }
 
-    private static DriveFile file(DrivePath path, ServerResponse head) {
+    /** Describes a file by the answer to a HEAD request. */
+    static DriveFile file(String name, ServerResponse head) {
         Optional<String> modified = head.headers().firstValue("Last-Modified")
                 .map(date -> ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant().toString());
-        return new DriveFile(new Document().with("Name", path.name()).with("Kind", "file")
+        return new DriveFile(new Document().with("Name", name).with("Kind", "file")
                 .with("Size", head.headers().firstValueAsLong("Content-Length").orElse(0))
                 .with("MediaType", head.headers().firstValue("Content-Type").orElse(null))
                 .with("ContentEncoding", head.headers().firstValue("Content-Encoding").orElse(null))

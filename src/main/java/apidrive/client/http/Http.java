@@ -11,7 +11,9 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -110,6 +112,31 @@ public final class Http implements Closeable {
         HttpRequest.Builder request = request(url, "GET", BodyPublishers.noBody());
         headers.forEach(request::header);
         return send(request, handler);
+    }
+
+    /**
+     * Sends a GET and waits until {@code body} has received an answer with this status; returns the failure, if any.
+     * The timeout limits only the pauses of the answer.
+     */
+    public Optional<RequestFailure> stream(URI url, Map<String, String> headers, int status, StreamedBody body)
+            throws InterruptedException {
+        HttpRequest.Builder request = request(url, "GET", BodyPublishers.noBody());
+        headers.forEach(request::header);
+        CompletableFuture<ServerResponse> exchange = send(request,
+                head -> head.statusCode() == status ? body : collectBody(MAX_CHUNK_ANSWER).apply(head), SLOW_TIMEOUT);
+        while (true) {
+            long before = body.written();
+            try {
+                ServerResponse answer = exchange.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+                return answer.status() == status ? Optional.empty() : Optional.of(RequestFailure.of(answer));
+            } catch (ExecutionException e) {
+                return Optional.of(RequestFailure.of(e.getCause()));
+            } catch (TimeoutException e) {
+                if (body.written() == before) {
+                    exchange.completeExceptionally(new TimeoutException("no data for " + timeout.toSeconds() + " s"));
+                }
+            }
+        }
     }
 
     /** Runs the task on a thread of the HTTP client after {@code delay}. */

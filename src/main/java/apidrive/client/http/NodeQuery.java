@@ -64,7 +64,7 @@ public record NodeQuery(ServerUrl server, Tokens tokens, Duration timeout) {
         try (Http http = new Http(timeout, tokens)) {
             return call.apply(http).get();
         } catch (ExecutionException e) {
-            throw new CommandFailure(ExitCode.FAILED, server + ": " + RequestFailure.of(e.getCause()).message());
+            throw new CommandFailure(ExitCode.FAILED, RequestFailure.of(e.getCause()).messageFor(server));
         }
     }
 

@@ -68,6 +68,11 @@ public record RequestFailure(Kind kind, String message, Optional<Duration> retry
         return new RequestFailure(Kind.UNREACHABLE, describe(cause), Optional.empty());
     }
 
+    /** Returns the message with the name of the server. */
+    public String messageFor(ServerUrl server) {
+        return (kind == Kind.UNREACHABLE ? "cannot reach " : "") + server + ": " + message;
+    }
+
     private static String describe(Throwable cause) {
         if (hasCause(cause, UnresolvedAddressException.class)) {
             return "unknown host";

@@ -55,7 +55,7 @@ public final class RetryPolicy {
         Duration wait = failure.retryAfter().filter(delay -> delay.compareTo(pause) > 0).orElse(pause);
         if (!isTransient(failure) || System.nanoTime() - lastProgress + wait.toNanos() > retryTimeout.toNanos()) {
             throw new CommandFailure(isTransient(failure) ? ExitCode.INCOMPLETE : ExitCode.FAILED,
-                    server + ": " + failure.message());
+                    failure.messageFor(server));
         }
         TimeUnit.MILLISECONDS.sleep(wait.toMillis());
         pause = pause.multipliedBy(2).compareTo(MAX_PAUSE) < 0 ? pause.multipliedBy(2) : MAX_PAUSE;

@@ -26,7 +26,17 @@ public record ServerUrl(URI base) {
     private static final Pattern PARENT_SEGMENT = Pattern.compile("(?i)(/|%2f|%5c)(\\.|%2e){2}($|/|;|%2f|%5c)");
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[::1]");
 
-    /** Parses user input; throws {@link IllegalArgumentException} with a message for the user. */
+    /** Parses a command-line argument, which may lack the scheme; throws {@link IllegalArgumentException}. */
+    public static ServerUrl parseArgument(String text) {
+        String authority = text.strip().split("/", 2)[0];
+        if (authority.endsWith(":")) {
+            return parse(text);
+        }
+        boolean isHttp = LOOPBACK.matcher(authority).matches() || authority.matches(".*:(?!443$)\\d+");
+        return parse((isHttp ? "http://" : "https://") + text.strip());
+    }
+
+    /** Parses an absolute URL; throws {@link IllegalArgumentException} with a message for the user. */
     public static ServerUrl parse(String text) {
         try {
             URI url = new URI(text.strip());
@@ -92,6 +102,10 @@ public record ServerUrl(URI base) {
     /** The page that shows an object in a browser. */
     public URI view(ChunkId root) {
         return at("/view/#" + root);
+    }
+
+    URI health() {
+        return at("/health/live");
     }
 
     public URI store() {

@@ -34,6 +34,10 @@ public final class StreamedBody implements BodySubscriber<byte[]> {
         this.sink = sink;
     }
 
+    synchronized long written() {
+        return written;
+    }
+
     /** Stops writing to the sink and returns the number of bytes written. Rethrows any failure of the sink. */
     public synchronized long finish() throws IOException {
         isEnded = true;

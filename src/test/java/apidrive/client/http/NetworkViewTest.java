@@ -165,12 +165,14 @@ class NetworkViewTest {
     }
 
     @Test
-    void a_single_server_is_not_a_network() throws Exception {
+    void a_lone_server_causes_a_warning_only_if_copies_were_requested() throws Exception {
         try (FakeNetwork alone = new FakeNetwork("alone", 1)) {
             Cli.Run run = put(alone.servers.get(0));
 
             assertThat(run.code()).isZero();
-            assertThat(run.err()).contains("warning: 3 copies requested, but only one server is given");
+            assertThat(run.err()).doesNotContain("warning");
+            assertThat(put(alone.servers.get(0), "--copies", 3).err())
+                    .contains("warning: 3 copies requested, but only one server is given");
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.zip.ZipFile;
 
 import apidrive.TestNetwork;
 import apidrive.TestNode;
@@ -268,6 +269,47 @@ class LoginIT {
 
         assertThat(web.call("GET", link, null, "Authorization", basic).statusCode()).isEqualTo(404);
         assertThat(failure("ada", "share", "drive:/linked", "--password-file", file(" "))).contains("is empty");
+    }
+
+    @Test
+    void get_takes_a_link_with_a_password_and_one_download() throws IOException {
+        ok("ada", "cp", file("once"), "drive:/");
+        String link = ok("ada", "share", "drive:/once", "--password-file", password, "--max-downloads", 1).strip();
+        Path target = Files.writeString(folder.resolve("once"), "mine");
+
+        assertThat(failure("new", "get", link)).contains("--password-file");
+        assertThat(failure("new", "get", link, "--password-file", file("wrong"))).contains("password is wrong");
+        assertThat(failure("new", "get", link, "--password-file", password, "--out", folder)).contains("--force");
+        assertThat(target).hasContent("mine");
+        ok("new", "get", link, "--password-file", password, "--out", folder, "--force");
+
+        assertThat(target).hasContent("once");
+        assertThat(failure("new", "get", link)).contains("link has ended").doesNotContain(link);
+    }
+
+    @Test
+    void get_takes_the_links_of_a_folder_and_of_its_files() throws IOException {
+        Path file = file("é +#1");
+        String name = "%C3%A9%20%2B%231";
+        ok("ada", "cp", file, "drive:/album/s/");
+        String shared = ok("ada", "share", "drive:/album").strip();
+        String page = node.uri("/drive/#") + "files/ada/album/s/";
+
+        for (String link : List.of(shared + "#s/" + name, shared + "/s/" + name + "?download",
+                peer.uri(URI.create(shared).getPath()) + "?from=mail#s/" + name, page + "?open=" + name,
+                page + "?show=" + name, node.uri("/drive/#search/1?open=ada/album/s/") + name,
+                node.uri("/api/drive/files/ada/album/s/") + name + "?version=1&download=true")) {
+            Files.delete(file);
+            ok("ada", "get", link, "--out", folder);
+            assertThat(file).as(link).usingCharset(UTF_8).hasContent("é +#1");
+        }
+        for (String link : List.of(shared, shared + "#s/", shared + "/?zip", page)) {
+            ok("ada", "get", link, "--out", folder.resolve("all.zip"), "--force");
+            try (ZipFile zip = new ZipFile(folder.resolve("all.zip").toFile())) {
+                assertThat(zip.stream()).as(link).anyMatch(entry -> entry.getName().endsWith("é +#1"));
+            }
+        }
+        assertThat(failure("new", "get", page)).contains("apidrive login");
     }
 
     @Test
