@@ -34,7 +34,7 @@ class DocumentedCommandsIT {
             entry("cloudstrype-accounts.md", 3),
             entry("cloudstrype.md", 1),
             entry("hifadhi.md", 2),
-            entry("README.md", 4), entry("administration.md", 1), entry("api.md", 1), entry("command-line.md", 1),
+            entry("README.md", 5), entry("administration.md", 1), entry("api.md", 1), entry("command-line.md", 1),
             entry("dtfc.md", 2), entry("files.md", 1), entry("install.md", 3), entry("network.md", 3),
             entry("objects.md", 2), entry("sos.md", 1), entry("write-access.md", 1), entry("accounts.md", 1),
             entry("sharing.md", 1));
@@ -63,9 +63,9 @@ class DocumentedCommandsIT {
             Files.writeString(Files.createDirectory(folder.resolve("photos")).resolve("cat.jpg"), "a cat");
             String lines = DocumentedCommands.blocks("command-line.md").get(0)
                     .replace("http://localhost:8080",
-                            node.uri("") + " --user ada --password-file - <<<'correct horse'")
-                    .replace("apidrive.war", System.getProperty("apidrive-test.war"));
-            String out = DocumentedCommands.run(folder, "export XDG_CONFIG_HOME=$PWD", lines);
+                            node.uri("") + " --user ada --password-file - <<<'correct horse'");
+            String out = DocumentedCommands.run(folder, "export XDG_CONFIG_HOME=$PWD",
+                    "PATH='" + Path.of("ops").toAbsolutePath() + "':$PATH", lines);
 
             assertThat(out).endsWith("Z  cat.jpg\n");
             assertThat(folder.resolve("restored/cat.jpg")).hasContent("a cat");
