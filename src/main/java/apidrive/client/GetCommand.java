@@ -69,6 +69,8 @@ final class GetCommand implements Callable<Integer> {
     @Mixin
     private TransferOptions transfer;
 
+    private final Set<String> usedNames = new HashSet<>();
+
     @Override
     public Integer call() throws InterruptedException {
         Report report = new Report(transfer);
@@ -125,19 +127,38 @@ final class GetCommand implements Callable<Integer> {
         }
     }
 
-    private void get(Link link, Report report) throws IOException, InterruptedException {
-        long startNanos = System.nanoTime();
+    private void get(List<Link> links, Report report) throws InterruptedException {
+        boolean isSeveral = links.size() > 1;
         try (Http http = transfer.http(options.tokens())) {
-            LinkDownload download = LinkDownload.open(http, link, () -> Prompt.password(passwordFile), transfer);
-            Path target = out.isFolder() ? out.fileInFolder(localName(download.name())) : out.path();
-            requireParent(target);
-            boolean isNew = download.saveAs(target, force);
-            long bytes = Files.size(target);
-            Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
-            String text = isNew ? Progress.bytes(bytes) + " in " + Progress.duration(took) : "already downloaded";
-            report.addResult(new Document().with("File", target.toString()).with("Name", download.name())
-                    .with("Bytes", bytes).with("Seconds", took.toNanos() / 1e9), target + ": " + text, ExitCode.DONE);
+            Reachability.requireAny(http, List.of(links.get(0).server()));
+            for (Link link : links) {
+                report.attempt(isSeveral ? "file " + (links.indexOf(link) + 1) + " of the link" : "link",
+                        () -> get(link, isSeveral || out.isFolder(), http, report));
+            }
         }
+    }
+
+    private void get(Link link, boolean isIntoFolder, Http http, Report report)
+            throws IOException, InterruptedException {
+        long startNanos = System.nanoTime();
+        LinkDownload download = LinkDownload.open(http, link, () -> Prompt.password(passwordFile), transfer);
+        Path target = isIntoFolder ? out.fileInFolder(localName(unusedName(download.name()))) : out.path();
+        requireParent(target);
+        boolean isNew = download.saveAs(target, force);
+        long bytes = Files.size(target);
+        Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
+        String text = isNew ? Progress.bytes(bytes) + " in " + Progress.duration(took) : "already downloaded";
+        report.addResult(new Document().with("File", target.toString()).with("Name", download.name())
+                .with("Bytes", bytes).with("Seconds", took.toNanos() / 1e9), target + ": " + text, ExitCode.DONE);
+    }
+
+    /** Numbers the files of a link that have the same name: a.txt, 2-a.txt. */
+    private String unusedName(String name) {
+        String unused = name;
+        for (int number = 2; !usedNames.add(unused); number++) {
+            unused = number + "-" + name;
+        }
+        return unused;
     }
 
     private void get(Manifest manifest, Path target, Http http, Report report)

@@ -105,6 +105,23 @@ class ObjectCommandsTest {
     }
 
     @Test
+    void get_takes_a_link_to_several_uploads() throws Exception {
+        StringBuilder link = new StringBuilder("/view/#" + Chunk.of(new byte[] {9}).id());
+        for (String text : List.of("first", "second")) {
+            Path file = Files.writeString(folder.resolve("a.txt"), text);
+            Cli.Run put = Cli.run("put", "--object", file, "--server", node.uri(""), "--json");
+            link.append(',').append(put.file().text("Root").orElseThrow());
+        }
+
+        Cli.Run run = Cli.run("get", node.uri(link.toString()), "--out", folder.resolve("all"));
+
+        assertThat(run.code()).isOne();
+        assertThat(run.err()).contains("file 1 of the link: not found");
+        assertThat(folder.resolve("all/a.txt")).hasContent("first");
+        assertThat(folder.resolve("all/2-a.txt")).hasContent("second");
+    }
+
+    @Test
     void get_resumes_the_download_of_a_link() throws Exception {
         byte[] data = Cli.bytes(100_000, 32);
         String link = "/view/#" + new Web(node).store(data);

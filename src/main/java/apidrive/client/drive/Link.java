@@ -1,9 +1,11 @@
 package apidrive.client.drive;
 
 import java.net.URI;
+import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
@@ -29,8 +31,8 @@ public record Link(ServerUrl server, URI url, boolean isShared) {
         return START.matcher(text).lookingAt();
     }
 
-    /** Throws a {@link CommandFailure} if the link leads to no file or folder. */
-    public static Link parse(String text) {
+    /** Returns one link, or one for each upload in {@code /view/#ID,ID}. Throws a {@link CommandFailure}. */
+    public static List<Link> parse(String text) {
         Matcher parts = PARTS.matcher(text.strip().replace(" ", "%20"));
         if (!parts.matches()) {
             throw namesNoFile();
@@ -38,8 +40,10 @@ public record Link(ServerUrl server, URI url, boolean isShared) {
         String path = parts.group("path");
         try {
             ServerUrl server = ServerUrl.parseArgument(parts.group("server"));
-            String route = route(path, group(parts, "query"), group(parts, "fragment"));
-            return new Link(server, URI.create(server + "/" + route), path.startsWith("s/"));
+            String fragment = group(parts, "fragment");
+            Stream<String> items = path.startsWith("view") ? Stream.of(fragment.split(",", -1)) : Stream.of(fragment);
+            return items.distinct().map(item -> URI.create(server + "/" + route(path, group(parts, "query"), item)))
+                    .map(url -> new Link(server, url, path.startsWith("s/"))).toList();
         } catch (IllegalArgumentException e) {
             throw namesNoFile();
         }
