@@ -31,6 +31,7 @@
       -Duser.timezone=Pacific/Auckland
       -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</java.of.tests>
 
+    <aws.version>2.59.7</aws.version>
     <jersey.version>3.1.12</jersey.version>
     <jetty.version>12.1.8</jetty.version>
     <commonmark.version>0.33.0</commonmark.version>
@@ -111,6 +112,44 @@
       <groupId>org.apache.httpcomponents.client5</groupId>
       <artifactId>httpclient5</artifactId>
       <version>5.6</version>
+    </dependency>
+
+    <!-- S3: S3Proxy's handler, and the three libraries that it loads. Its BlobStore changes between minor versions -->
+    <dependency>
+      <groupId>org.gaul</groupId>
+      <artifactId>s3proxy</artifactId>
+      <version>4.1.0</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>s3</artifactId>
+      <version>${aws.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache5-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+      <version>33.7.2-jre</version>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-xml</artifactId>
+      <version>3.2.2</version>
     </dependency>
 
     <!-- Database -->
@@ -350,6 +389,22 @@
       <artifactId>selenium-support</artifactId>
       <version>4.52.0</version>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>apache5-client</artifactId>
+      <version>${aws.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.apache.httpcomponents.client5</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.apache.httpcomponents.core5</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- Only its native library is used: ops/bench loads it into the servers that it profiles -->
     <dependency>
