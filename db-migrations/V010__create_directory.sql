@@ -91,17 +91,18 @@ COMMENT ON COLUMN apidrive.entry_tag.entry IS 'Number of the entry';
 COMMENT ON COLUMN apidrive.entry_tag.tag IS 'Name of the tag';
 
 CREATE TABLE apidrive.content (
-    space     integer     NOT NULL,
-    content   uuid        NOT NULL,
-    root      bytea       NOT NULL CHECK (octet_length(root) = 32),
-    size      bigint      NOT NULL CHECK (size >= 0),
-    sha1      bytea       NOT NULL CHECK (octet_length(sha1) = 20),
-    sha256    bytea       NOT NULL CHECK (octet_length(sha256) = 32),
-    sha512    bytea       NOT NULL CHECK (octet_length(sha512) = 64),
-    stored_at timestamptz NOT NULL,
-    aes_key   bytea       CHECK (octet_length(aes_key) = 32),
-    md5       bytea       CHECK (octet_length(md5) = 16),
-    deflated  boolean     NOT NULL DEFAULT false,
+    space         integer     NOT NULL,
+    content       uuid        NOT NULL,
+    root          bytea       NOT NULL CHECK (octet_length(root) = 32),
+    size          bigint      NOT NULL CHECK (size >= 0),
+    sha1          bytea       NOT NULL CHECK (octet_length(sha1) = 20),
+    sha256        bytea       NOT NULL CHECK (octet_length(sha256) = 32),
+    sha512        bytea       NOT NULL CHECK (octet_length(sha512) = 64),
+    stored_at     timestamptz NOT NULL,
+    aes_key       bytea       CHECK (octet_length(aes_key) = 32),
+    md5           bytea       CHECK (octet_length(md5) = 16),
+    deflated      boolean     NOT NULL DEFAULT false,
+    multipart_tag text        CHECK (multipart_tag IS NULL OR aes_key IS NOT NULL),
     CHECK ((aes_key IS NULL) = (md5 IS NULL)),
     PRIMARY KEY (space, content)
 );
@@ -121,6 +122,8 @@ COMMENT ON COLUMN apidrive.content.sha512 IS 'SHA-512 of the bytes';
 COMMENT ON COLUMN apidrive.content.stored_at IS 'When the bytes were stored';
 COMMENT ON COLUMN apidrive.content.md5 IS 'MD5 of the bytes, for protocols that show it; null in public spaces';
 COMMENT ON COLUMN apidrive.content.deflated IS 'Whether the bytes were compressed before they were encrypted';
+COMMENT ON COLUMN apidrive.content.multipart_tag IS
+    'ETag in S3 if the bytes were uploaded in parts; root and key are then those of the list of the parts';
 COMMENT ON COLUMN apidrive.content.aes_key IS
     'AES-256-CTR key of the chunks; null in public spaces. The hashes are those of the plain bytes';
 

@@ -37,15 +37,15 @@ final class FileRows {
      */
     static final String COLUMNS = """
             version.version, root, size, sha1, sha256, sha512, media_type, metadata::text, version.modified_at,
-            content, aes_key, deflated, md5, headers::text""";
+            content, aes_key, deflated, md5, headers::text, multipart_tag""";
 
     private static final String VERSION = """
             SELECT %s FROM apidrive.version JOIN apidrive.content USING (space, content)
              WHERE space = ? AND entry = ? AND version = ?""".formatted(COLUMNS);
     private static final String INSERT_CONTENT = """
             INSERT INTO apidrive.content (space, content, root, size, sha1, sha256, sha512, stored_at, aes_key, md5,
-                                          deflated)
-            SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?
+                                          deflated, multipart_tag)
+            SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?
             WHERE NOT EXISTS (SELECT FROM apidrive.content WHERE content = ?)""";
     private static final String INSERT_VERSION = """
             INSERT INTO apidrive.version (space, entry, version, content, media_type, headers, metadata, modified_at,
@@ -87,12 +87,22 @@ final class FileRows {
         StoredObject object = new StoredObject(Digest.ofBytes(row.getBytes(first + 1)), row.getLong(first + 2),
                 ObjectDigests.of(row.getBytes(first + 3), row.getBytes(first + 4), row.getBytes(first + 5)),
                 new Label(row.getString(first + 6), Optional.of(name), metadata(row.getString(first + 13))));
-        byte[] key = row.getBytes(first + 10);
-        Optional<PrivateContent> encrypted = key == null ? Optional.empty() : Optional.of(new PrivateContent(
-                new ContentEncoding(new ContentKey(key), row.getBoolean(first + 11)),
-                HexFormat.of().formatHex(row.getBytes(first + 12))));
+        Optional<PrivateContent> encrypted = privateContent(row, first);
         return new Stored(new FileVersion(row.getInt(first), object, encrypted, metadata(row.getString(first + 7)),
                 Instants.instant(row, first + 8)), row.getObject(first + 9, UUID.class));
+    }
+
+    private static Optional<PrivateContent> privateContent(ResultSet row, int first) throws SQLException {
+        byte[] key = row.getBytes(first + 10);
+        if (key == null) {
+            return Optional.empty();
+        }
+        Optional<String> multipartTag = Optional.ofNullable(row.getString(first + 14));
+        ContentEncoding encoding = multipartTag.isPresent()
+                ? new ContentEncoding(new ContentKey(key), ContentEncoding.Layout.PART_LIST)
+                : new ContentEncoding(new ContentKey(key), row.getBoolean(first + 11));
+        String md5 = HexFormat.of().formatHex(row.getBytes(first + 12));
+        return Optional.of(new PrivateContent(encoding, md5, multipartTag));
     }
 
     static Optional<Stored> find(Connection connection, int space, long entry, int version,
@@ -111,7 +121,8 @@ final class FileRows {
                 hex.parseHex(object.digests().sha256()), hex.parseHex(object.digests().sha512()), now,
                 encoding.map(one -> one.key().bytes()).orElse(null),
                 draft.encrypted().map(one -> hex.parseHex(one.md5())).orElse(null),
-                encoding.filter(ContentEncoding::isCompressed).isPresent(), pin);
+                encoding.filter(ContentEncoding::isCompressed).isPresent(),
+                draft.encrypted().flatMap(PrivateContent::multipartTag).orElse(null), pin);
         if (rows == 0) {
             throw BUSY.because("the node chose an id that is in use; try again", RETRY);
         }

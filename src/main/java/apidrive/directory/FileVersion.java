@@ -20,4 +20,9 @@ public record FileVersion(int number, StoredObject object, Optional<PrivateConte
     public Optional<String> md5() {
         return encrypted.map(PrivateContent::md5);
     }
+
+    /** The ETag of a private file in S3, without quotes: its MD5, or the MD5 of its N parts' MD5s and {@code -N}. */
+    public String entityTagOfS3() {
+        return encrypted.flatMap(PrivateContent::multipartTag).or(this::md5).orElseThrow();
+    }
 }

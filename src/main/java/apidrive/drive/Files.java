@@ -203,7 +203,7 @@ public final class Files {
     }
 
     private static PrivateContent privateContent(ContentEncoding encoding, MessageDigest md5) {
-        return new PrivateContent(encoding, HexFormat.of().formatHex(md5.digest()));
+        return new PrivateContent(encoding, HexFormat.of().formatHex(md5.digest()), Optional.empty());
     }
 
     private static MessageDigest md5() {

@@ -22,9 +22,10 @@ import apidrive.wire.Digest;
  * hash in the directory authenticates all stored bytes.
  */
 public final class ContentKey {
+    static final int BYTES = 32;
+
     private static final String CIPHER = "AES/CTR/NoPadding";
     private static final String ENCRYPTED = "application/x-apidrive-encrypted";
-    private static final int BYTES = 32;
     private static final int BLOCK = 16;
     private static final SecureRandom RANDOM = new SecureRandom();
 

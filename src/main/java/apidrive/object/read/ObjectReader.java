@@ -16,7 +16,10 @@ import apidrive.manifest.Label;
 import apidrive.manifest.StoredObject;
 import apidrive.manifest.TreeNode;
 import apidrive.manifest.TreeShape;
+import apidrive.object.BlockCompression;
 import apidrive.object.ContentEncoding;
+import apidrive.object.ContentKey;
+import apidrive.object.PartList;
 import apidrive.problem.ProblemException;
 import apidrive.wire.Chunk;
 import apidrive.wire.ChunkId;
@@ -97,11 +100,34 @@ public final class ObjectReader {
      * {@link #open(StoredObject)}.
      */
     public OpenObject open(StoredObject plain, ContentEncoding encoding) {
-        OpenObject stored = open(plain.id(), root -> plain.label());
-        if (!stored.object().root().equals(plain.root())) {  // the id is only half of the hash
+        OpenObject stored = openDecrypted(plain.root(), encoding.key());
+        return stored.withDecoder(decoder(stored, encoding.layout(), plain.size()), plain);
+    }
+
+    /** Starts reading the range [{@code from}, {@code to}) of the joined parts. The caller must close the result. */
+    public OpenObject.RangeReader openRange(List<PartList.Part> parts, long from, long to) {
+        PartSequence sequence = new PartSequence(this, parts, from, to);
+        return new OpenObject.RangeReader(sequence::await, sequence::closePart, sequence::next);
+    }
+
+    OpenObject.Decoder open(PartList.Part part) {
+        return decoder(openDecrypted(part.root(), part.encoding().key()), part.encoding().layout(), part.size());
+    }
+
+    private OpenObject.Decoder decoder(OpenObject decrypted, ContentEncoding.Layout layout, long plainSize) {
+        return switch (layout) {
+            case PLAIN -> decrypted::openRange;
+            case COMPRESSED -> (from, to) -> BlockCompression.read(decrypted, plainSize, from, to);
+            case PART_LIST -> (from, to) -> openRange(PartList.read(decrypted), from, to);
+        };
+    }
+
+    private OpenObject openDecrypted(Digest root, ContentKey key) {
+        OpenObject stored = open(ChunkId.of(root), node -> Label.NONE);
+        if (!stored.object().root().equals(root)) {  // the id is only half of the hash
             throw OBJECT_NOT_FOUND.because("the stored object differs from the requested one");
         }
-        return stored.withEncoding(encoding, plain);
+        return stored.withKey(key, stored.object());
     }
 
     private OpenObject open(ChunkId id, Function<TreeNode, Label> label) {

@@ -14,9 +14,7 @@ import apidrive.manifest.StoredObject;
 import apidrive.manifest.TreeNode;
 import apidrive.manifest.TreeShape;
 import apidrive.manifest.TreeWalk;
-import apidrive.object.BlockCompression;
 import apidrive.object.BlockStream;
-import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
 import apidrive.wire.Digest;
@@ -25,18 +23,25 @@ import apidrive.wire.Digest;
 public final class OpenObject {
     /** A range of the object's bytes that is being read. */
     public static final class RangeReader implements AutoCloseable {
-        private final ReadAhead leaves;
+        private final Runnable onAwait;
+        private final Runnable onClose;
         private final Supplier<byte[]> blocks;  // returns null after the last
 
-        private RangeReader(ReadAhead leaves, Supplier<byte[]> blocks) {
-            this.leaves = leaves;
+        RangeReader(Runnable onAwait, Runnable onClose, Supplier<byte[]> blocks) {
+            this.onAwait = onAwait;
+            this.onClose = onClose;
             this.blocks = blocks;
         }
 
         /** Waits for the first bytes. Throws if they cannot be read. */
         public RangeReader await() {
-            leaves.await();
+            onAwait.run();
             return this;
+        }
+
+        /** Returns the next block of bytes; null after the last. */
+        public byte[] next() {
+            return blocks.get();
         }
 
         /** Writes the bytes, leaf by leaf. An exception may leave the output incomplete. */
@@ -53,13 +58,19 @@ public final class OpenObject {
 
         /** Returns a reader of the blocks that {@code decoded} produces from this reader's bytes. */
         public RangeReader decodedAs(Supplier<byte[]> decoded) {
-            return new RangeReader(leaves, decoded);
+            return new RangeReader(onAwait, onClose, decoded);
         }
 
         @Override
         public void close() {
-            leaves.close();
+            onClose.run();
         }
+    }
+
+    /** Reads ranges of the plain bytes of a private object. */
+    @FunctionalInterface
+    interface Decoder {
+        RangeReader read(long from, long to);
     }
 
     private final ChunkSource chunks;
@@ -69,7 +80,7 @@ public final class OpenObject {
     private final int readAhead;
     private final Executor executor;
     private final Supplier<Consumer<byte[]>> verifiers;  // one for each read of all bytes
-    private final Optional<ContentEncoding> encoding;
+    private final Optional<Decoder> decoder;
 
     OpenObject(ChunkSource chunks, StoredObject object, TreeNode root, TreeWalk.Nodes nodes, int readAhead,
             Executor executor) {
@@ -77,7 +88,7 @@ public final class OpenObject {
     }
 
     private OpenObject(ChunkSource chunks, StoredObject object, TreeNode root, TreeWalk.Nodes nodes, int readAhead,
-            Executor executor, Supplier<Consumer<byte[]>> verifiers, Optional<ContentEncoding> encoding) {
+            Executor executor, Supplier<Consumer<byte[]>> verifiers, Optional<Decoder> decoder) {
         this.chunks = chunks;
         this.object = object;
         this.root = root;
@@ -85,7 +96,7 @@ public final class OpenObject {
         this.readAhead = readAhead;
         this.executor = executor;
         this.verifiers = verifiers;
-        this.encoding = encoding;
+        this.decoder = decoder;
     }
 
     /**
@@ -94,17 +105,17 @@ public final class OpenObject {
      */
     OpenObject withVerification(String hash, Runnable onVerified) {
         return new OpenObject(chunks, object, root, nodes, readAhead, executor,
-                () -> new DigestVerifier(root.bytes(), hash, onVerified)::update, encoding);
+                () -> new DigestVerifier(root.bytes(), hash, onVerified)::update, decoder);
     }
 
     /** Returns a decrypted view of this object. {@code plain} holds the plaintext's hashes and label. */
-    private OpenObject withKey(ContentKey key, StoredObject plain) {
-        return withEncoding(new ContentEncoding(key, false), plain);
+    OpenObject withKey(ContentKey key, StoredObject plain) {
+        return withDecoder((from, to) -> readLeaves(from, to, Optional.of(key)), plain);
     }
 
     /** Returns a decoded view of this private object. {@code plain} holds the plaintext's size, hashes and label. */
-    OpenObject withEncoding(ContentEncoding encoding, StoredObject plain) {
-        return new OpenObject(chunks, plain, root, nodes, readAhead, executor, verifiers, Optional.of(encoding));
+    OpenObject withDecoder(Decoder decoder, StoredObject plain) {
+        return new OpenObject(chunks, plain, root, nodes, readAhead, executor, verifiers, Optional.of(decoder));
     }
 
     /** Reads this encrypted object once, to compute the hashes of its plain bytes. */
@@ -125,21 +136,21 @@ public final class OpenObject {
 
     /** Starts reading the range [{@code from}, {@code to}). The caller must close the result. */
     public RangeReader openRange(long from, long to) {
-        if (encoding.filter(ContentEncoding::isCompressed).isPresent()) {
-            StoredObject compressed = new StoredObject(object.root(), root.bytes(), root.digests(), object.label());
-            return BlockCompression.read(withKey(encoding.get().key(), compressed), object.size(), from, to);
-        }
+        return decoder.map(used -> used.read(from, to)).orElseGet(() -> readLeaves(from, to, Optional.empty()));
+    }
+
+    private RangeReader readLeaves(long from, long to, Optional<ContentKey> key) {
         boolean isAll = from == 0 && to == root.bytes();
         Consumer<byte[]> verifier = isAll ? verifiers.get() : leaf -> { };
         ReadAhead leaves = new ReadAhead(chunks, leaves(from, to), readAhead, executor);
-        return new RangeReader(leaves, () -> {
+        return new RangeReader(leaves::await, leaves::close, () -> {
             ReadAhead.Fetched next = leaves.next();
             if (next == null) {
                 return null;
             }
             verifier.accept(next.data());
             long offset = next.leaf().offset();
-            byte[] plain = encoding.map(used -> used.key().decrypt(next.data(), offset)).orElse(next.data());
+            byte[] plain = key.map(used -> used.decrypt(next.data(), offset)).orElse(next.data());
             return slice(plain, offset, from, to);
         });
     }

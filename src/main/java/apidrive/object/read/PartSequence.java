@@ -1,0 +1,63 @@
+package apidrive.object.read;
+
+import java.util.Iterator;
+import java.util.List;
+
+import apidrive.object.PartList;
+
+/** Reads a range of the bytes of several parts. Opens one part at a time, and only the parts in the range. */
+final class PartSequence {
+    private final ObjectReader reader;
+    private final Iterator<PartList.Part> parts;
+    private final long from;
+    private final long to;
+    private long nextOffset;  // where the next part begins
+    private OpenObject.RangeReader current;  // null while no part is open
+
+    PartSequence(ObjectReader reader, List<PartList.Part> parts, long from, long to) {
+        this.reader = reader;
+        this.parts = parts.iterator();
+        this.from = from;
+        this.to = to;
+    }
+
+    /** Waits for the first bytes. Throws if they cannot be read. */
+    void await() {
+        if (openPart()) {
+            current.await();
+        }
+    }
+
+    /** Returns the next block; null after the last. */
+    byte[] next() {
+        while (openPart()) {
+            byte[] block = current.next();
+            if (block != null) {
+                return block;
+            }
+            closePart();
+        }
+        return null;
+    }
+
+    void closePart() {
+        if (current != null) {
+            current.close();
+            current = null;
+        }
+    }
+
+    /** Opens the next part unless one is open; returns false at the end of the range. */
+    private boolean openPart() {
+        while (current == null && nextOffset < to) {
+            PartList.Part part = parts.next();
+            long first = Math.max(0, from - nextOffset);
+            long end = Math.min(part.size(), to - nextOffset);
+            if (first < end) {
+                current = reader.open(part).read(first, end);
+            }
+            nextOffset += part.size();
+        }
+        return current != null;
+    }
+}
