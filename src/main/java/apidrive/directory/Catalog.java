@@ -61,7 +61,8 @@ public final class Catalog {
     private static final String ONE = DETAILS.formatted("""
             SELECT *, '' AS path FROM apidrive.entry WHERE space = ? AND entry = ?""", FileRows.COLUMNS);
     private static final String CHILDREN = DETAILS.formatted("""
-            SELECT *, key AS path FROM apidrive.entry WHERE space = ? AND parent = ?""", FileRows.COLUMNS);
+            SELECT *, key AS path FROM apidrive.entry WHERE space = ? AND parent = ? AND key <> ''""",
+            FileRows.COLUMNS);
     private static final String TAGGED = DETAILS.formatted("""
             SELECT entry.*, path FROM apidrive.entry_tag JOIN apidrive.entry USING (space, entry) %s
              WHERE space = ? AND tag = ?""".formatted(WITH_PATH), FileRows.COLUMNS);

@@ -55,6 +55,10 @@ final class Change {
         return connection;
     }
 
+    Caller caller() {
+        return caller;
+    }
+
     Instant now() {
         return now;
     }
@@ -73,6 +77,23 @@ final class Change {
     void delete(int space, long file) throws SQLException {
         addedBytes -= FileRows.deleteAll(connection, space, List.of(file), releaseAt);
         EntryRows.delete(connection, space, List.of(file));
+    }
+
+    /** Deletes a folder that is {@linkplain EntryRows#isEmpty empty}. */
+    void deleteEmptyFolder(int space, long folder) throws SQLException {
+        Optional<Long> nameless = EntryRows.find(connection, space, folder, "");
+        if (nameless.isPresent()) {
+            delete(space, nameless.get());
+        }
+        EntryRows.delete(connection, space, List.of(folder));
+    }
+
+    /** Deletes one version. The newest of the others becomes the current one; without any, the file is deleted. */
+    void deleteVersion(int space, long file, int version) throws SQLException {
+        addedBytes -= FileRows.deleteOne(connection, space, file, version, releaseAt);
+        if (!EntryRows.setNewestVersion(connection, space, file)) {
+            EntryRows.delete(connection, space, List.of(file));
+        }
     }
 
     void log(int space, String action, String path) throws SQLException {
@@ -173,7 +194,9 @@ final class Change {
                 new FileRows.Stored(version, draft.content()),
                 caller.account());
         EntryRows.setVersion(connection, folder.space(), file.entry(), version);
-        addedBytes -= FileRows.deleteOld(connection, folder.space(), file.entry(), version.number(), releaseAt);
+        if (Bucket.versioning(connection, folder) == Bucket.Versioning.NEVER) {
+            addedBytes -= FileRows.deleteOld(connection, folder.space(), file.entry(), version.number(), releaseAt);
+        }
         return version;
     }
 

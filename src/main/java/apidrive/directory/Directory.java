@@ -115,7 +115,9 @@ public final class Directory {
                 return false;
             }
             found.require(Right.ADD);
-            change.log(change.folder(path).space(), "create", path.toString());
+            Found created = change.folder(path);
+            EntryRows.setExplicit(change.connection(), created.space(), created.last(), true);
+            change.log(created.space(), "create", path.toString());
             return true;
         });
     }
@@ -132,7 +134,7 @@ public final class Directory {
             if (!path.isFolder()) {
                 change.delete(target.space(), target.entry());
             } else if (EntryRows.isEmpty(change.connection(), target.space(), target.entry())) {
-                EntryRows.delete(change.connection(), target.space(), List.of(target.entry()));
+                change.deleteEmptyFolder(target.space(), target.entry());
             } else if (isRecursive) {
                 FolderRows.requireRights(change.connection(), target, caller);
                 Trash.add(change, target, change.now());  // expires now: TrashCleanupJob deletes the rows in batches

@@ -37,9 +37,16 @@ final class EntryRows {
     private static final String FIND = "SELECT entry FROM apidrive.entry WHERE space = ? AND parent = ? AND key = ?";
     private static final String SET_VERSION = """
             UPDATE apidrive.entry SET version = ?, modified_at = ? WHERE space = ? AND entry = ?""";
+    private static final String SET_NEWEST_VERSION = """
+            UPDATE apidrive.entry SET version = newest.version, modified_at = newest.modified_at
+              FROM (SELECT * FROM apidrive.version WHERE space = ? AND entry = ? ORDER BY version DESC LIMIT 1) newest
+             WHERE entry.space = newest.space AND entry.entry = newest.entry""";
     private static final String MOVE = "UPDATE apidrive.entry SET parent = ?, key = ? WHERE space = ? AND entry = ?";
     private static final String DELETE = "DELETE FROM apidrive.entry WHERE space = ? AND entry = ANY (?)";
-    private static final String CHILD = "SELECT entry FROM apidrive.entry WHERE space = ? AND parent = ? LIMIT 1";
+    private static final String SET_EXPLICIT =
+            "UPDATE apidrive.entry SET is_explicit = ? WHERE space = ? AND entry = ?";
+    private static final String CHILD =
+            "SELECT entry FROM apidrive.entry WHERE space = ? AND parent = ? AND key <> '' LIMIT 1";
 
     /**
      * A row that is locked until the transaction ends.
@@ -81,6 +88,19 @@ final class EntryRows {
         Sql.run(connection, SET_VERSION, version.number(), version.modifiedAt(), space, entry);
     }
 
+    /** Makes the newest version of a file the current one; returns false if the file has none. */
+    static boolean setNewestVersion(Connection connection, int space, long entry) throws SQLException {
+        return Sql.run(connection, SET_NEWEST_VERSION, space, entry) > 0;
+    }
+
+    /**
+     * Records whether a client asked for this folder itself. S3 lists such a folder as an object, so a folder that
+     * gets a {@linkplain FilePath#asFile nameless file} must not stay explicit.
+     */
+    static void setExplicit(Connection connection, int space, long folder, boolean isExplicit) throws SQLException {
+        Sql.run(connection, SET_EXPLICIT, isExplicit, space, folder);
+    }
+
     /** Moves an entry with everything in it. Fails if the folder has an entry with this key. */
     static void move(Connection connection, int space, long entry, long parent, String key) throws SQLException {
         Sql.run(connection, MOVE, parent, key, space, entry);
@@ -91,6 +111,7 @@ final class EntryRows {
         Sql.run(connection, DELETE, space, connection.createArrayOf("bigint", entries.toArray()));
     }
 
+    /** Whether a folder contains nothing but, possibly, its {@linkplain FilePath#asFile nameless file}. */
     static boolean isEmpty(Connection connection, int space, long folder) throws SQLException {
         return Sql.first(connection, CHILD, row -> row.getLong(1), space, folder).isEmpty();
     }

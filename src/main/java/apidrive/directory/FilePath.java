@@ -128,6 +128,11 @@ public record FilePath(String space, List<String> keys) {
         return new FilePath(space, longer);
     }
 
+    /** This file, or the nameless file in this folder, which stores an S3 object whose key ends in a slash. */
+    FilePath asFile() {
+        return isFolder() ? child("") : this;
+    }
+
     /** This path with a slash at its end. */
     public FilePath asFolder() {
         return isFolder() ? this : parent().child(key() + "/");

@@ -56,6 +56,8 @@ final class FileRows {
              WHERE space = ? AND entry = ?
                AND version <= ? - (SELECT max_versions FROM apidrive.space WHERE space.space = ?)
             RETURNING content""";
+    private static final String DELETE_ONE =
+            "DELETE FROM apidrive.version WHERE space = ? AND entry = ? AND version = ? RETURNING content";
     private static final String DELETE_ALL =
             "DELETE FROM apidrive.version WHERE space = ? AND entry = ANY (?) RETURNING content";
     /**
@@ -160,6 +162,13 @@ final class FileRows {
             throws SQLException {
         return release(connection, space,
                 Sql.rows(connection, DELETE_OLD, FileRows::content, space, entry, newest, space), releaseAt);
+    }
+
+    /** Deletes one version of a file; returns the bytes that this frees. */
+    static long deleteOne(Connection connection, int space, long entry, int version, Instant releaseAt)
+            throws SQLException {
+        return release(connection, space, Sql.rows(connection, DELETE_ONE, FileRows::content, space, entry, version),
+                releaseAt);
     }
 
     /** Deletes all versions of these files; returns the bytes that this frees. */

@@ -19,9 +19,9 @@ final class FolderRows {
 
     private static final String BELOW = """
             WITH RECURSIVE below AS (
-                SELECT entry, parent, key, version FROM apidrive.entry WHERE space = ? AND entry = ?
+                SELECT entry, parent, key, version, is_explicit FROM apidrive.entry WHERE space = ? AND entry = ?
                  UNION ALL
-                SELECT entry.entry, entry.parent, entry.key, entry.version
+                SELECT entry.entry, entry.parent, entry.key, entry.version, entry.is_explicit
                   FROM below JOIN apidrive.entry ON entry.space = ? AND entry.parent = below.entry)""";
     private static final String NOT_OWNED = BELOW + """
 
@@ -51,10 +51,10 @@ final class FolderRows {
                 SELECT ?::integer AS space, ?::bigint AS folder, ?::text AS key, ?::timestamptz AS now,
                        ?::text AS owner),
             entries AS (
-                INSERT INTO apidrive.entry (space, entry, parent, key, version, modified_at, created_at)
+                INSERT INTO apidrive.entry (space, entry, parent, key, version, modified_at, created_at, is_explicit)
                 SELECT space, copy.number, coalesce(above.number, folder),
                        CASE WHEN above.number IS NULL THEN given.key ELSE copy.key END,
-                       CASE WHEN copy.version IS NOT NULL THEN 1 END, now, now
+                       CASE WHEN copy.version IS NOT NULL THEN 1 END, now, now, copy.is_explicit
                   FROM given, numbered AS copy LEFT JOIN numbered AS above ON above.entry = copy.parent),
             versions AS (
                 INSERT INTO apidrive.version (space, entry, version, content, media_type, headers, metadata,

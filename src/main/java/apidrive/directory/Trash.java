@@ -3,6 +3,7 @@ package apidrive.directory;
 import static apidrive.problem.Problem.FILE_NOT_FOUND;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +22,8 @@ import apidrive.sql.Sql;
  */
 public final class Trash {
     static final Duration RETENTION = Duration.ofDays(30);
+    /** The end of an item that stays until a client deletes it. */
+    static final Instant NO_END = Instant.parse("9999-01-01T00:00:00Z");
 
     private static final String FOLDER =
             "SELECT entry FROM apidrive.entry WHERE space = ? AND parent IS NULL AND key = 'trash/'";
@@ -28,8 +31,8 @@ public final class Trash {
             INSERT INTO apidrive.trash (space, entry, path, deleted_at, ends_at) VALUES (?, ?, ?, ?, ?)""";
     /** Lists only what the caller may delete. */
     private static final String ITEMS = """
-            SELECT entry, path, deleted_at, ends_at
-              FROM apidrive.trash
+            SELECT entry, path, deleted_at, ends_at, version IS NOT NULL
+              FROM apidrive.trash JOIN apidrive.entry USING (space, entry)
              WHERE space = ? AND ends_at > ? AND entry > ?
                AND (? OR EXISTS (SELECT FROM apidrive.right AS granted
                                   WHERE granted.space = trash.space AND granted.entry = trash.entry
@@ -82,8 +85,7 @@ public final class Trash {
     public List<Item> items(String space, Caller caller, long after, int limit) {
         return database.inSnapshot(connection -> {
             Found top = PathLookup.find(connection, FilePath.parse(space, ""), caller);
-            return Sql.rows(connection, ITEMS, row -> new Item(row.getLong(1), FilePath.parse(space, row.getString(2)),
-                    Instants.instant(row, 3), Instants.instant(row, 4)), top.space(), directory.now(), after,
+            return Sql.rows(connection, ITEMS, row -> item(space, row), top.space(), directory.now(), after,
                     top.inherited().has(Right.DELETE), caller.subjects(connection), limit);
         });
     }
@@ -94,14 +96,7 @@ public final class Trash {
         return directory.change(item.path(), true, caller, change -> {
             // Another folder, with other rights, may have the old path by now.
             PathLookup.find(change.connection(), FilePath.parse(space, ""), caller).require(Right.READ);
-            Found folder = change.folder(item.path().parent());
-            folder.require(Right.ADD);
-            if (Sql.run(change.connection(), REMOVE, folder.space(), number, change.now()) == 0) {
-                throw missing(number);
-            }
-            change.requireFree(folder, item.path());
-            EntryRows.move(change.connection(), folder.space(), number, folder.last(), item.path().key());
-            change.log(folder.space(), "restore", item.path().toString());
+            restore(change, number, item.path());
             return item.path();
         });
     }
@@ -129,6 +124,27 @@ public final class Trash {
         EntryRows.move(connection, target.space(), target.entry(), trash,
                 target.entry() + (target.path().isFolder() ? "/" : ""));
         Sql.run(connection, INSERT, target.space(), target.entry(), target.path().toString(), change.now(), endsAt);
+    }
+
+    /** Moves an item to {@code path}. The transaction must have the exclusive lock on the space. */
+    static void restore(Change change, long number, FilePath path) throws SQLException {
+        Found folder = change.folder(path.parent());
+        folder.require(Right.ADD);
+        if (Sql.run(change.connection(), REMOVE, folder.space(), number, change.now()) == 0) {
+            throw missing(number);
+        }
+        change.requireFree(folder, path);
+        EntryRows.move(change.connection(), folder.space(), number, folder.last(), path.key());
+        if (path.key().isEmpty()) {
+            EntryRows.setExplicit(change.connection(), folder.space(), folder.last(), false);
+        }
+        change.log(folder.space(), "restore", path.toString());
+    }
+
+    private static Item item(String space, ResultSet row) throws SQLException {
+        FilePath path = FilePath.parse(space, row.getString(2));
+        return new Item(row.getLong(1), row.getBoolean(5) ? path.asFile() : path, Instants.instant(row, 3),
+                Instants.instant(row, 4));
     }
 
     private Item item(String space, long number, Caller caller) {

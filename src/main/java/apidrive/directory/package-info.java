@@ -17,6 +17,10 @@
  * only add up: there are no denials. A {@link apidrive.directory.Share} belongs to its entry and moves with it. An
  * entry that the caller may not see gives the same answers as one that does not exist.
  *
+ * <p>S3 sees the same rows: a {@link apidrive.directory.Bucket} is a folder at the top of a space, and a key is a path
+ * below it. A file behind a delete marker is in the trash ({@link apidrive.directory.KeyHistory}), so no other query
+ * needs to know about markers.
+ *
  * <p>Paths were not chosen as keys, because renaming a folder of 10,000 files would then change 10,000 rows. A version
  * has only one content, because all parts of an upload can share one pin.
  */

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
  *
  * @param mediaType a media type (RFC 9110 §8.3.1)
  * @param fileName  one segment, without control characters
- * @param headers   standard headers that each download repeats, such as Content-Encoding. A version of a file stores
- *                  all of them, an object only Content-Encoding.
+ * @param headers   standard headers that S3 downloads repeat; other downloads repeat only Content-Encoding. A version
+ *                  of a file stores all of them, an object only Content-Encoding.
  */
 public record Label(String mediaType, Optional<String> fileName, Map<String, String> headers) {
     public static final String CONTENT_ENCODING = "Content-Encoding";

@@ -29,6 +29,7 @@ public enum Problem {
     UPLOAD_NOT_FOUND(404, "No such upload"),
     /** There is no such file or folder, or the caller may not see it. */
     FILE_NOT_FOUND(404, "No such file or folder"),
+    BUCKET_NOT_FOUND(404, "No such bucket"),
     /** The link is unknown or no longer valid. */
     LINK_NOT_FOUND(404, "No such link"),
     METHOD_NOT_ALLOWED(405, "Method not allowed"),

@@ -43,7 +43,8 @@ public final class ObjectResponder {
         Answer answer = withValidators(Answer.of(isHead ? 200 : ranges.status()), tag, changed)
                 .with("Accept-Ranges", "bytes");
         ContentHeaders.fields(label, false, Optional.empty()).forEach(answer::with);
-        object.object().label().headers().forEach(answer::with);
+        // A stored Content-Disposition or Cache-Control must not replace the safe value that the node chooses.
+        object.object().label().contentEncoding().ifPresent(value -> answer.with(Label.CONTENT_ENCODING, value));
         fields.forEach(answer::with);
         if (isHead) {
             return answer.with("Content-Length", object.object().size());

@@ -1,0 +1,59 @@
+package apidrive.directory;
+
+import static apidrive.problem.Problem.BUCKET_NOT_FOUND;
+import static apidrive.problem.Problem.MALFORMED;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.UUID;
+
+import apidrive.directory.PathLookup.Found;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+import apidrive.sql.Sql;
+
+/** An S3 bucket: a folder at the top of a space, by the numbers of both. */
+public record Bucket(int space, long entry, Versioning versioning) {
+
+    private static final String VERSIONING =
+            "SELECT versioning FROM apidrive.entry WHERE space = ? AND entry = ? AND versioning IS NOT NULL";
+
+    /** The states of S3 versioning. The space's limit on versions applies only in the first. */
+    public enum Versioning { NEVER, ENABLED, SUSPENDED }
+
+    /** Finds a bucket, and checks a right to everything in it. Throws BUCKET_NOT_FOUND and FORBIDDEN. */
+    static Bucket require(Connection connection, String space, String name, Caller caller, Right right)
+            throws SQLException {
+        return require(connection, PathLookup.find(connection, path(space, name), caller), right);
+    }
+
+    /** Returns the bucket of a path, and checks a right to the path. Throws BUCKET_NOT_FOUND and FORBIDDEN. */
+    static Bucket require(Connection connection, Found found, Right right) throws SQLException {
+        if (found.entries().size() < 2 || !found.inherited().has(Right.SEE)) {
+            throw BUCKET_NOT_FOUND.because("there is no such bucket");
+        }
+        found.inherited().require(found.path(), right);
+        return new Bucket(found.space(), found.entries().get(1), versioning(connection, found));
+    }
+
+    /** Returns the state of the bucket that contains a path; NEVER for a path outside all buckets. */
+    static Versioning versioning(Connection connection, Found found) throws SQLException {
+        if (found.path().isPublic() || found.entries().size() < 2) {
+            return Versioning.NEVER;
+        }
+        return Sql.first(connection, VERSIONING, row -> Versioning.valueOf(row.getString(1)), found.space(),
+                found.entries().get(1)).orElse(Versioning.NEVER);
+    }
+
+    static FilePath path(String space, String name) {
+        if (name.contains("/")) {
+            throw MALFORMED.because("the name of a bucket contains no slash");
+        }
+        return FilePath.parse(space, name + "/");
+    }
+
+    /** Returns the id for a new version or delete marker; null, as in S3, unless versioning is enabled. */
+    UUID newVersionId() {
+        return versioning == Versioning.ENABLED ? UUID.randomUUID() : null;
+    }
+}
