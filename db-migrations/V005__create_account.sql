@@ -67,6 +67,7 @@ CREATE TABLE apidrive.credential (
     ends_at     timestamptz,
     application uuid        REFERENCES apidrive.application ON DELETE CASCADE,
     scope       text,
+    encrypted_secret text   CHECK (encrypted_secret IS NULL OR kind = 'access-key'),
     CHECK ((kind = 'grant') = (application IS NOT NULL AND scope IS NOT NULL AND NOT administers)),
     CHECK (account IS NOT NULL OR kind IN ('token', 'link')),
     CHECK (kind <> 'link' OR ends_at IS NOT NULL)
@@ -87,6 +88,8 @@ COMMENT ON COLUMN apidrive.credential.kind IS
 COMMENT ON COLUMN apidrive.credential.name IS 'What the credential is used for';
 COMMENT ON COLUMN apidrive.credential.hash IS
     'Argon2id (RFC 9106) in PHC string format for a password; SHA-256 for a random 256-bit secret';
+COMMENT ON COLUMN apidrive.credential.encrypted_secret IS
+    'Secret of an access key, encrypted with the master key (JWE); needed to check S3 signatures';
 COMMENT ON COLUMN apidrive.credential.administers IS
     'Whether it allows administration; its account, if any, must also be an administrator';
 COMMENT ON COLUMN apidrive.credential.created_at IS 'When the credential was created';

@@ -45,6 +45,7 @@ import apidrive.directory.Listing;
 import apidrive.directory.Search;
 import apidrive.directory.Shares;
 import apidrive.directory.Spaces;
+import apidrive.directory.account.AccessKeys;
 import apidrive.directory.account.AccessTokens;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Applications;
@@ -103,6 +104,10 @@ final class AccessModule implements AutoCloseable {
         return new Shares(directory, database, masterKey);
     }
 
+    AccessKeys accessKeys(Database database) {
+        return new AccessKeys(database, masterKey);
+    }
+
     Authenticator authenticator() {
         return authenticator;
     }
@@ -129,7 +134,8 @@ final class AccessModule implements AutoCloseable {
                 new SignInResource(authenticator, accounts, passwords, sessions, credentials,
                         new AccessTokens(jwts, sessions), config.access().isRegistrationOpen()),
                 new ShareAdminResource(shares),
-                new AccountResource(authenticator, accounts, passwords, sessions, credentials, spaces, clock),
+                new AccountResource(authenticator, accounts, passwords, sessions, credentials, accessKeys(database),
+                        spaces, clock),
                 new ShareResource(authenticator, shares, accounts, config.url(), clock),
                 new SearchResource(authenticator, new Search(database)),
                 new AccountAdminResource(accounts, passwords, spaces, config.url()));
@@ -174,8 +180,9 @@ final class AccessModule implements AutoCloseable {
             if (file.isPresent()) {
                 throw new IllegalStateException("APIDRIVE_MASTER_KEY_FILE cannot be read or created: " + e, e);
             }
-            LOG.warn("The master key cannot be saved. After a restart, shared links still work, but their owners "
-                    + "cannot look them up. Set APIDRIVE_MASTER_KEY_FILE. cause={}", e.toString());
+            LOG.warn("The master key cannot be saved. After a restart, access keys stop working with S3, and "
+                    + "owners cannot look up their shared links. Set APIDRIVE_MASTER_KEY_FILE. cause={}",
+                    e.toString());
             return new MasterKey(Secret.random().getBytes(UTF_8));
         }
     }

@@ -18,6 +18,7 @@ import apidrive.api.hifadhi.HifadhiModule;
 import apidrive.api.http.ApiServlet;
 import apidrive.api.http.StoreRateLimit;
 import apidrive.api.route.Protocol;
+import apidrive.api.s3.S3Protocol;
 import apidrive.api.sos.BlobProtocol;
 import apidrive.api.sos.Blobs;
 import apidrive.api.sos.DownloadProtocol;
@@ -57,6 +58,7 @@ final class DriveModule implements AutoCloseable {
     private final DtfcModule dtfc;
     private final HifadhiModule hifadhi;
     private final List<Protocol> protocols;
+    private final Protocol s3;
     private final List<Job> jobs = new ArrayList<>();
 
     /** {@code isReady} is the readiness check of the node. */
@@ -92,6 +94,9 @@ final class DriveModule implements AutoCloseable {
                         dtfc.protocol(), access.cloudstrype(database), cloudstrypeFiles)
                 .map(protocol -> proxy.<Protocol>map(to -> new ForwardedProtocol(protocol, to)).orElse(protocol))
                 .toList();
+        S3Protocol localS3 = new S3Protocol(access.accessKeys(database), access.authenticator(),
+                config.protocols().s3Domain(), clock);
+        this.s3 = proxy.map(localS3::forwardedTo).orElse(localS3);
         jobs.add(new TrashCleanupJob(database, config.directory().restoreWindow()));
         NetworkCapacity capacity =
                 new NetworkCapacity(network.membership(), storage.local().service(), config.network().copies());
@@ -143,7 +148,7 @@ final class DriveModule implements AutoCloseable {
 
     /** The protocols of other systems. */
     List<Protocol> protocols() {
-        return Stream.concat(protocols.stream(), Stream.of(hifadhi.protocol())).toList();
+        return Stream.concat(protocols.stream(), Stream.of(hifadhi.protocol(), s3)).toList();
     }
 
     void start(JobRunner runner) {

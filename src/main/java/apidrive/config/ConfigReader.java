@@ -83,7 +83,7 @@ final class ConfigReader {
                 duration(LIFETIME, Duration.ofMinutes(1), Duration.ofDays(3_650)), size(CACHE_BYTES, 1L << 40), store,
                 read(pool - store.writers() - 1));
         NodeConfig config = new NodeConfig(data, serve, url, label(ZONE), postgres, directory(url), chunks, objects(),
-                protocols(port), hifadhi(url, port), access(), clients(), network(slots), settings);
+                protocols(url, port), hifadhi(url, port), access(), clients(), network(slots), settings);
         if (!errors.isEmpty()) {
             throw new ConfigException(errors);
         }
@@ -161,7 +161,7 @@ final class ConfigReader {
                 duration(UPLOAD_LIFETIME, Duration.ofSeconds(1), Duration.ofDays(366)));
     }
 
-    private NodeConfig.Protocols protocols(int port) {
+    private NodeConfig.Protocols protocols(URI url, int port) {
         Set<ProtocolName> open = EnumSet.noneOf(ProtocolName.class);
         if (!settings.text(PROTOCOLS).equals(NONE)) {
             list(PROTOCOLS).forEach(text -> open.addAll(named(PROTOCOLS, text)));
@@ -179,10 +179,23 @@ final class ConfigReader {
                         .addAll(named(PORT_PROTOCOLS, rule.group(2)));
             }
         }
-        return new NodeConfig.Protocols(open, ports, flag(SOS_STRICT),
+        return new NodeConfig.Protocols(open, ports, flag(SOS_STRICT), s3Domain(url),
                 new NodeConfig.Dtfc(flag(DTFC_HTTPS), flag(DTFC_PERMANENT_DELETES),
                         (int) number(DTFC_TRANSFERS, 0, MAX_TRANSFERS), copyRules(), optionalPath(DTFC_PEER_FILE),
                         couchdb()));
+    }
+
+    private Optional<String> s3Domain(URI url) {
+        String domain = settings.text(Setting.S3_DOMAIN).toLowerCase(Locale.ROOT);
+        if (domain.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!domain.matches("[a-z0-9-]+(\\.[a-z0-9-]+)*")) {
+            errors.add(name(Setting.S3_DOMAIN) + " must be a host name, such as s3.example.org");
+        } else if (("." + url.getHost()).toLowerCase(Locale.ROOT).endsWith("." + domain)) {
+            errors.add(name(Setting.S3_DOMAIN) + " must not include the host of " + name(Setting.URL));
+        }
+        return Optional.of(domain);
     }
 
     private HifadhiConfig hifadhi(URI url, int port) {

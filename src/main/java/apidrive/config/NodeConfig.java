@@ -117,9 +117,10 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
      * @param open      the protocols of every port that is not in {@code ports}
      * @param ports     dedicated ports, which serve only the given protocols
      * @param sosStrict whether an SOS id of 40 hexadecimal digits must be the SHA-1 of the bytes
+     * @param s3Domain  the host name of S3 with virtual hosts, in lower case
      */
     public record Protocols(Set<ProtocolName> open, Map<Integer, Set<ProtocolName>> ports, boolean sosStrict,
-            Dtfc dtfc) {
+            Optional<String> s3Domain, Dtfc dtfc) {
     }
 
     /**

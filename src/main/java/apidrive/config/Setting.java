@@ -54,12 +54,14 @@ public enum Setting {
     DOWNLOADS("64", "Concurrent downloads of files and objects, 1 to 10000; each uses a server thread; further "
             + "requests get 503"),
     UPLOAD_LIFETIME("P1D", "How long a resumable upload is kept after its last request, PT1S to P366D"),
-    PROTOCOLS("sos,dtfc,hifadhi,cloudstrype",
+    PROTOCOLS("s3,sos,dtfc,hifadhi,cloudstrype",
             "Protocols of other systems on all ports except those in PORT_PROTOCOLS, "
-            + "comma-separated: sos (or sos-upload, sos-download, sos-blob), dtfc, hifadhi, cloudstrype (or "
+            + "comma-separated: s3, sos (or sos-upload, sos-download, sos-blob), dtfc, hifadhi, cloudstrype (or "
             + "cloudstrype-auth, cloudstrype-files); or none"),
     PORT_PROTOCOLS("", "Ports dedicated to a protocol, such as 9991=sos-upload,9992=sos-download,3001=sos-blob; list "
             + "a port twice for two protocols; `serve` listens on them, Tomcat and Jetty need connectors for them"),
+    S3_DOMAIN("", "Host name for S3 with virtual hosts, such as s3.example.org: this name and "
+            + "all names below it serve only S3"),
     SOS_STRICT("true", "Whether an SOS id of 40 hexadecimal digits must be the SHA-1 of the bytes"),
     DTFC_HTTPS("false", "Whether the dtfc protocol redirects a GET to https; health checks, dtfc servers and "
             + "requests from this machine are exempt"),

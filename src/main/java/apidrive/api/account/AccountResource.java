@@ -6,12 +6,15 @@ import static apidrive.problem.Problem.NOT_FOUND;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
+import apidrive.access.Audit;
 import apidrive.access.TokenText;
 import apidrive.api.auth.Authenticator;
 import apidrive.api.files.FileDocuments;
 import apidrive.directory.SpaceSettings;
 import apidrive.directory.Spaces;
+import apidrive.directory.account.AccessKeys;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Credential;
 import apidrive.directory.account.Credentials;
@@ -41,16 +44,18 @@ public final class AccountResource {
     private final Passwords passwords;
     private final Sessions sessions;
     private final Credentials credentials;
+    private final AccessKeys accessKeys;
     private final Spaces spaces;
     private final InstantSource clock;
 
     public AccountResource(Authenticator authenticator, Accounts accounts, Passwords passwords, Sessions sessions,
-            Credentials credentials, Spaces spaces, InstantSource clock) {
+            Credentials credentials, AccessKeys accessKeys, Spaces spaces, InstantSource clock) {
         this.authenticator = authenticator;
         this.accounts = accounts;
         this.passwords = passwords;
         this.sessions = sessions;
         this.credentials = credentials;
+        this.accessKeys = accessKeys;
         this.spaces = spaces;
         this.clock = clock;
     }
@@ -119,8 +124,10 @@ public final class AccountResource {
                 .orElseThrow(() -> MALFORMED.because("Kind must be token, app-password or access-key"));
         Credential.Draft draft = new Credential.Draft(identity.account(), kind, fields.required("Name"),
                 kind == Credential.Kind.TOKEN, fields.future("EndsAt", clock.instant()));
-        TokenText secret = credentials.create(identity.session().orElseThrow(), draft,
-                authenticator.actor(identity, request));
+        Audit.Actor actor = authenticator.actor(identity, request);
+        UUID session = identity.requireSession();
+        TokenText secret = kind == Credential.Kind.ACCESS_KEY ? accessKeys.create(session, draft, actor)
+                : credentials.create(session, draft, actor);
         return new Document().with("Id", secret.id().toString()).with("Kind", kind.text()).with("Name", draft.name())
                 .with("User", kind == Credential.Kind.ACCESS_KEY ? secret.id().toString() : identity.name())
                 .with("Secret", secret.text());

@@ -81,7 +81,7 @@ public final class CorsFilter implements Filter {
     /** Returns the refusal; empty if the request's origin may use this method. */
     private Optional<ProblemException> check(HttpServletRequest request, String method) {
         String path = RequestPath.of(request).toLowerCase(Locale.ROOT);
-        if (RequestPath.isIn(path, INTERNAL)) {
+        if (RequestPath.isIn(path, INTERNAL) && !isOpenToAll.test(request)) {  // a bucket can be named metrics
             return Optional.of(FORBIDDEN.because("a page of another site cannot use this route"));
         }
         boolean isRead = AuthHeaders.SAFE.contains(method)

@@ -61,6 +61,11 @@ public final class Form {
                 ? new Form(Format.JSON.readDocument(bytes), Optional.empty()) : urlEncoded(new String(bytes, UTF_8));
     }
 
+    /** Reads a multipart body up to the part named {@code file}. Other parts are fields, even with a file name. */
+    public static Form readUpToPartNamedFile(String contentType, InputStream body) throws IOException {
+        return MultipartReader.readStandard(contentType, body, false);
+    }
+
     /** Reads the query of the URL. Unlike {@code getParameter}, this leaves the body unread. Throws MALFORMED. */
     public static Form query(HttpServletRequest request) {
         return urlEncoded(Optional.ofNullable(request.getQueryString()).orElse(""));

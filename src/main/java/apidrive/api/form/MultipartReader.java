@@ -39,16 +39,17 @@ final class MultipartReader {
 
     private final MimeTokenStream tokens = new MimeTokenStream(STRICT);
     private final Document fields = new Document();
+    private final boolean fileNameMarksFile;
     private int parts;
     private int fieldBytes;
     private boolean hasFile;
 
-    private MultipartReader() {
+    private MultipartReader(boolean fileNameMarksFile) {
+        this.fileNameMarksFile = fileNameMarksFile;
     }
 
     static Form read(String contentType, InputStream body) throws IOException {
-        String boundary = parameter(contentType, "boundary").filter(text -> text.length() <= MAX_BOUNDARY)
-                .orElseThrow(() -> MALFORMED.because("the Content-Type needs a boundary of 1 to 70 characters"));
+        String boundary = boundary(contentType);
         PushbackInputStream in = new PushbackInputStream(body, LOOK_AHEAD);
         byte[] start = in.readNBytes(LOOK_AHEAD);
         in.unread(start);
@@ -56,7 +57,12 @@ final class MultipartReader {
         if (text.lines().findFirst().equals(Optional.of(boundary))) {
             return readVariant(Pattern.quote(boundary) + "\r?\n", text, in);
         }
-        MultipartReader reader = new MultipartReader();
+        return readStandard(contentType, in, true);
+    }
+
+    static Form readStandard(String contentType, InputStream in, boolean fileNameMarksFile) throws IOException {
+        boundary(contentType);
+        MultipartReader reader = new MultipartReader(fileNameMarksFile);
         reader.tokens.parseHeadless(in, contentType);
         return new Form(reader.fields, reader.readUpToFile());
     }
@@ -90,7 +96,7 @@ final class MultipartReader {
             if (isNameless && hasFile && tokens.getInputStream().read() < 0) {
                 continue;  // Hifadhi's documentation sends such a part: curl --form =
             }
-            if (fileName.isPresent() || name.orElse("file").equals("file")) {
+            if (fileNameMarksFile && fileName.isPresent() || name.orElse("file").equals("file")) {
                 hasFile = true;
                 return Optional.of(new Form.FilePart(fileName, header.get().text("Content-Type"), new FileBytes()));
             }
@@ -126,6 +132,12 @@ final class MultipartReader {
     /** Browsers send file names in UTF-8 (RFC 7578 §4.2). Line breaks are removed, as RawField refuses them. */
     private static String value(Field field) {
         return new String(field.getRaw().toByteArray(), UTF_8).split(":", 2)[1].replaceAll("[\r\n]", "").strip();
+    }
+
+    /** Throws MALFORMED if there is no valid boundary. */
+    private static String boundary(String contentType) {
+        return parameter(contentType, "boundary").filter(text -> text.length() <= MAX_BOUNDARY)
+                .orElseThrow(() -> MALFORMED.because("the Content-Type needs a boundary of 1 to 70 characters"));
     }
 
     private static Optional<String> parameter(String header, String name) {

@@ -24,11 +24,17 @@ public final class Answer {
     private final List<String> cookies = new ArrayList<>();
     private List<ByteBuffer> body;  // one after another, each from its first byte up to its limit
     private Stream stream;
+    private Responder responder;
     private Runnable onComplete = () -> { };
 
     /** A streamed body. */
     public interface Stream {
         void writeTo(OutputStream out) throws IOException;
+    }
+
+    /** Sets the status and the header fields of a response itself, and writes its body. */
+    public interface Responder {
+        void respond(HttpServletResponse response) throws IOException;
     }
 
     private Answer(int status) {
@@ -37,6 +43,13 @@ public final class Answer {
 
     public static Answer of(int status) {
         return new Answer(status);
+    }
+
+    /** An answer from a library that needs the servlet response. Its {@link #status} is always 200. */
+    public static Answer writtenBy(Responder responder) {
+        Answer answer = of(HttpServletResponse.SC_OK);
+        answer.responder = responder;
+        return answer;
     }
 
     /** 200 with a document in one of {@link Format}'s media types. */
@@ -133,6 +146,8 @@ public final class Answer {
                 }
             } else if (stream != null) {
                 stream.writeTo(response.getOutputStream());
+            } else if (responder != null) {
+                responder.respond(response);
             }
         } finally {
             onComplete.run();

@@ -97,6 +97,7 @@ public final class RequestMetrics implements ApplicationEventListener {
             Answer answer = route.get();
             status = answer.status();
             answer.write(response);
+            status = response.getStatus();
         } finally {
             exchange.finish(status);
         }

@@ -29,12 +29,15 @@ public final class ContentHeaders {
         boolean isAttachment = isDownload || !isSafeInline(label.plainType());
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put(HttpHeaders.CONTENT_TYPE, label.mediaType());
-        fields.put("X-Content-Type-Options", "nosniff");
         fields.put(HttpHeaders.CONTENT_DISPOSITION, Disposition.of(isAttachment, name.or(label::fileName)));
-        if (!label.plainType().equals(PDF)) {
-            fields.put("Content-Security-Policy", "sandbox");
-        }
+        fields.putAll(sandbox(label.plainType()));
         return fields;
+    }
+
+    /** Returns the headers that keep content of this media type from running scripts, even if a browser shows it. */
+    public static Map<String, String> sandbox(String type) {
+        return type.equals(PDF) ? Map.of("X-Content-Type-Options", "nosniff")
+                : Map.of("X-Content-Type-Options", "nosniff", "Content-Security-Policy", "sandbox");
     }
 
     /** Whether a browser can safely show this media type, which has no parameters. */

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +27,7 @@ import jakarta.servlet.http.HttpFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
-/** Routes each request to its protocol: by port, then by path prefix, then to the first protocol that claims it. */
+/** Routes each request to its protocol: by port, host name or path prefix, or to the first one that claims it. */
 public final class ProtocolFilter extends HttpFilter {
     private static final long serialVersionUID = 1L;
 
@@ -45,6 +46,8 @@ public final class ProtocolFilter extends HttpFilter {
     private final transient Optional<Protocol> fallback;
     private final transient Predicate<HttpServletRequest> isNative;
     private final transient Map<Integer, ProtocolGroup> ports = new HashMap<>();
+    private final transient Optional<String> s3Domain;
+    private final transient ProtocolGroup s3;
     private final transient Authenticator authenticator;
     private final transient RequestMetrics requestMetrics;
 
@@ -59,6 +62,8 @@ public final class ProtocolFilter extends HttpFilter {
         this.fallback = shared.protocols().stream()
                 .filter(protocol -> protocol.name() == ProtocolName.DTFC).findFirst();
         this.isNative = isNative;
+        this.s3Domain = settings.s3Domain();
+        this.s3 = new ProtocolGroup(select(protocols, Set.of(ProtocolName.S3)));
         this.authenticator = authenticator;
         settings.ports().forEach((port, names) -> ports.put(port, new ProtocolGroup(select(protocols, names))));
         this.requestMetrics = requestMetrics;
@@ -78,17 +83,23 @@ public final class ProtocolFilter extends HttpFilter {
         }
     }
 
-    /** Whether any origin may write. Only Hifadhi allows this, as the original does; its writes need a key. */
+    /** Whether any origin may write. Only Hifadhi and S3 allow this; their writes need a key. */
     public boolean isOpenToAllOrigins(HttpServletRequest request) {
-        return route(request).filter(route -> route.protocol().name() == ProtocolName.HIFADHI).isPresent();
+        return route(request).map(route -> route.protocol().name())
+                .filter(name -> name == ProtocolName.HIFADHI || name == ProtocolName.S3).isPresent();
     }
 
     private Optional<Route> route(HttpServletRequest request) {
         String path = RequestPath.of(request);
-        ProtocolGroup dedicated = ports.get(request.getLocalPort());
+        ProtocolGroup dedicated = ports.getOrDefault(request.getLocalPort(), isS3Host(request) ? s3 : null);
         return dedicated == null ? route(shared, request.getMethod(), path).or(() -> fallbackRoute(request, path))
                 : route(dedicated, request.getMethod(), path)
                         .or(() -> Optional.of(new Route(last(dedicated.protocols()), path)));
+    }
+
+    private boolean isS3Host(HttpServletRequest request) {
+        return s3Domain.isPresent()
+                && ("." + request.getServerName().toLowerCase(Locale.ROOT)).endsWith("." + s3Domain.get());
     }
 
     private void answer(Route route, HttpServletRequest request, HttpServletResponse response) throws IOException {

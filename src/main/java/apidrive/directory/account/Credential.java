@@ -21,7 +21,7 @@ public record Credential(UUID id, Kind kind, String name, Identity identity, Ins
         TOKEN,
         /** For programs that ask for a name and a password. Never allows administration. */
         APP_PASSWORD,
-        /** For programs that ask for a key id and a secret. Never allows administration. */
+        /** For S3 clients; see {@link AccessKeys}. Never allows administration. */
         ACCESS_KEY,
         /** Works once: sets the password of its account, or opens the admin page if it has no account. */
         LINK,

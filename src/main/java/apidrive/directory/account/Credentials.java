@@ -17,7 +17,10 @@ import apidrive.sql.Database;
 import apidrive.sql.Instants;
 import apidrive.sql.Sql;
 
-/** Tokens, app passwords, access keys, and links that work once. Only their hashes are stored. Thread-safe. */
+/**
+ * Tokens, app passwords, access keys, and links that work once. Only their hashes are stored, except by
+ * {@link AccessKeys}. Thread-safe.
+ */
 public final class Credentials {
     private static final int MAX_PER_ACCOUNT = 200;
     private static final String INSERT = """
@@ -25,14 +28,15 @@ public final class Credentials {
             VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO NOTHING""";
     private static final String SELECT = """
             SELECT id, kind, credential.name, COALESCE(account.name, credential.name), account,
-                   administers AND is_administrator IS NOT FALSE, credential.created_at, used_at, ends_at, hash
+                   administers AND is_administrator IS NOT FALSE, credential.created_at, used_at, ends_at, hash,
+                   encrypted_secret
               FROM apidrive.credential LEFT JOIN apidrive.account USING (account)
              WHERE kind <> 'password' AND is_disabled IS NOT TRUE AND (ends_at IS NULL OR ends_at > now())
             """;
-    private static final String BY_ID = SELECT + "AND id = ?";
+    static final String BY_ID = SELECT + "AND id = ?";
     private static final String OF_ACCOUNT = SELECT + "AND account = ? AND kind <> 'link' ORDER BY 7, id";
     private static final String OF_NODE = SELECT + "AND account IS NULL ORDER BY 7, id";
-    private static final String USE = """
+    static final String USE = """
             UPDATE apidrive.credential SET used_at = now()
              WHERE id = ? AND (used_at IS NULL OR used_at < now() - interval '1 minute')""";
     private static final String DELETE = """
@@ -63,14 +67,17 @@ public final class Credentials {
 
     /** Creates a credential for the account of a session. Throws UNAUTHENTICATED if the session has just ended. */
     public TokenText create(UUID session, Credential.Draft draft, Audit.Actor actor) {
-        if (list(draft.account()).size() >= MAX_PER_ACCOUNT) {
+        return database.inTransaction(connection -> create(connection, session, draft, actor));
+    }
+
+    static TokenText create(Connection connection, UUID session, Credential.Draft draft, Audit.Actor actor)
+            throws SQLException {
+        if (Sql.rows(connection, OF_ACCOUNT, row -> true, draft.account().orElseThrow()).size() >= MAX_PER_ACCOUNT) {
             throw FORBIDDEN.because("you have " + MAX_PER_ACCOUNT + " tokens, app passwords and keys; delete some");
         }
-        return database.inTransaction(connection -> {
-            Sessions.lock(connection, session);
-            Audit.recordSuccess(connection, actor, "create-" + draft.kind().text(), draft.name());
-            return create(connection, draft);
-        });
+        Sessions.lock(connection, session);
+        Audit.recordSuccess(connection, actor, "create-" + draft.kind().text(), draft.name());
+        return create(connection, draft);
     }
 
     /** Returns the credential with this text; empty if it is unknown or has ended, or its account is disabled. */
@@ -116,7 +123,7 @@ public final class Credentials {
         return Sql.first(connection, DELETE, row -> row.getString(1), id, account.orElse(null));
     }
 
-    private static Credential credential(ResultSet row) throws SQLException {
+    static Credential credential(ResultSet row) throws SQLException {
         UUID id = row.getObject(1, UUID.class);
         Identity identity = new Identity(row.getString(4), Optional.ofNullable(row.getObject(5, UUID.class)),
                 row.getBoolean(6), Optional.empty(), Optional.of(id));

@@ -94,6 +94,7 @@ class RightsTableIT {
                     admin   | PATCH /api/auth/user/owner, DELETE /api/auth/user/owner
                     admin   | PUT /api/auth/group/, DELETE /api/auth/group/{id}
                     admin   | PUT /api/auth/group/{id}/user/guest, DELETE /api/auth/group/{id}/user/guest"""),
+            ProtocolName.S3, rows("key | GET /s3/, PUT /s3/abc, GET /s3/abc/a, PUT /s3/abc/a, DELETE /s3/abc/a"),
             ProtocolName.SOS_UPLOAD, rows("write | POST /upload, POST /sos/upload"),
             ProtocolName.SOS_DOWNLOAD, rows("read | GET /fetch/a, HEAD /fetch/a"),
             ProtocolName.SOS_BLOB,

@@ -1,0 +1,76 @@
+package apidrive.api.s3;
+
+import static apidrive.problem.Problem.MALFORMED;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+import org.gaul.s3proxy.S3ErrorCode;
+import org.gaul.s3proxy.S3ProxyException;
+
+/**
+ * Refuses requests for features that the node lacks. S3Proxy ignores subresources that it does not know, so that
+ * {@code PUT key?renameObject} would empty the object; and it logs an error with the key for those that it knows.
+ */
+final class Features {
+    private static final Set<String> READ = Set.of("acl", "attributes", "continuation-token", "delimiter",
+            "encoding-type", "fetch-owner", "key-marker", "list-type", "location", "marker", "max-buckets", "max-keys",
+            "max-parts", "max-uploads", "part-number-marker", "partNumber", "prefix", "response-cache-control",
+            "response-content-disposition", "response-content-encoding", "response-content-language",
+            "response-content-type", "response-expires", "start-after", "tagging", "upload-id-marker", "uploadId",
+            "uploads", "version-id-marker", "versionId", "versioning", "versions");
+    private static final Map<String, Set<String>> OF_SERVICE = Map.of("GET", READ);
+    private static final Map<String, Set<String>> OF_BUCKET = Map.of("GET", READ, "HEAD", READ,
+            "PUT", Set.of("acl", "tagging", "versioning"), "POST", Set.of("delete"), "DELETE", Set.of("tagging"));
+    private static final Map<String, Set<String>> OF_OBJECT = Map.of("GET", READ, "HEAD", READ,
+            "PUT", Set.of("acl", "partNumber", "tagging", "uploadId", "versionId"),
+            "POST", Set.of("uploadId", "uploads"), "DELETE", Set.of("tagging", "uploadId", "versionId"));
+    private static final Pattern MISSING_HEADERS = Pattern.compile("x-amz-(grant-|object-lock-|website-|write-offset-"
+            + "|checksum-(?!algorithm|mode|type|crc32|crc64nvme|sha1|sha256))");
+    private static final Set<String> PRIVATE_ACLS =
+            Set.of("private", "bucket-owner-read", "bucket-owner-full-control");
+
+    private Features() {
+    }
+
+    /** Throws NotImplemented, MethodNotAllowed or InvalidArgument. */
+    static void check(S3Request request) {
+        Set<String> known = parameters(request);
+        request.parameters().forEach((name, value) -> {
+            boolean isSubresource = value.isEmpty() && !name.startsWith(RequestHead.AMZ);
+            if (isSubresource && !known.contains(name)) {
+                throw notImplemented(request.method() + " ?" + name);
+            }
+        });
+        request.headers().forEach((name, value) -> {
+            if (MISSING_HEADERS.matcher(name).lookingAt() || name.equals("x-amz-acl") && !isPrivate(value)) {
+                throw notImplemented("The header " + name);
+            }
+        });
+        if (request.method().equals("POST") && Collections.disjoint(known, request.parameters().keySet())) {
+            throw new S3ProxyException(S3ErrorCode.METHOD_NOT_ALLOWED);
+        }
+        if (request.method().equals("PUT") && request.parameter("partNumber").isPresent()
+                && request.parameter("uploadId").isEmpty()) {
+            throw MALFORMED.because("a part needs an uploadId");
+        }
+    }
+
+    /** Returns the names of the parameters that have a meaning in this request. */
+    static Set<String> parameters(S3Request request) {
+        Map<String, Set<String>> byMethod = request.key().isEmpty() ? OF_BUCKET : OF_OBJECT;
+        return Optional.ofNullable((request.bucket().isEmpty() ? OF_SERVICE : byMethod).get(request.method()))
+                .orElseThrow(() -> new S3ProxyException(S3ErrorCode.METHOD_NOT_ALLOWED));
+    }
+
+    static S3ProxyException notImplemented(String feature) {
+        return new S3ProxyException(S3ErrorCode.NOT_IMPLEMENTED, feature + " is not implemented.");
+    }
+
+    private static boolean isPrivate(String acl) {
+        return acl.isEmpty() || PRIVATE_ACLS.contains(acl);
+    }
+}

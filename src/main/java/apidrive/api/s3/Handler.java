@@ -1,0 +1,52 @@
+package apidrive.api.s3;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Proxy;
+
+import apidrive.api.http.Bodies;
+import jakarta.servlet.http.HttpServletRequest;
+import org.gaul.s3proxy.AccessGrant;
+import org.gaul.s3proxy.S3ProxyHandler;
+import org.gaul.s3proxy.auth.AuthenticationType;
+import org.gaul.s3proxy.blobstore.BlobStore;
+
+/** Runs S3Proxy's handler on authenticated requests, each with its own store. Thread-safe. */
+final class Handler {
+    private static final int MAX_XML_BYTES = 3 << 20;  // enough for 10,000 parts with SHA-256 checksums
+
+    /** S3Proxy does not pass the request when it asks for the store, and a handler per request is too slow. */
+    private final ThreadLocal<BlobStore> current = new ThreadLocal<>();
+    /** Authentication, virtual hosts, chunks and CORS are switched off. */
+    private final S3ProxyHandler s3Proxy;
+
+    /** The constructor of S3Proxy's handler needs a store, but the handler never uses it. */
+    Handler() {
+        BlobStore unused = (BlobStore) Proxy.newProxyInstance(BlobStore.class.getClassLoader(),
+                new Class<?>[] {BlobStore.class}, (store, method, arguments) -> {
+                    throw new IllegalStateException("S3Proxy used its default store");
+                });
+        s3Proxy = new S3ProxyHandler(unused, AuthenticationType.NONE, null, null, null, Long.MAX_VALUE, MAX_XML_BYTES,
+                0, true, null, null, 0);
+        s3Proxy.setBlobStoreLocator((identity, bucket, key) -> AccessGrant.anonymous(current.get()));
+    }
+
+    void handle(HttpServletRequest http, S3Request request, BlobStore store, HandlerResponse response)
+            throws IOException {
+        // An XML parser may stop before the end of the body, where the digests are checked.
+        boolean isStreamed = request.isUpload() && request.body().length().orElse(-1) != 0;
+        InputStream body = isStreamed ? request.body()
+                : new ByteArrayInputStream(Bodies.read(request.body(), -1, MAX_XML_BYTES));
+        HandlerRequest translated = new HandlerRequest(http, request);
+        current.set(store);
+        try {
+            s3Proxy.doHandle(translated, translated, response, body, null);
+        } finally {
+            current.remove();
+        }
+        if (request.isUpload()) {
+            request.body().checksum().ifPresent(sent -> response.setHeader(sent.algorithm().header(), sent.value()));
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package apidrive.api.s3;
+
+import static apidrive.problem.Problem.MALFORMED;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+import apidrive.api.files.FileUrl;
+import apidrive.api.form.Form;
+import jakarta.servlet.http.HttpServletRequest;
+
+/**
+ * The request line and headers of an S3 request, as the client sent them.
+ *
+ * @param headers    by their names in lower case; each character of a value is one byte
+ * @param parameters the query, decoded
+ */
+record RequestHead(String method, S3Address address, Map<String, String> headers, Map<String, String> parameters) {
+    static final String AMZ = "x-amz-";
+    private static final Pattern NAME = Pattern.compile("[\\w!#$%&'*+.^`|~-]+");  // RFC 9110 §5.6.2
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}&&[^\t]]");
+    /** The JavaScript SDK puts the checksum of an empty body into every presigned PUT. */
+    private static final Map.Entry<String, String> EMPTY_CHECKSUM = Map.entry("x-amz-checksum-crc32", "AAAAAA==");
+
+    static RequestHead of(HttpServletRequest request, S3Address address) {
+        Map<String, String> headers = new HashMap<>();
+        for (String name : Collections.list(request.getHeaderNames())) {
+            headers.put(name.toLowerCase(Locale.ROOT), String.join(",", Collections.list(request.getHeaders(name))));
+        }
+        headers.keySet().removeAll(S3Address.HOP_HEADERS);
+        headers.putAll(address.headers());
+        Form query = Form.query(request);
+        Map<String, String> parameters = new HashMap<>();
+        query.document().members().forEach((name, value) -> parameters.put(name, withoutNul(value.toString())));
+        return new RequestHead(request.getMethod(), address, headers, parameters);
+    }
+
+    /** Converts a parameter or a field of a form to the value of a header. */
+    static String headerValue(String name, String text) {
+        if (!NAME.matcher(name).matches() || CONTROL.matcher(text).find()) {
+            throw MALFORMED.because("the name or value of " + name + " is not valid in a header");
+        }
+        return new String(text.getBytes(UTF_8), ISO_8859_1);
+    }
+
+    /** Parses an HTTP date. Some clients write UTC for GMT. */
+    static Optional<Instant> date(String text) {
+        try {
+            return Optional.of(DateTimeFormatter.RFC_1123_DATE_TIME.parse(text.replace("UTC", "GMT"), Instant::from));
+        } catch (DateTimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    String bucket() {
+        return FileUrl.decoded(address.resource().split("/", 3)[1]);
+    }
+
+    String key() {
+        String[] parts = address.resource().split("/", 3);
+        return parts.length < 3 ? "" : FileUrl.decoded(parts[2]);
+    }
+
+    Optional<String> header(String name) {
+        return Optional.ofNullable(headers.get(name));
+    }
+
+    /** Returns the headers, including the {@code x-amz-} headers that a presigned URL has in its query. */
+    SortedMap<String, String> allHeaders() {
+        SortedMap<String, String> all = new TreeMap<>(headers);
+        parameters.entrySet().stream().filter(one -> one.getKey().startsWith(AMZ) && !one.equals(EMPTY_CHECKSUM))
+                .forEach(one -> all.put(one.getKey().toLowerCase(Locale.ROOT),
+                        headerValue(one.getKey(), one.getValue())));
+        return all;
+    }
+
+    private static String withoutNul(String value) {
+        if (value.indexOf('\0') >= 0) {
+            throw MALFORMED.because("the query contains U+0000");
+        }
+        return value;
+    }
+}

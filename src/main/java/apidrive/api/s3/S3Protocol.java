@@ -1,0 +1,109 @@
+package apidrive.api.s3;
+
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+import apidrive.api.auth.Authenticator;
+import apidrive.api.forward.DirectoryProxy;
+import apidrive.api.forward.ForwardedProtocol;
+import apidrive.api.http.AbortedResponseFilter;
+import apidrive.api.http.Answer;
+import apidrive.api.route.Protocol;
+import apidrive.config.ProtocolName;
+import apidrive.directory.account.AccessKeys;
+import apidrive.directory.right.Caller;
+import com.google.common.base.Suppliers;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+
+/** The S3 protocol: authenticates each request, and passes it to S3Proxy's handler. Thread-safe. */
+public final class S3Protocol implements Protocol {
+    private final AccessKeys keys;
+    private final Signatures signatures;
+    private final Authenticator authenticator;
+    private final Optional<String> domain;
+    /** Created on first use, because it loads hundreds of classes. */
+    private final Supplier<Handler> handler = Suppliers.memoize(Handler::new);
+
+    /** {@code domain} is the setting APIDRIVE_S3_DOMAIN. */
+    public S3Protocol(AccessKeys keys, Authenticator authenticator, Optional<String> domain, InstantSource clock) {
+        this.keys = keys;
+        this.signatures = new Signatures(keys, clock);
+        this.authenticator = authenticator;
+        this.domain = domain;
+    }
+
+    /** Returns this protocol for a node without the directory. */
+    public Protocol forwardedTo(DirectoryProxy proxy) {
+        return new ForwardedProtocol(this, proxy, (request, path) -> S3Address.of(request, domain).encode());
+    }
+
+    @Override
+    public ProtocolName name() {
+        return ProtocolName.S3;
+    }
+
+    @Override
+    public boolean authenticatesItself() {
+        return true;
+    }
+
+    /** Some clients list buckets without a slash after the endpoint. */
+    @Override
+    public boolean claims(String method, String path) {
+        return method.equals("GET") && path.equals("/s3");
+    }
+
+    @Override
+    public Answer answer(HttpServletRequest request, String path) {
+        return Answer.writtenBy(response -> respond(request, response));
+    }
+
+    @Override
+    public Answer refusal(RuntimeException cause, HttpServletRequest request) {
+        return ErrorAnswers.of(cause, request);
+    }
+
+    private void respond(HttpServletRequest http, HttpServletResponse sent) throws IOException {
+        HandlerResponse response = new HandlerResponse(sent);
+        try {
+            RequestHead head = RequestHead.of(http, S3Address.of(http, domain));
+            if (PostForm.isForm(head)) {
+                PostForm form = PostForm.read(head, http.getInputStream(), signatures);
+                execute(http, form.request(), response);
+                form.answer(response);
+            } else {
+                execute(http, authenticate(http, head), response);
+            }
+            response.finish();
+        } catch (IOException | RuntimeException e) {
+            if (response.isCommitted()) {
+                AbortedResponseFilter.guard(http, "of S3", () -> {
+                    throw e;
+                });
+            } else {
+                ErrorAnswers.of(e, http).write(sent);
+            }
+        }
+    }
+
+    private S3Request authenticate(HttpServletRequest http, RequestHead head) throws IOException {
+        Signatures.Signer signer = signatures.check(head);
+        Map<String, String> ofBody = head.allHeaders();
+        if (head.method().equals("POST") && !head.key().isEmpty()) {  // the checksum of a whole multipart upload
+            ofBody.keySet().removeIf(name -> name.startsWith("x-amz-checksum-"));
+        }
+        return new S3Request(signer.identity(), head.method(), head.bucket(), head.key(), head.allHeaders(),
+                head.parameters(), VerifiedBody.of(http.getInputStream(), ofBody, signer.chunks()));
+    }
+
+    private void execute(HttpServletRequest http, S3Request request, HandlerResponse response) throws IOException {
+        keys.recordUse(request.identity());
+        Features.check(request);
+        Caller caller = authenticator.caller(http, Optional.of(request.identity()), Optional.empty());
+        handler.get().handle(http, request, null, response);
+    }
+}

@@ -1,0 +1,32 @@
+package apidrive.api.s3;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+import apidrive.directory.account.Identity;
+
+/**
+ * An authenticated S3 request. A presigned POST becomes the PUT that has the same effect.
+ *
+ * @param bucket  decoded; empty if the request names none
+ * @param key     decoded; empty if the request names none
+ * @param headers by their names in lower case; each character of a value is one byte
+ */
+record S3Request(Identity identity, String method, String bucket, String key, Map<String, String> headers,
+        Map<String, String> parameters, VerifiedBody body) {
+
+    Optional<String> header(String name) {
+        return Optional.ofNullable(headers.get(name.toLowerCase(Locale.ROOT)));
+    }
+
+    Optional<String> parameter(String name) {
+        return Optional.ofNullable(parameters.get(name));
+    }
+
+    /** Whether the body is the content of an object or a part. Any other body is a small XML document. */
+    boolean isUpload() {
+        return method.equals("PUT") && !key.isEmpty() && header("x-amz-copy-source").isEmpty()
+                && parameter("acl").isEmpty() && parameter("tagging").isEmpty();
+    }
+}

@@ -1,0 +1,57 @@
+package apidrive.api.s3;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import apidrive.access.Secret;
+import apidrive.directory.account.AccessKeys;
+import apidrive.wire.HeaderText;
+import com.google.common.hash.Hashing;
+import software.amazon.awssdk.utils.http.SdkHttpUtils;
+
+/** Checks AWS Signature Version 2, with which boto3 and s3cmd still presign by default. */
+final class SignatureV2 {
+    /** Only these parameters, and those that begin with {@code response-}, are signed. */
+    private static final Set<String> SUBRESOURCES = Set.of("acl", "cors", "delete", "lifecycle", "location", "logging",
+            "notification", "partNumber", "policy", "requestPayment", "tagging", "uploadId", "uploads", "versionId",
+            "versioning", "versions", "website");
+
+    private SignatureV2() {
+    }
+
+    /** {@code time} is the parameter Expires, or the header Date. */
+    static void checkRequest(AccessKeys.Key key, RequestHead head, String time, String signature) {
+        String headers = head.allHeaders().entrySet().stream().filter(one -> one.getKey().startsWith(RequestHead.AMZ))
+                .map(one -> one.getKey() + ":" + HeaderText.decode(one.getValue()).trim() + "\n")
+                .collect(Collectors.joining());
+        String query = new TreeMap<>(head.parameters()).entrySet().stream()
+                .filter(one -> SUBRESOURCES.contains(one.getKey()) || one.getKey().startsWith("response-"))
+                .map(one -> one.getKey() + (one.getValue().isEmpty() ? "" : "=" + one.getValue()))
+                .collect(Collectors.joining("&"));
+        String start = String.join("\n", head.method(), head.header("content-md5").orElse(""),
+                head.header("content-type").orElse(""), time, headers);
+        String resource = head.address().resource();
+        // Clients differ in whether they sign the path of the endpoint, and a slash after a bucket.
+        List<String> texts = Stream.of(head.address().prefix() + resource, resource,
+                        head.key().isEmpty() ? "/" + SdkHttpUtils.urlEncode(head.bucket()) + "/" : resource)
+                .map(path -> start + path + (query.isEmpty() ? "" : "?" + query)).toList();
+        checkText(key, texts.stream().filter(text -> Secret.areEqual(sign(key, text), signature)).findFirst()
+                .orElse(texts.get(0)), signature);
+    }
+
+    static void checkText(AccessKeys.Key key, String text, String signature) {
+        SignatureMismatch.check(sign(key, text), signature, Map.of("StringToSign", text));
+    }
+
+    private static String sign(AccessKeys.Key key, String text) {
+        return Base64.getEncoder()
+                .encodeToString(Hashing.hmacSha1(key.secret().getBytes(UTF_8)).hashString(text, UTF_8).asBytes());
+    }
+}

@@ -1,0 +1,117 @@
+package apidrive.api.s3;
+
+import static apidrive.problem.Problem.FORBIDDEN;
+import static apidrive.problem.Problem.MALFORMED;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+import apidrive.directory.account.AccessKeys;
+import apidrive.directory.account.Identity;
+import apidrive.wire.Digest;
+import com.google.common.hash.Hashing;
+import software.amazon.awssdk.utils.http.SdkHttpUtils;
+
+/** Checks the AWS Signature Version 4 of one request, and then those of its chunks, in order. Not thread-safe. */
+final class SignatureV4 {
+    static final String ALGORITHM = "AWS4-HMAC-SHA256";
+    static final String PAYLOAD_HEADER = "x-amz-content-sha256";
+    static final String UNSIGNED_PAYLOAD = "UNSIGNED-PAYLOAD";
+    private static final Pattern CREDENTIAL = Pattern.compile("([^/]*)/(\\d{8}/[^/]*/s3/aws4_request)");
+    private static final Pattern SPACES = Pattern.compile("[ \t]+");
+    private static final String EMPTY_SHA256 = sha256("");
+
+    private final Identity identity;
+    private final String scope;
+    private final String time;
+    private final byte[] signingKey;
+    private String previous;
+
+    /** {@code time} is like {@code 20260131T235959Z}. Any region is accepted. */
+    SignatureV4(String credential, String time, Function<String, AccessKeys.Key> keys) {
+        Matcher parts = CREDENTIAL.matcher(credential);
+        if (!parts.matches() || !time.startsWith(parts.group(2).split("/")[0])) {
+            throw MALFORMED.because("the credential must be KEY/DATE/REGION/s3/aws4_request, with the request's date");
+        }
+        AccessKeys.Key key = keys.apply(parts.group(1));
+        this.identity = key.identity();
+        this.scope = parts.group(2);
+        this.time = time;
+        byte[] derived = ("AWS4" + key.secret()).getBytes(UTF_8);
+        for (String part : scope.split("/")) {
+            derived = Hashing.hmacSha256(derived).hashString(part, UTF_8).asBytes();
+        }
+        this.signingKey = derived;
+    }
+
+    Identity identity() {
+        return identity;
+    }
+
+    /** Checks the signature against {@code payload}, the declared digest of the body; reads none of the body. */
+    void checkRequest(RequestHead head, String signedHeaders, String payload, String signature) {
+        List<String> names = List.of(signedHeaders.split(";"));
+        requireSigned(head, names);
+        String headers = names.stream().distinct()
+                .map(name -> name + ":" + SPACES.matcher(head.header(name).orElse("").trim()).replaceAll(" ") + "\n")
+                .collect(Collectors.joining());
+        String canonical = String.join("\n", head.method(), head.address().prefix() + head.address().path(),
+                canonicalQuery(head), headers, signedHeaders, payload);
+        String text = String.join("\n", ALGORITHM, time, scope, sha256(canonical));
+        // A script must not get a cookie, or a header that a proxy added, by naming it as signed.
+        boolean canShow = names.stream().allMatch(name -> name.startsWith(RequestHead.AMZ)
+                || name.startsWith("amz-") || name.startsWith("content-") || S3Address.HOP_HEADERS.contains(name));
+        SignatureMismatch.check(sign(text), signature,
+                canShow ? Map.of("StringToSign", text, "CanonicalRequest", canonical) : Map.of("StringToSign", text));
+        previous = signature;
+    }
+
+    void checkChunk(byte[] sha256, String signature) {
+        checkText(String.join("\n", ALGORITHM + "-PAYLOAD", time, scope, previous, EMPTY_SHA256,
+                HexFormat.of().formatHex(sha256)), signature);
+    }
+
+    void checkTrailer(String line, String signature) {
+        checkText(String.join("\n", ALGORITHM + "-TRAILER", time, scope, previous, sha256(line + "\n")), signature);
+    }
+
+    void checkText(String text, String signature) {
+        SignatureMismatch.check(sign(text), signature, Map.of("StringToSign", text));
+        previous = signature;
+    }
+
+    /** Without this check, adding {@code x-amz-copy-source} to a presigned PUT would copy any of the signer's files. */
+    private static void requireSigned(RequestHead head, List<String> signed) {
+        for (String name : head.headers().keySet()) {
+            boolean isNeeded = name.equals("host") || name.startsWith(RequestHead.AMZ) && !name.equals(PAYLOAD_HEADER);
+            if (isNeeded && !signed.contains(name)) {
+                throw FORBIDDEN.because("the header " + name + " is not signed");
+            }
+        }
+    }
+
+    private static String canonicalQuery(RequestHead head) {
+        Map<String, String> sorted = new TreeMap<>();
+        head.parameters().forEach((name, value) ->
+                sorted.put(SdkHttpUtils.urlEncode(name), SdkHttpUtils.urlEncode(value)));
+        sorted.remove("X-Amz-Signature");
+        return sorted.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue())
+                .collect(Collectors.joining("&"));
+    }
+
+    private String sign(String text) {
+        return Hashing.hmacSha256(signingKey).hashString(text, UTF_8).toString();
+    }
+
+    private static String sha256(String bytes) {
+        return Digest.of(bytes.getBytes(ISO_8859_1)).toString();
+    }
+}

@@ -1,0 +1,162 @@
+package apidrive.api.s3;
+
+import static apidrive.problem.Problem.FORBIDDEN;
+import static apidrive.problem.Problem.MALFORMED;
+
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import apidrive.directory.account.AccessKeys;
+import apidrive.directory.account.Identity;
+import apidrive.problem.ProblemException;
+import org.gaul.s3proxy.S3ErrorCode;
+import org.gaul.s3proxy.S3ProxyException;
+
+/** Authenticates S3 requests by their signature and its time, without reading a body. Thread-safe. */
+final class Signatures {
+    private static final Duration MAX_SKEW = Duration.ofMinutes(15);  // as at AWS
+    private static final Duration MAX_LIFETIME = Duration.ofDays(7);  // as at AWS, for version 4
+    private static final Pattern V4 = Pattern.compile(SignatureV4.ALGORITHM
+            + " +Credential=([^, ]+), *SignedHeaders=([^, ]+), *Signature=(\\w+)");
+    private static final Pattern V2 = Pattern.compile("AWS ([^: ]+):(\\S+)");
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    /** The client that signed a request. {@code chunks} checks signed chunks, which only version 4 has. */
+    record Signer(Identity identity, Optional<SignatureV4> chunks) {
+    }
+
+    private final AccessKeys keys;
+    private final InstantSource clock;
+
+    Signatures(AccessKeys keys, InstantSource clock) {
+        this.keys = keys;
+        this.clock = clock;
+    }
+
+    Signer check(RequestHead head) {
+        if (head.parameters().containsKey("X-Amz-Credential")) {
+            return checkQueryV4(head);
+        }
+        if (head.parameters().containsKey("AWSAccessKeyId")) {
+            return checkQueryV2(head);
+        }
+        String header = head.header("authorization").filter(text -> text.startsWith("AWS"))
+                .orElseThrow(Signatures::unsigned);
+        return header.startsWith("AWS4") ? checkHeaderV4(head, parse(V4, header))
+                : checkHeaderV2(head, parse(V2, header));
+    }
+
+    /** Checks the signature of a form's policy. The names of {@code fields} are in lower case. */
+    Identity checkForm(Map<String, String> fields) {
+        if (fields.containsKey("x-amz-credential")) {
+            SignatureV4 signature =
+                    new SignatureV4(fields.get("x-amz-credential"), required(fields, "x-amz-date"), this::key);
+            signature.checkText(required(fields, "policy"), required(fields, "x-amz-signature"));
+            return signature.identity();
+        }
+        AccessKeys.Key key = key(Optional.ofNullable(fields.get("awsaccesskeyid")).orElseThrow(Signatures::unsigned));
+        SignatureV2.checkText(key, required(fields, "policy"), required(fields, "signature"));
+        return key.identity();
+    }
+
+    private Signer checkHeaderV4(RequestHead head, Matcher header) {
+        SignatureV4 signature = new SignatureV4(header.group(1), TIME.format(recentTime(head)), this::key);
+        signature.checkRequest(head, header.group(2), required(head.headers(), SignatureV4.PAYLOAD_HEADER),
+                header.group(3));
+        return new Signer(signature.identity(), Optional.of(signature));
+    }
+
+    private Signer checkQueryV4(RequestHead head) {
+        Map<String, String> query = head.parameters();
+        Instant start = time(required(query, "X-Amz-Date"));
+        if (start.isAfter(clock.instant().plus(MAX_SKEW))) {
+            throw FORBIDDEN.because("Request is not valid yet");
+        }
+        requireUnexpired(start, start.plusSeconds(seconds(required(query, "X-Amz-Expires"))));
+        String signed = required(query, "X-Amz-SignedHeaders");
+        String payload = head.header(SignatureV4.PAYLOAD_HEADER)
+                .filter(value -> signed.contains(SignatureV4.PAYLOAD_HEADER)).orElse(SignatureV4.UNSIGNED_PAYLOAD);
+        SignatureV4 signature = new SignatureV4(query.get("X-Amz-Credential"), TIME.format(start), this::key);
+        signature.checkRequest(head, signed, payload, required(query, "X-Amz-Signature"));
+        return new Signer(signature.identity(), Optional.of(signature));
+    }
+
+    private Signer checkHeaderV2(RequestHead head, Matcher header) {
+        recentTime(head);
+        AccessKeys.Key key = key(header.group(1));
+        String date = head.allHeaders().containsKey("x-amz-date") ? "" : head.headers().get("date");
+        SignatureV2.checkRequest(key, head, date, header.group(2));
+        return new Signer(key.identity(), Optional.empty());
+    }
+
+    private Signer checkQueryV2(RequestHead head) {
+        String expires = required(head.parameters(), "Expires");
+        requireUnexpired(clock.instant().plus(MAX_SKEW), Instant.ofEpochSecond(seconds(expires)));
+        AccessKeys.Key key = key(head.parameters().get("AWSAccessKeyId"));
+        SignatureV2.checkRequest(key, head, expires, required(head.parameters(), "Signature"));
+        return new Signer(key.identity(), Optional.empty());
+    }
+
+    private AccessKeys.Key key(String id) {
+        return keys.find(id).orElseThrow(() -> new S3ProxyException(S3ErrorCode.INVALID_ACCESS_KEY_ID,
+                "The access key is unknown, has ended, or was encrypted with another master key."));
+    }
+
+    /** Returns the time of a request that is signed in its headers; throws if it is far from now. */
+    private Instant recentTime(RequestHead head) {
+        Instant time = time(head.allHeaders().getOrDefault("x-amz-date", head.header("date").orElse("")));
+        if (Duration.between(time, clock.instant()).abs().compareTo(MAX_SKEW) > 0) {
+            throw new S3ProxyException(S3ErrorCode.REQUEST_TIME_TOO_SKEWED, "The time of the request is more than "
+                    + MAX_SKEW.toMinutes() + " minutes from the server's, " + TIME.format(clock.instant()) + ".");
+        }
+        return time;
+    }
+
+    private void requireUnexpired(Instant start, Instant end) {
+        if (!clock.instant().isBefore(end)) {
+            throw FORBIDDEN.because("Request has expired");
+        }
+        if (end.isAfter(start.plus(MAX_LIFETIME))) {
+            throw FORBIDDEN.because("a presigned URL is valid for at most " + MAX_LIFETIME.toDays() + " days");
+        }
+    }
+
+    private static Instant time(String text) {
+        try {
+            return TIME.parse(text, Instant::from);
+        } catch (DateTimeException e) {
+            return RequestHead.date(text).filter(Instant.EPOCH::isBefore)
+                    .orElseThrow(() -> FORBIDDEN.because("the request needs a valid Date or X-Amz-Date"));
+        }
+    }
+
+    private static long seconds(String text) {
+        if (!text.matches("\\d{1,12}")) {
+            throw FORBIDDEN.because("the expiry must be a number of seconds");
+        }
+        return Long.parseLong(text);
+    }
+
+    private static Matcher parse(Pattern pattern, String header) {
+        return Optional.of(pattern.matcher(header)).filter(Matcher::matches)
+                .orElseThrow(() -> MALFORMED.because("the Authorization header is malformed"));
+    }
+
+    private static String required(Map<String, String> values, String name) {
+        return Optional.ofNullable(values.get(name)).orElseThrow(() -> MALFORMED.because(name + " is missing"));
+    }
+
+    private static ProblemException unsigned() {
+        return FORBIDDEN.because("sign the request with an access key from your account page");
+    }
+}

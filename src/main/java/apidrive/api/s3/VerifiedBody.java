@@ -1,0 +1,164 @@
+package apidrive.api.s3;
+
+import static apidrive.problem.Problem.MALFORMED;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+import apidrive.wire.Digest;
+import org.gaul.s3proxy.S3ErrorCode;
+import org.gaul.s3proxy.S3ProxyException;
+import org.gaul.s3proxy.checksum.FlexChecksum;
+import software.amazon.awssdk.checksums.DefaultChecksumAlgorithm;
+import software.amazon.awssdk.checksums.SdkChecksum;
+
+/**
+ * The body of a request, checked against its declared length, digests and signatures while it is read. A wrong body
+ * never ends: it throws an unchecked exception instead, before its last bytes if its length is known. Not thread-safe.
+ */
+final class VerifiedBody extends BulkInput {
+    private static final Pattern CHUNKED =
+            Pattern.compile("STREAMING-(UNSIGNED|AWS4-HMAC-SHA256)-PAYLOAD(-TRAILER)?");
+    private static final Pattern MD5 = Pattern.compile("[A-Za-z0-9+/]{22}==");
+    private static final Pattern LENGTH = Pattern.compile("\\d{1,18}");
+
+    /** An {@code x-amz-checksum-} header or trailer. {@code value} is in Base64. */
+    record Checksum(FlexChecksum algorithm, String value) {
+    }
+
+    private record Check(String header, SdkChecksum actual, Supplier<byte[]> expected, S3ErrorCode error) {
+    }
+
+    private final InputStream in;
+    private final OptionalLong length;
+    private final List<Check> checks = new ArrayList<>();
+    private Optional<Supplier<Checksum>> checksum = Optional.empty();
+    private long position;
+    private boolean isVerified;
+    private RuntimeException failure;
+
+    private VerifiedBody(InputStream in, String length) {
+        if (length != null && !LENGTH.matcher(length).matches()) {
+            throw MALFORMED.because("the length of the body is not a number");
+        }
+        this.in = in;
+        this.length = length == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(length));
+    }
+
+    /** Returns the body that {@code headers} describe. Reads nothing yet. */
+    static VerifiedBody of(InputStream in, Map<String, String> headers, Optional<SignatureV4> signatures) {
+        String payload = headers.getOrDefault(SignatureV4.PAYLOAD_HEADER, SignatureV4.UNSIGNED_PAYLOAD);
+        VerifiedBody body = CHUNKED.matcher(payload).matches() ? chunked(in, headers, payload, signatures)
+                : plain(in, headers, payload);
+        Optional.ofNullable(headers.get("content-md5")).ifPresent(body::expectMd5);
+        for (FlexChecksum algorithm : FlexChecksum.values()) {
+            if (headers.containsKey(algorithm.header())) {
+                body.expectChecksum(algorithm, () -> headers.get(algorithm.header()));
+            }
+        }
+        return body;
+    }
+
+    /** Returns the number of decoded bytes; empty if the client did not declare it. */
+    OptionalLong length() {
+        return length;
+    }
+
+    /** Returns the checksum that the client sent; empty until the body has been read and verified. */
+    Optional<Checksum> checksum() {
+        return checksum.filter(any -> isVerified).map(Supplier::get);
+    }
+
+    @Override
+    int readSome(byte[] into, int offset, int max) throws IOException {
+        if (failure != null) {
+            throw failure;
+        }
+        try {
+            return isVerified ? -1 : readAndCheck(into, offset, max);
+        } catch (RuntimeException e) {
+            failure = e;
+            throw e;
+        }
+    }
+
+    private int readAndCheck(byte[] into, int offset, int max) throws IOException {
+        int count = in.read(into, offset, max);
+        if (count > 0) {
+            position += count;
+            checks.forEach(check -> check.actual().update(into, offset, count));
+        }
+        if (count < 0 || position >= length.orElse(Long.MAX_VALUE)) {
+            verify();
+        }
+        return count;
+    }
+
+    private void verify() throws IOException {
+        if (position != length.orElse(position) || in.read() >= 0) {
+            throw new S3ProxyException(S3ErrorCode.INCOMPLETE_BODY);
+        }
+        for (Check check : checks) {
+            if (!Arrays.equals(check.expected().get(), check.actual().getChecksumBytes())) {
+                throw new S3ProxyException(check.error(), "The body does not match " + check.header() + ".");
+            }
+        }
+        isVerified = true;
+    }
+
+    private static VerifiedBody plain(InputStream in, Map<String, String> headers, String payload) {
+        if (headers.containsKey("x-amz-trailer")) {
+            throw MALFORMED.because("a trailer needs a STREAMING value of " + SignatureV4.PAYLOAD_HEADER);
+        }
+        VerifiedBody body = new VerifiedBody(in, headers.get("content-length"));
+        if (!payload.equals(SignatureV4.UNSIGNED_PAYLOAD)) {
+            Digest digest = Digest.parse(payload)
+                    .orElseThrow(() -> MALFORMED.because(SignatureV4.PAYLOAD_HEADER + " is not valid"));
+            body.checks.add(new Check(SignatureV4.PAYLOAD_HEADER, FlexChecksum.SHA256.newChecksum(), digest::bytes,
+                    S3ErrorCode.X_AMZ_CONTENT_S_H_A_256_MISMATCH));
+        }
+        return body;
+    }
+
+    private static VerifiedBody chunked(InputStream in, Map<String, String> headers, String payload,
+            Optional<SignatureV4> signatures) {
+        boolean isSigned = payload.contains(SignatureV4.ALGORITHM);
+        if (isSigned && signatures.isEmpty()) {
+            throw MALFORMED.because("signed chunks need signature version 4");
+        }
+        Optional<FlexChecksum> trailer = Optional.ofNullable(headers.get("x-amz-trailer"))
+                .map(name -> Optional.ofNullable(FlexChecksum.fromHeaderName(name))
+                        .orElseThrow(() -> Features.notImplemented("The trailer " + name)));
+        ChunkedBody chunks =
+                new ChunkedBody(in, isSigned ? signatures : Optional.empty(), trailer.map(FlexChecksum::header));
+        VerifiedBody body = new VerifiedBody(chunks, headers.get("x-amz-decoded-content-length"));
+        trailer.ifPresent(algorithm -> body.expectChecksum(algorithm, chunks::trailer));
+        return body;
+    }
+
+    private void expectMd5(String value) {
+        if (!MD5.matcher(value).matches()) {
+            throw new S3ProxyException(S3ErrorCode.INVALID_DIGEST, "Content-MD5 must be 16 bytes in Base64.");
+        }
+        checks.add(new Check("Content-MD5", SdkChecksum.forAlgorithm(DefaultChecksumAlgorithm.MD5),
+                () -> Base64.getDecoder().decode(value), S3ErrorCode.BAD_DIGEST));
+    }
+
+    private void expectChecksum(FlexChecksum algorithm, Supplier<String> value) {
+        if (checksum.isPresent()) {
+            throw new S3ProxyException(S3ErrorCode.INVALID_REQUEST, "Send only one x-amz-checksum- value.");
+        }
+        checksum = Optional.of(() -> new Checksum(algorithm, value.get()));
+        checks.add(new Check(algorithm.header(), algorithm.newChecksum(), () -> algorithm.decodeValue(value.get()),
+                S3ErrorCode.BAD_DIGEST));
+    }
+}

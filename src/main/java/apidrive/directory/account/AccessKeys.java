@@ -1,0 +1,71 @@
+package apidrive.directory.account;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+import apidrive.access.Audit;
+import apidrive.access.MasterKey;
+import apidrive.access.TokenText;
+import apidrive.sql.Database;
+import apidrive.sql.Sql;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+
+/** The secrets of access keys. Checking an S3 signature needs the secret, so it is stored encrypted. Thread-safe. */
+public final class AccessKeys {
+    private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+    private static final String STORE = "UPDATE apidrive.credential SET encrypted_secret = ? WHERE id = ?";
+    private static final String FIND = Credentials.BY_ID + " AND encrypted_secret IS NOT NULL";
+    private static final Duration USE_PRECISION = Duration.ofMinutes(1);
+
+    /** An access key, and the client that a signature with it authenticates. */
+    public record Key(Identity identity, String secret) {
+        /** Omits the secret, so that it is never logged. */
+        @Override
+        public String toString() {
+            return identity.toString();
+        }
+    }
+
+    private final Database database;
+    private final MasterKey masterKey;
+    /** The keys whose use was recorded within the last minute. */
+    private final Cache<UUID, Integer> used =
+            Caffeine.newBuilder().expireAfterWrite(USE_PRECISION).executor(Runnable::run).build();
+
+    public AccessKeys(Database database, MasterKey masterKey) {
+        this.database = database;
+        this.masterKey = masterKey;
+    }
+
+    /** Creates an access key for the account of a session. Throws UNAUTHENTICATED if the session has just ended. */
+    public TokenText create(UUID session, Credential.Draft draft, Audit.Actor actor) {
+        return database.inTransaction(connection -> {
+            TokenText text = Credentials.create(connection, session, draft, actor);
+            Sql.run(connection, STORE, masterKey.encrypt(text.text()), text.id());
+            return text;
+        });
+    }
+
+    /** Returns a key; empty if it is unknown or has ended, its account is disabled, or the master key has changed. */
+    public Optional<Key> find(String id) {
+        return Optional.of(id).filter(ID.asMatchPredicate()).map(UUID::fromString)
+                .flatMap(uuid -> database.autocommit(connection -> Sql.first(connection, FIND, this::key, uuid)))
+                .flatMap(found -> found);
+    }
+
+    /** Records that the key of this client signed a request. */
+    public void recordUse(Identity identity) {
+        used.get(identity.token().orElseThrow(),
+                id -> database.autocommit(connection -> Sql.run(connection, Credentials.USE, id)));
+    }
+
+    private Optional<Key> key(ResultSet row) throws SQLException {
+        Identity identity = Credentials.credential(row).identity();
+        return masterKey.decrypt(row.getString("encrypted_secret")).map(secret -> new Key(identity, secret));
+    }
+}

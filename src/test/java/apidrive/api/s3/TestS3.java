@@ -1,0 +1,75 @@
+package apidrive.api.s3;
+
+import java.util.UUID;
+
+import apidrive.TestNode;
+import apidrive.api.account.Person;
+import apidrive.wire.Document;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.S3Client;
+
+/** A node, an account with an access key, and an AWS SDK client that does not retry. */
+public final class TestS3 implements AutoCloseable {
+    private final TestNode node;
+    private final boolean ownsNode;
+    private final Person person;
+    private final AwsBasicCredentials key;
+    private final S3Client client;
+
+    private TestS3(TestNode node, boolean ownsNode, String account) {
+        this.node = node;
+        this.ownsNode = ownsNode;
+        this.person = Person.administrator(node).invite(account);
+        Document created = person.ok("POST", "/api/drive/account/credentials", "Kind", "access-key", "Name", "test");
+        this.key = AwsBasicCredentials.create(created.text("User").orElseThrow(),
+                created.text("Secret").orElseThrow());
+        this.client = S3Client.builder().endpointOverride(node.uri("/s3")).region(Region.US_EAST_1)
+                .forcePathStyle(true).credentialsProvider(StaticCredentialsProvider.create(key))
+                .overrideConfiguration(settings -> settings.retryStrategy(AwsRetryStrategy.doNotRetry())).build();
+    }
+
+    /** Starts a node with the account {@code alice}. */
+    public static TestS3 start() {
+        return new TestS3(TestNode.start(), true, "alice");
+    }
+
+    /** Creates an account on a node that the caller closes. */
+    public static TestS3 on(TestNode node, String account) {
+        return new TestS3(node, false, account);
+    }
+
+    public TestNode node() {
+        return node;
+    }
+
+    /** The account's browser, for the native API. */
+    public Person person() {
+        return person;
+    }
+
+    public AwsBasicCredentials key() {
+        return key;
+    }
+
+    public S3Client client() {
+        return client;
+    }
+
+    /** Creates a bucket with a new name. */
+    public String newBucket() {
+        String name = "bucket-" + UUID.randomUUID();
+        client.createBucket(request -> request.bucket(name));
+        return name;
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        if (ownsNode) {
+            node.close();
+        }
+    }
+}
