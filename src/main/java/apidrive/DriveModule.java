@@ -19,17 +19,22 @@ import apidrive.api.http.ApiServlet;
 import apidrive.api.http.StoreRateLimit;
 import apidrive.api.route.Protocol;
 import apidrive.api.s3.S3Protocol;
+import apidrive.api.s3.S3Storage;
 import apidrive.api.sos.BlobProtocol;
 import apidrive.api.sos.Blobs;
 import apidrive.api.sos.DownloadProtocol;
 import apidrive.api.sos.UploadProtocol;
 import apidrive.config.NodeConfig;
 import apidrive.directory.Annotations;
+import apidrive.directory.Buckets;
 import apidrive.directory.Catalog;
 import apidrive.directory.Contents;
 import apidrive.directory.Directory;
 import apidrive.directory.HifadhiInstances;
 import apidrive.directory.HifadhiSpace;
+import apidrive.directory.KeyDeletions;
+import apidrive.directory.KeyListing;
+import apidrive.directory.Keys;
 import apidrive.directory.Links;
 import apidrive.directory.Listing;
 import apidrive.directory.Spaces;
@@ -94,7 +99,9 @@ final class DriveModule implements AutoCloseable {
                         dtfc.protocol(), access.cloudstrype(database), cloudstrypeFiles)
                 .map(protocol -> proxy.<Protocol>map(to -> new ForwardedProtocol(protocol, to)).orElse(protocol))
                 .toList();
-        S3Protocol localS3 = new S3Protocol(access.accessKeys(database), access.authenticator(),
+        S3Storage s3Storage = new S3Storage(files, new Buckets(directory, database), new Keys(directory, database),
+                new KeyDeletions(directory), new KeyListing(database), objects.downloadLimit(), chunks, rateLimit);
+        S3Protocol localS3 = new S3Protocol(s3Storage, access.accessKeys(database), access.authenticator(),
                 config.protocols().s3Domain(), clock);
         this.s3 = proxy.map(localS3::forwardedTo).orElse(localS3);
         jobs.add(new TrashCleanupJob(database, config.directory().restoreWindow()));

@@ -94,16 +94,16 @@ public final class Keys {
         });
     }
 
-    /** Replaces the tags of a version, and returns the version as it was before. */
-    public KeyVersion setTags(ObjectKey key, Optional<String> versionId, Caller caller, Map<String, String> tags) {
-        return directory.change(key.path(), false, caller, change -> {
+    /** Replaces the tags of a version. */
+    public void setTags(ObjectKey key, String versionId, Caller caller, Map<String, String> tags) {
+        directory.change(key.path(), false, caller, change -> {
             KeyHistory history = KeyHistory.of(change.connection(), key, caller, Right.CHANGE);
-            Optional<KeyHistory.Item> found = history.find(versionId);
+            Optional<KeyHistory.Item> found = history.find(Optional.of(versionId));
             int number = requireFile(key, found).version().number();
             int space = history.bucket().space();
             Sql.run(change.connection(), SET_TAGS, FileRows.json(tags), space, found.orElseThrow().entry(), number);
             change.log(space, "annotate", key.path().toString());
-            return found.orElseThrow().version();
+            return null;
         });
     }
 

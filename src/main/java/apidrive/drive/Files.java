@@ -110,6 +110,12 @@ public final class Files {
         return store(folder.space(), room, upload, commit);
     }
 
+    /** Stores at most {@code room} bytes, after the directory has checked the write; {@code commit} then adds them. */
+    public <T> T storeAndCommit(String space, long room, Upload upload, Function<VersionDraft, T> commit)
+            throws IOException {
+        return store(space, requireRoom(room, upload.length()), upload, commit);
+    }
+
     /**
      * Writes a public file whose path depends on its bytes, such as on their hash. Throws like
      * {@link #put(FilePath, Caller, Precondition, Upload)}.
@@ -160,8 +166,13 @@ public final class Files {
      */
     public Open open(FilePath path, Caller caller, Optional<Integer> version) {
         FileVersion found = listing.open(path, caller, version);
-        return new Open(found, found.encrypted().map(content -> reader.open(found.object(), content.encoding()))
-                .orElseGet(() -> reader.open(found.object())));
+        return new Open(found, open(found));
+    }
+
+    /** Opens the bytes of a version that the directory has returned for reading. */
+    public OpenObject open(FileVersion version) {
+        return version.encrypted().map(content -> reader.open(version.object(), content.encoding()))
+                .orElseGet(() -> reader.open(version.object()));
     }
 
     /** Returns the current version of a file; empty if there is none that the caller may see. */
@@ -178,7 +189,10 @@ public final class Files {
 
     /** Checks rights and quota before the bytes are read; returns the remaining quota in bytes. */
     private long requireRoom(FilePath path, Caller caller, Precondition condition, long length) {
-        long room = directory.requirePut(path, caller, condition);
+        return requireRoom(directory.requirePut(path, caller, condition), length);
+    }
+
+    private long requireRoom(long room, long length) {
         writer.requireAllowed(length, StorePreconditions.NONE);
         if (length > room) {
             throw Spaces.quotaExceeded();
@@ -187,8 +201,7 @@ public final class Files {
     }
 
     /** Stores at most {@code room} bytes with the settings of the space, and then commits the version. */
-    private WrittenVersion store(String space, long room, Upload upload, Function<VersionDraft, WrittenVersion> commit)
-            throws IOException {
+    private <T> T store(String space, long room, Upload upload, Function<VersionDraft, T> commit) throws IOException {
         InputStream bytes = new QuotaStream(upload.bytes(), room);
         if (FilePath.isPublic(space)) {
             return writer.write(bytes, upload.condition(), upload.label(), upload.writeConcern(), upload.admission(),
@@ -214,8 +227,8 @@ public final class Files {
         }
     }
 
-    private ObjectCommitter<WrittenVersion> committer(Supplier<Optional<PrivateContent>> encrypted, Upload upload,
-            Function<VersionDraft, WrittenVersion> commit) {
+    private <T> ObjectCommitter<T> committer(Supplier<Optional<PrivateContent>> encrypted, Upload upload,
+            Function<VersionDraft, T> commit) {
         return new ObjectCommitter<>() {
             @Override
             public UUID newPin() {
@@ -223,7 +236,7 @@ public final class Files {
             }
 
             @Override
-            public WrittenVersion commit(StoredObject object, UUID pin) {
+            public T commit(StoredObject object, UUID pin) {
                 return commit.apply(new VersionDraft(pin, object, encrypted.get(), upload.metadata()));
             }
 

@@ -36,6 +36,11 @@ public final class MetadataHeaders {
                 metadata.put(lower.substring(META.length()), decode(HeaderText.decode(request.getHeader(field))));
             }
         }
+        return requireSize(metadata);
+    }
+
+    /** Returns the metadata, or throws TOO_LARGE. */
+    public static Map<String, String> requireSize(Map<String, String> metadata) {
         int bytes = metadata.entrySet().stream()
                 .mapToInt(entry -> (entry.getKey() + entry.getValue()).getBytes(StandardCharsets.UTF_8).length).sum();
         if (bytes > MAX_BYTES || metadata.size() > MAX_NAMES) {
@@ -48,11 +53,16 @@ public final class MetadataHeaders {
     public static Map<String, String> fields(Map<String, String> metadata) {
         Map<String, String> fields = new HashMap<>();
         metadata.forEach((name, value) -> {
-            if (name.matches("[!#$%&'*+.^_`|~0-9a-z-]+")) {  // other protocols allow names that no header can have
+            if (isHeaderName(name)) {
                 fields.put(META + name, encode(value));
             }
         });
         return fields;
+    }
+
+    /** Whether a name of metadata can be a part of a header's name. Some protocols allow other names. */
+    public static boolean isHeaderName(String name) {
+        return name.matches("[!#$%&'*+.^_`|~0-9a-z-]+");
     }
 
     private static String decode(String value) {

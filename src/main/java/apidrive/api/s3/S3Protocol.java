@@ -21,6 +21,7 @@ import jakarta.servlet.http.HttpServletResponse;
 
 /** The S3 protocol: authenticates each request, and passes it to S3Proxy's handler. Thread-safe. */
 public final class S3Protocol implements Protocol {
+    private final S3Storage storage;
     private final AccessKeys keys;
     private final Signatures signatures;
     private final Authenticator authenticator;
@@ -29,7 +30,9 @@ public final class S3Protocol implements Protocol {
     private final Supplier<Handler> handler = Suppliers.memoize(Handler::new);
 
     /** {@code domain} is the setting APIDRIVE_S3_DOMAIN. */
-    public S3Protocol(AccessKeys keys, Authenticator authenticator, Optional<String> domain, InstantSource clock) {
+    public S3Protocol(S3Storage storage, AccessKeys keys, Authenticator authenticator, Optional<String> domain,
+            InstantSource clock) {
+        this.storage = storage;
         this.keys = keys;
         this.signatures = new Signatures(keys, clock);
         this.authenticator = authenticator;
@@ -104,6 +107,14 @@ public final class S3Protocol implements Protocol {
         keys.recordUse(request.identity());
         Features.check(request);
         Caller caller = authenticator.caller(http, Optional.of(request.identity()), Optional.empty());
-        handler.get().handle(http, request, null, response);
+        S3Call call = new S3Call(request, caller, request.identity().name(), storage.chunks().writeConcern(null, null),
+                () -> storage.rateLimit().admit(http));
+        if (request.parameter("tagging").isPresent()) {
+            new Tagging(storage, call).answer(response);
+            return;
+        }
+        try (DriveBlobStore store = new DriveBlobStore(storage, call, response)) {
+            handler.get().handle(http, request, store, response);
+        }
     }
 }

@@ -1,0 +1,101 @@
+package apidrive.api.s3;
+
+import static apidrive.problem.Problem.MALFORMED;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
+
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import apidrive.directory.Entry;
+import apidrive.directory.KeyListing;
+import apidrive.directory.KeyListing.Line;
+import apidrive.directory.KeyListing.Page;
+import apidrive.directory.KeyQuery;
+import apidrive.directory.KeyVersion;
+import software.amazon.awssdk.services.s3.model.CommonPrefix;
+import software.amazon.awssdk.services.s3.model.DeleteMarkerEntry;
+import software.amazon.awssdk.services.s3.model.ListObjectVersionsRequest;
+import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
+import software.amazon.awssdk.services.s3.model.ListObjectsRequest;
+import software.amazon.awssdk.services.s3.model.ListObjectsResponse;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+import software.amazon.awssdk.services.s3.model.ObjectStorageClass;
+import software.amazon.awssdk.services.s3.model.ObjectVersion;
+import software.amazon.awssdk.services.s3.model.S3Object;
+
+/** Answers ListObjects, ListObjectsV2 and ListObjectVersions. A page continues after its last key or common prefix. */
+record ObjectListings(KeyListing listing, S3Call call) {
+
+    ListObjectsResponse list(ListObjectsRequest request) {
+        Page<Entry> page = listing.objects(call.space(), request.bucket(), call.caller(),
+                query(request.prefix(), request.delimiter(), request.marker(), request.maxKeys()));
+        return ListObjectsResponse.builder().contents(objects(page)).commonPrefixes(prefixes(page))
+                .nextMarker(page.continuesAfter().map(Line::name).orElse(null)).build();
+    }
+
+    ListObjectsV2Response list(ListObjectsV2Request request) {
+        String after = request.continuationToken() == null ? request.startAfter() : name(request.continuationToken());
+        Page<Entry> page = listing.objects(call.space(), request.bucket(), call.caller(),
+                query(request.prefix(), request.delimiter(), after, request.maxKeys()));
+        return ListObjectsV2Response.builder().contents(objects(page)).commonPrefixes(prefixes(page))
+                .nextContinuationToken(page.continuesAfter().map(line -> token(line.name())).orElse(null)).build();
+    }
+
+    ListObjectVersionsResponse list(ListObjectVersionsRequest request) {
+        Page<KeyVersion> page = listing.versions(call.space(), request.bucket(), call.caller(),
+                query(request.prefix(), request.delimiter(), request.keyMarker(), request.maxKeys()),
+                Optional.ofNullable(request.versionIdMarker()).filter(id -> !id.isEmpty()));
+        List<ObjectVersion> versions = new ArrayList<>();
+        List<DeleteMarkerEntry> markers = new ArrayList<>();
+        page.lines().forEach(line -> line.value().ifPresent(version -> {
+            if (version.isDeleteMarker()) {
+                markers.add(DeleteMarkerEntry.builder().key(line.name()).versionId(version.id())
+                        .isLatest(version.isLatest()).lastModified(version.modifiedAt()).build());
+            } else {
+                versions.add(ObjectVersion.builder().key(line.name()).versionId(version.id())
+                        .isLatest(version.isLatest()).lastModified(version.modifiedAt()).size(version.size())
+                        .eTag(ObjectHeaders.entityTag(version.file())).build());
+            }
+        }));
+        Optional<Line<KeyVersion>> last = page.continuesAfter();
+        return ListObjectVersionsResponse.builder().versions(versions).deleteMarkers(markers)
+                .commonPrefixes(prefixes(page)).nextKeyMarker(last.map(Line::name).orElse(null))
+                .nextVersionIdMarker(last.flatMap(Line::value).map(KeyVersion::id).orElse(null)).build();
+    }
+
+    private static KeyQuery query(String prefix, String delimiter, String after, int limit) {
+        return new KeyQuery(requireNonNullElse(prefix, ""), requireNonNullElse(delimiter, ""),
+                requireNonNullElse(after, ""), limit);
+    }
+
+    private static List<S3Object> objects(Page<Entry> page) {
+        return page.lines().stream().flatMap(line -> line.value().stream())
+                .map(entry -> S3Object.builder().key(entry.name()).lastModified(entry.modifiedAt())
+                        .size(entry.version().map(file -> file.object().size()).orElse(0L))
+                        .eTag(ObjectHeaders.entityTag(entry.version())).storageClass(ObjectStorageClass.STANDARD)
+                        .build()).toList();
+    }
+
+    private static List<CommonPrefix> prefixes(Page<?> page) {
+        return page.lines().stream().filter(line -> line.value().isEmpty())
+                .map(line -> CommonPrefix.builder().prefix(line.name()).build()).toList();
+    }
+
+    /** Encodes a key, which may contain characters that XML does not allow. */
+    private static String token(String name) {
+        return URLEncoder.encode(name, UTF_8).replace("%2F", "/");
+    }
+
+    private static String name(String token) {
+        try {
+            return URLDecoder.decode(token, UTF_8);
+        } catch (IllegalArgumentException e) {
+            throw MALFORMED.because("the continuation token is not one that a listing has returned", e);
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package apidrive.api.s3;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+import apidrive.directory.KeyAttributes;
+import apidrive.directory.KeyVersion;
+import apidrive.directory.Keys;
+import apidrive.directory.ObjectKey;
+import apidrive.directory.Precondition;
+import apidrive.drive.Files;
+import apidrive.manifest.Label;
+import apidrive.object.write.StorePreconditions;
+import software.amazon.awssdk.services.s3.model.CopyObjectRequest;
+import software.amazon.awssdk.services.s3.model.CopyObjectResponse;
+import software.amazon.awssdk.services.s3.model.MetadataDirective;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
+import software.amazon.awssdk.services.s3.model.PutObjectResponse;
+
+/** Answers PutObject and CopyObject. */
+record ObjectWrites(S3Storage storage, S3Call call) {
+
+    PutObjectResponse put(PutObjectRequest put, InputStream bytes) {
+        S3Request request = call.request();
+        Map<String, String> tags = Tagging.ofHeader(request);
+        Files.Upload upload = upload(bytes, request.body().length().orElse(-1),
+                ObjectHeaders.label(put.contentType(), request), ObjectHeaders.metadata(put.metadata()));
+        KeyVersion written = store(call.key(put.bucket(), put.key()), upload, () -> new KeyAttributes(tags,
+                request.body().checksum().map(sum -> Map.of(sum.algorithm().name(), sum.value())).orElse(Map.of())));
+        return PutObjectResponse.builder().eTag(ObjectHeaders.entityTag(written.file()))
+                .versionId(ObjectHeaders.newVersionId(written)).build();
+    }
+
+    CopyObjectResponse copy(CopyObjectRequest request) {
+        Keys.Copy copy = parse(request);
+        ObjectKey to = call.key(request.destinationBucket(), request.destinationKey());
+        Keys.Copied copied = copyFolder(copy, to)
+                .orElseGet(() -> storage.keys().copy(copy, to, call.caller(), S3Conditions.ofWrite(call.request())));
+        return CopyObjectResponse.builder().copySourceVersionId(ObjectHeaders.versionId(copied.source()))
+                .versionId(ObjectHeaders.newVersionId(copied.copy()))
+                .copyObjectResult(result -> result.eTag(ObjectHeaders.entityTag(copied.copy().file()))
+                        .lastModified(copied.copy().modifiedAt())).build();
+    }
+
+    private Keys.Copy parse(CopyObjectRequest copy) {
+        S3Request request = call.request();
+        ObjectKey source = call.key(copy.sourceBucket(), copy.sourceKey());
+        S3Conditions conditions = new S3Conditions(copy.copySourceIfMatch(), copy.copySourceIfNoneMatch(),
+                copy.copySourceIfModifiedSince(), copy.copySourceIfUnmodifiedSince());
+        boolean replaces = copy.metadataDirective() == MetadataDirective.REPLACE;
+        boolean replacesTags = request.header("x-amz-tagging-directive").orElse("").equalsIgnoreCase("REPLACE");
+        return new Keys.Copy(source, Optional.ofNullable(copy.sourceVersionId()),
+                found -> conditions.requireSource(ObjectReads.require(source, copy.sourceVersionId(), found)),
+                replaces ? Optional.of(ObjectHeaders.label(copy.contentType(), request)) : Optional.empty(),
+                replaces ? Optional.of(ObjectHeaders.metadata(copy.metadata())) : Optional.empty(),
+                replacesTags ? Optional.of(Tagging.ofHeader(request)) : Optional.empty());
+    }
+
+    /** Writes an empty object if the source is a folder of another protocol, which has no content to share. */
+    private Optional<Keys.Copied> copyFolder(Keys.Copy copy, ObjectKey to) {
+        if (!copy.source().key().endsWith("/")) {
+            return Optional.empty();
+        }
+        Optional<KeyVersion> source = storage.keys().find(copy.source(), copy.versionId(), call.caller());
+        copy.check().accept(source);
+        return source.filter(version -> version.file().isEmpty()).map(folder -> {
+            Files.Upload empty = upload(InputStream.nullInputStream(), 0,
+                    copy.label().orElse(ObjectHeaders.label(folder)), copy.metadata().orElse(Map.of()));
+            return new Keys.Copied(folder,
+                    store(to, empty, () -> new KeyAttributes(copy.tags().orElse(Map.of()), Map.of())));
+        });
+    }
+
+    private Files.Upload upload(InputStream bytes, long length, Label label, Map<String, String> metadata) {
+        return new Files.Upload(bytes, length, label, metadata, StorePreconditions.NONE, call.writeConcern(),
+                call.admission());
+    }
+
+    /** Gets the attributes after the bytes, because the checksum may be in a trailer. */
+    private KeyVersion store(ObjectKey key, Files.Upload upload, Supplier<KeyAttributes> attributes) {
+        Precondition condition = S3Conditions.ofWrite(call.request());
+        long room = storage.keys().requirePut(key, call.caller(), condition);
+        try {
+            return storage.files().storeAndCommit(key.space(), room, upload,
+                    draft -> storage.keys().put(key, call.caller(), draft, attributes.get(), condition));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

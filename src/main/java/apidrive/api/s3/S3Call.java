@@ -1,0 +1,18 @@
+package apidrive.api.s3;
+
+import apidrive.directory.ObjectKey;
+import apidrive.directory.right.Caller;
+import apidrive.replication.write.WriteConcern;
+
+/**
+ * An authenticated request.
+ *
+ * @param space     the space whose top folders are the caller's buckets
+ * @param admission runs before each chunk is stored, and throws if the client exceeds its limits
+ */
+record S3Call(S3Request request, Caller caller, String space, WriteConcern writeConcern, Runnable admission) {
+
+    ObjectKey key(String bucket, String key) {
+        return new ObjectKey(space, bucket, key);
+    }
+}
