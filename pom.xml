@@ -36,6 +36,7 @@
     <jetty.version>12.1.8</jetty.version>
     <commonmark.version>0.33.0</commonmark.version>
     <jackson.version>2.22.4</jackson.version>
+    <jackrabbit.version>2.22.3</jackrabbit.version>
     <slf4j.version>2.0.20</slf4j.version>
     <tika.version>3.2.3</tika.version>
     <flyway.version>13.12.0</flyway.version>
@@ -260,6 +261,20 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-jdk14</artifactId>
       <version>${slf4j.version}</version>
+    </dependency>
+
+    <!-- WebDAV. This JAR needs javax.servlet: the WAR gets its transformed classes instead, and the SBOM this entry -->
+    <dependency>
+      <groupId>org.apache.jackrabbit</groupId>
+      <artifactId>jackrabbit-webdav</artifactId>
+      <version>${jackrabbit.version}</version>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
 
     <!-- Renders the documentation at /docs/ -->
@@ -623,7 +638,7 @@
         <configuration>
           <warSourceDirectory>webapp</warSourceDirectory>
           <archiveClasses>true</archiveClasses>
-          <packagingExcludes>WEB-INF/lib/pdfjs-dist-*.jar,WEB-INF/lib/chart.js-*.jar</packagingExcludes>
+          <packagingExcludes>WEB-INF/lib/pdfjs-dist-*.jar,WEB-INF/lib/chart.js-*.jar,WEB-INF/lib/jackrabbit-webdav-*.jar</packagingExcludes>
           <archive>
             <manifest>
               <mainClass>apidrive.launch.Main</mainClass>
@@ -665,9 +680,56 @@
         </executions>
       </plugin>
       <plugin>
+        <groupId>org.eclipse.transformer</groupId>
+        <artifactId>transformer-maven-plugin</artifactId>
+        <version>1.0.0</version>
+        <executions>
+          <execution>
+            <id>jackrabbit-to-jakarta</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <artifact>
+                <groupId>org.apache.jackrabbit</groupId>
+                <artifactId>jackrabbit-webdav</artifactId>
+                <version>${jackrabbit.version}</version>
+              </artifact>
+              <rules>
+                <jakartaDefaults>true</jakartaDefaults>
+              </rules>
+              <classifier>jackrabbit</classifier>
+              <type>jar</type>
+              <attach>false</attach>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.2.0</version>
         <executions>
+          <execution>
+            <id>unpack-jackrabbit</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <unzip src="${project.build.directory}/${project.build.finalName}-jackrabbit.jar" dest="${project.build.outputDirectory}">
+                  <patternset includes="org/** META-INF/LICENSE META-INF/NOTICE" excludes="**/client/**"/>
+                  <firstmatchmapper>
+                    <globmapper from="META-INF/*" to="META-INF/jackrabbit-webdav/*"/>
+                    <identitymapper/>
+                  </firstmatchmapper>
+                </unzip>
+                <echo file="${project.build.outputDirectory}/META-INF/jackrabbit-webdav/CHANGES"
+                      message="The build of API Drive changed the classes in org/apache/jackrabbit from javax.servlet to jakarta.servlet."/>
+              </target>
+            </configuration>
+          </execution>
           <execution>
             <id>add-ops-to-site</id>
             <phase>pre-site</phase>
