@@ -25,6 +25,7 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.tag, apidrive.entry_tag TO "${r
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.entry, apidrive.version, apidrive.content, apidrive.right,
       apidrive.trash TO "${runner}";
 GRANT SELECT, INSERT, DELETE ON apidrive.change, apidrive.directory_dump, apidrive.deleted_key TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.lock, apidrive.dead_properties TO "${runner}";
 GRANT USAGE ON SEQUENCE apidrive.entry_entry_seq TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.peer TO "${runner}";
 GRANT UPDATE (sequence, declared, started_at, directory) ON apidrive.node TO "${runner}";

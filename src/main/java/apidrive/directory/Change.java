@@ -100,6 +100,11 @@ final class Change {
         ChangeTable.add(connection, space, caller, now, action, path);
     }
 
+    /** Throws FILE_LOCKED if a WebDAV lock keeps the caller from writing this file, or adding to this folder. */
+    void requireUnlocked(int space, FilePath path) throws SQLException {
+        LockRows.requireWritable(connection, space, path, caller);
+    }
+
     /** Returns a folder, creating it and its parents if they are missing. */
     Found folder(FilePath path) throws SQLException {
         Found found = PathLookup.find(connection, path, caller);
@@ -108,6 +113,7 @@ final class Change {
         }
         found.require(Right.ADD);
         List<Long> entries = new ArrayList<>(found.entries());
+        requireUnlocked(found.space(), new FilePath(path.space(), path.keys().subList(0, entries.size() - 1)));
         for (String key : path.keys().subList(entries.size() - 1, path.keys().size())) {
             Optional<Long> created = EntryRows.insertFolder(connection, found.space(), entries.get(entries.size() - 1),
                     key, caller.uploader(path), now);
@@ -121,7 +127,8 @@ final class Change {
     }
 
     /**
-     * Finds and locks a file or folder that the caller may see. Throws FILE_NOT_FOUND, and MALFORMED for a top folder.
+     * Finds and locks a file or folder that the caller may see and is about to move or delete, and ends its WebDAV
+     * locks. Throws FILE_NOT_FOUND, FILE_LOCKED, and MALFORMED for a top folder.
      */
     Target target(FilePath path) throws SQLException {
         if (path.isTop()) {
@@ -133,13 +140,15 @@ final class Change {
         if (locked.filter(row -> row.entry() == found.last()).isEmpty()) {
             return target(path);  // another transaction deleted it meanwhile
         }
+        LockRows.delete(connection, found.space(), LockRows.requireRemovable(connection, found.space(), path, caller));
         return new Target(found.space(), path, folder, found.last(), current(found.space(), locked.get(), path.name()),
                 found.rights(), found.inherited());
     }
 
     /**
      * Writes a new file, or a new version of one that exists. If the name belongs to a file that the caller may not
-     * see, writes a new file with a number in its name. Throws FORBIDDEN, and what {@code condition} throws.
+     * see, writes a new file with a number in its name. Throws FORBIDDEN, FILE_LOCKED, and what
+     * {@code condition} throws.
      */
     WrittenVersion write(Found folder, String key, VersionDraft draft, Precondition condition) throws SQLException {
         Optional<EntryRows.Locked> existing = EntryRows.lock(connection, folder.space(), folder.last(), key);
@@ -149,11 +158,13 @@ final class Change {
             if (rights.has(Right.SEE)) {
                 condition.require(current(folder.space(), existing.get(), key).map(FileRows.Stored::version));
                 rights.require(folder.path(), Right.CHANGE);
+                requireUnlocked(folder.space(), folder.path().child(key));
                 return new WrittenVersion(replace(folder, existing.get(), draft), false);
             }
         }
         folder.require(Right.ADD);
         condition.require(Optional.empty());
+        requireUnlocked(folder.space(), folder.path());
         FileVersion version = draft.version(1, now);
         Optional<Long> created = EntryRows.insertFile(connection, folder.space(), folder.last(),
                 existing.isPresent() ? freeName(folder, key) : key, caller.uploader(folder.path()),
@@ -181,8 +192,9 @@ final class Change {
         return folder(path.parent());
     }
 
-    /** Throws FILE_EXISTS if {@code path}, which is in {@code folder}, exists. */
+    /** Throws FILE_EXISTS if {@code path}, which is in {@code folder}, exists, and FILE_LOCKED. */
     void requireFree(Found folder, FilePath path) throws SQLException {
+        requireUnlocked(folder.space(), folder.path());
         if (EntryRows.find(connection, folder.space(), folder.last(), path.key()).isPresent()) {
             throw exists(path);
         }

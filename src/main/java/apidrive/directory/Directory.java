@@ -25,7 +25,8 @@ import apidrive.wire.NodeId;
  * and adds a row to the log of changes. If several clients change a file at the same time with the precondition that
  * it is unchanged, exactly one of them succeeds. Thread-safe.
  *
- * <p>Methods throw FILE_NOT_FOUND, FORBIDDEN, QUOTA_EXCEEDED, MALFORMED, and any error from the precondition.
+ * <p>Methods throw FILE_NOT_FOUND, FORBIDDEN, FILE_LOCKED, QUOTA_EXCEEDED, MALFORMED, and any error from the
+ * precondition.
  */
 public final class Directory {
     private static final String OWNER = "SELECT id FROM apidrive.node";
@@ -83,6 +84,7 @@ public final class Directory {
                 found.require(Right.ADD);
                 condition.require(Optional.empty());
             }
+            LockRows.requireWritable(connection, found.space(), found.isVisible() ? path : path.parent(), caller);
             return Spaces.remainingQuota(connection, path.space());
         });
     }
@@ -98,13 +100,17 @@ public final class Directory {
         if (path.isPublic() == draft.encrypted().isPresent()) {
             throw new IllegalArgumentException("contents have a key in private spaces, and only there");
         }
-        return change(path, false, caller, change -> {
-            Found folder = change.folder(path.parent());
-            change.addContent(folder.space(), draft);
-            WrittenVersion written = change.write(folder, path.key(), draft, condition);
-            change.log(folder.space(), "write", path.toString());
-            return written;
-        });
+        return change(path, false, caller, change -> put(change, path, condition, draft));
+    }
+
+    /** Writes a file as a part of a change. */
+    static WrittenVersion put(Change change, FilePath path, Precondition condition, VersionDraft draft)
+            throws SQLException {
+        Found folder = change.folder(path.parent());
+        change.addContent(folder.space(), draft);
+        WrittenVersion written = change.write(folder, path.key(), draft, condition);
+        change.log(folder.space(), "write", path.toString());
+        return written;
     }
 
     /** Creates a folder, and the missing folders above it; returns false if it exists and the caller may see it. */
@@ -156,38 +162,44 @@ public final class Directory {
      */
     public FilePath move(FilePath from, FilePath to, Caller caller, Precondition condition, boolean isOverwrite) {
         FilePath newPath = destination(from, to);
-        return change(from, from.isFolder(), caller, change -> {
-            Change.Target source = change.target(from);
-            Found folder = change.destinationFolder(newPath);
-            condition.require(source.current().map(FileRows.Stored::version));
-            source.require(Right.CHANGE);
+        return change(from, from.isFolder(), caller,
+                change -> move(change, from, newPath, condition, isOverwrite));
+    }
+
+    /** Moves a file or folder as a part of a change. */
+    static FilePath move(Change change, FilePath from, FilePath newPath, Precondition condition, boolean isOverwrite)
+            throws SQLException {
+        Change.Target source = change.target(from);
+        Found folder = change.destinationFolder(newPath);
+        condition.require(source.current().map(FileRows.Stored::version));
+        source.require(Right.CHANGE);
+        if (source.folder() != folder.last()) {
+            source.require(Right.READ, Right.DELETE);
+        }
+        if (from.isFolder() && !source.inherited().has(Right.CHANGE)) {
+            FolderRows.requireRights(change.connection(), source, change.caller());
+        }
+        if (folder.entries().contains(source.entry())) {
+            throw MALFORMED.because("a folder cannot be moved into itself");
+        }
+        Optional<EntryRows.Locked> existing = EntryRows.lock(change.connection(), folder.space(), folder.last(),
+                newPath.key());
+        if (existing.isEmpty()) {
             if (source.folder() != folder.last()) {
-                source.require(Right.READ, Right.DELETE);
+                folder.require(Right.ADD);
             }
-            if (from.isFolder() && !source.inherited().has(Right.CHANGE)) {
-                FolderRows.requireRights(change.connection(), source, caller);
-            }
-            if (folder.entries().contains(source.entry())) {
-                throw MALFORMED.because("a folder cannot be moved into itself");
-            }
-            Optional<EntryRows.Locked> existing = EntryRows.lock(change.connection(), folder.space(), folder.last(),
-                    newPath.key());
-            if (existing.isEmpty()) {
-                if (source.folder() != folder.last()) {
-                    folder.require(Right.ADD);
-                }
-                FolderRows.requireDepth(change.connection(), source.space(), source.entry(), from, newPath);
-                EntryRows.move(change.connection(), folder.space(), source.entry(), folder.last(), newPath.key());
-            } else if (existing.get().entry() != source.entry()) {
-                requireOverwrite(newPath, isOverwrite);
-                source.require(Right.READ, Right.DELETE);
-                change.write(folder, newPath.key(), VersionDraft.of(source.current().orElseThrow()),
-                        Precondition.NONE);
-                change.delete(source.space(), source.entry());
-            }
-            change.log(folder.space(), "move", from + " → " + newPath);
-            return newPath;
-        });
+            change.requireUnlocked(folder.space(), folder.path());
+            FolderRows.requireDepth(change.connection(), source.space(), source.entry(), from, newPath);
+            EntryRows.move(change.connection(), folder.space(), source.entry(), folder.last(), newPath.key());
+        } else if (existing.get().entry() != source.entry()) {
+            requireOverwrite(newPath, isOverwrite);
+            source.require(Right.READ, Right.DELETE);
+            change.write(folder, newPath.key(), VersionDraft.of(source.current().orElseThrow()),
+                    Precondition.NONE);
+            change.delete(source.space(), source.entry());
+        }
+        change.log(folder.space(), "move", from + " → " + newPath);
+        return newPath;
     }
 
     /**
@@ -202,24 +214,29 @@ public final class Directory {
     public FilePath copy(FilePath from, Optional<Integer> version, FilePath to, Caller caller, Precondition condition,
             boolean isOverwrite) {
         FilePath newPath = destination(from, to);
-        return change(from, false, caller, change -> {
-            Found source = FileLookup.requireRead(change.connection(), from, caller);
-            Found folder = change.destinationFolder(newPath);
-            if (from.isFolder()) {
-                folder.require(Right.ADD);
-                FolderRows.copy(change, source, folder, newPath, caller);
-            } else {
-                condition.require(Optional.of(FileLookup.current(change.connection(), source).version()));
-                FileRows.Stored copied = FileLookup.version(change.connection(), source, version);
-                change.write(folder, newPath.key(), VersionDraft.of(copied), existing -> {
-                    if (existing.isPresent()) {
-                        requireOverwrite(newPath, isOverwrite);
-                    }
-                });
-            }
-            change.log(folder.space(), "copy", from + " → " + newPath);
-            return newPath;
-        });
+        return change(from, false, caller,
+                change -> copy(change, from, version, newPath, condition, isOverwrite));
+    }
+
+    /** Copies a file or folder as a part of a change. */
+    static FilePath copy(Change change, FilePath from, Optional<Integer> version, FilePath newPath,
+            Precondition condition, boolean isOverwrite) throws SQLException {
+        Found source = FileLookup.requireRead(change.connection(), from, change.caller());
+        Found folder = change.destinationFolder(newPath);
+        if (from.isFolder()) {
+            folder.require(Right.ADD);
+            FolderRows.copy(change, source, folder, newPath, change.caller());
+        } else {
+            condition.require(Optional.of(FileLookup.current(change.connection(), source).version()));
+            FileRows.Stored copied = FileLookup.version(change.connection(), source, version);
+            change.write(folder, newPath.key(), VersionDraft.of(copied), existing -> {
+                if (existing.isPresent()) {
+                    requireOverwrite(newPath, isOverwrite);
+                }
+            });
+        }
+        change.log(folder.space(), "copy", from + " → " + newPath);
+        return newPath;
     }
 
     Instant now() {

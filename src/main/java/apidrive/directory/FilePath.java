@@ -133,6 +133,17 @@ public record FilePath(String space, List<String> keys) {
         return isFolder() ? child("") : this;
     }
 
+    /** Whether {@code other} is this path, or anywhere below it. */
+    public boolean contains(FilePath other) {
+        return space.equals(other.space) && keys.size() <= other.keys.size()
+                && keys.equals(other.keys.subList(0, keys.size()));
+    }
+
+    /** This path without a slash at its end, unless it is the top folder. */
+    public FilePath withoutSlash() {
+        return name().isEmpty() ? this : parent().child(name());
+    }
+
     /** This path with a slash at its end. */
     public FilePath asFolder() {
         return isFolder() ? this : parent().child(key() + "/");

@@ -25,12 +25,19 @@ public final class KeyDeletions {
                               WHERE (space, bucket, key) = (given.space, given.bucket, given.key)),
                    ?::bigint, ?::uuid, ?
               FROM (VALUES (?::integer, ?::bigint, ?::text)) AS given (space, bucket, key)""";
-    /** Keeps a folder that a client has created, shared or annotated, or that was once a bucket with versioning. */
+    /**
+     * Keeps a folder that a client has created, shared or annotated, or that was once a bucket with versioning. Keeps
+     * all folders of a key if one of them has a WebDAV lock.
+     */
     private static final String DELETE_UNUSED_FOLDER = """
             DELETE FROM apidrive.entry AS folder
              WHERE space = ? AND entry = ? AND NOT is_explicit AND attributes IS NULL AND versioning IS NULL
                AND NOT EXISTS (SELECT FROM apidrive.entry WHERE space = folder.space AND parent = folder.entry)
                AND NOT EXISTS (SELECT FROM apidrive.right WHERE space = folder.space AND entry = folder.entry)
+               AND NOT EXISTS (SELECT FROM apidrive.dead_properties
+                                WHERE space = folder.space AND entry = folder.entry)
+               AND NOT EXISTS (SELECT FROM apidrive.lock
+                                WHERE space = folder.space AND starts_with(?, path) AND ends_at > now())
                AND NOT EXISTS (SELECT FROM apidrive.entry_tag WHERE space = folder.space AND entry = folder.entry)""";
 
     /**
@@ -67,6 +74,7 @@ public final class KeyDeletions {
         ObjectKey key = deletion.key();
         Found found = PathLookup.find(change.connection(), key.path(), change.caller());
         KeyHistory history = KeyHistory.of(change.connection(), key, found, Right.DELETE);
+        LockRows.requireRemovable(change.connection(), found.space(), found.path(), change.caller());
         Optional<KeyHistory.Item> item = history.find(deletion.versionId());
         Optional<KeyVersion> version = item.map(KeyHistory.Item::version);
         version.filter(one -> !one.isDeleteMarker()).ifPresent(deletion.condition());
@@ -122,7 +130,8 @@ public final class KeyDeletions {
     private static void deleteUnusedFolders(Connection connection, Found file) throws SQLException {
         List<Long> belowBucket = file.entries().subList(2, file.entries().size() - (file.exists() ? 1 : 0));
         for (int i = belowBucket.size() - 1; i >= 0; i--) {
-            if (Sql.run(connection, DELETE_UNUSED_FOLDER, file.space(), belowBucket.get(i)) == 0) {
+            if (Sql.run(connection, DELETE_UNUSED_FOLDER, file.space(), belowBucket.get(i),
+                    file.path().toString()) == 0) {
                 return;
             }
         }

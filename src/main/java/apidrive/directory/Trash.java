@@ -66,16 +66,21 @@ public final class Trash {
      */
     public void add(FilePath path, Caller caller, Precondition condition) {
         directory.change(path, path.isFolder(), caller, change -> {
-            Change.Target target = change.target(path);
-            condition.require(target.current().map(FileRows.Stored::version));
-            target.require(Right.DELETE);
-            if (path.isFolder()) {
-                FolderRows.requireRights(change.connection(), target, caller);
-            }
-            add(change, target, change.now().plus(RETENTION));
-            change.log(target.space(), "trash", path.toString());
+            add(change, path, condition);
             return null;
         });
+    }
+
+    /** Moves a file or folder to the trash as a part of a change. */
+    static void add(Change change, FilePath path, Precondition condition) throws SQLException {
+        Change.Target target = change.target(path);
+        condition.require(target.current().map(FileRows.Stored::version));
+        target.require(Right.DELETE);
+        if (path.isFolder()) {
+            FolderRows.requireRights(change.connection(), target, change.caller());
+        }
+        add(change, target, change.now().plus(RETENTION));
+        change.log(target.space(), "trash", path.toString());
     }
 
     /**

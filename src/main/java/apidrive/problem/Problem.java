@@ -39,6 +39,8 @@ public enum Problem {
     FILE_EXISTS(409, "A file or folder of this name exists"),
     NAME_TAKEN(409, "The name is in use"),
     FOLDER_NOT_EMPTY(409, "The folder is not empty"),
+    /** Only WebDAV does not create missing folders. */
+    PARENT_NOT_FOUND(409, "The parent folder does not exist"),
     /** The offset is not the number of bytes received. The client must ask for the offset, and resume there. */
     OFFSET_MISMATCH(409, "Wrong upload offset"),
     /** The object was deleted, possibly while one of its chunks was being stored. */
@@ -52,6 +54,8 @@ public enum Problem {
     /** The bytes sent do not hash to the id they were sent under. */
     DIGEST_MISMATCH(422, "The bytes do not match the id"),
     UPLOAD_LOCKED(423, "The upload is being written to"),
+    /** A WebDAV client has locked the file or folder, and the request lacks the token of the lock. */
+    FILE_LOCKED(423, "The file or folder is locked"),
     /** The call may have been answered before. The sender must sign it again, with the time from this response. */
     REPLAYED_CALL(425, "The call may be a replay"),
     RATE_LIMITED(429, "Too many chunks from this address"),

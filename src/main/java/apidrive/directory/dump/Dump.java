@@ -23,7 +23,8 @@ import org.postgresql.copy.CopyManager;
 public final class Dump {
     private static final List<String> TABLES = List.of("account", "membership", "application", "credential", "space",
             "entry", "content", "version", "right", "share", "trash", "deleted_key", "change", "object_pin",
-            "dtfc_tombstone", "dtfc_name", "pending_release", "tag", "entry_tag", "hifadhi_instance");
+            "dtfc_tombstone", "dtfc_name", "pending_release", "tag", "entry_tag", "hifadhi_instance",
+            "dead_properties");
     private static final String NODE = "node";
     private static final String VERSION = "flyway";
     private static final String COPY_NODE = "COPY (SELECT id, key, epoch, sequence FROM apidrive.node) TO STDOUT";
@@ -77,7 +78,7 @@ public final class Dump {
      */
     public static void read(Connection connection, InputStream in) throws SQLException, IOException {
         Sql.run(connection, NO_LIMIT);
-        Sql.run(connection, "TRUNCATE apidrive.session, "
+        Sql.run(connection, "TRUNCATE apidrive.session, apidrive.lock, "
                 + TABLES.stream().map("apidrive."::concat).collect(Collectors.joining(", ")));
         CopyManager copyManager = connection.unwrap(PGConnection.class).getCopyAPI();
         ZipInputStream zip = new ZipInputStream(in);

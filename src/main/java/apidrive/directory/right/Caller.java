@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -20,12 +21,19 @@ import apidrive.sql.Sql;
  * @param isAdministrator whether the caller may do everything
  * @param secret          the {@link Subjects#secret} subject, which proves which public files the caller uploaded
  * @param otherSubjects   the caller's subjects besides its account, groups and secret
+ * @param lockTokens      the tokens of WebDAV locks that the request contains
  */
 public record Caller(String name, String client, boolean isAdministrator, Optional<UUID> account,
-        Optional<String> secret, List<String> otherSubjects) {
+        Optional<String> secret, List<String> otherSubjects, Set<UUID> lockTokens) {
     private static final String ACCOUNT_AND_GROUPS = """
             SELECT unnest(account || ARRAY(SELECT group_id FROM apidrive.membership WHERE member = account))
               FROM apidrive.account WHERE account = ? AND NOT is_disabled""";
+
+    /** A caller without lock tokens. */
+    public Caller(String name, String client, boolean isAdministrator, Optional<UUID> account,
+            Optional<String> secret, List<String> otherSubjects) {
+        this(name, client, isAdministrator, account, secret, otherSubjects, Set.of());
+    }
 
     /** A client of SOS or dtfc, which has rights in the spaces of these protocols only. */
     public static Caller ofProtocol(String name, String client) {
@@ -34,6 +42,10 @@ public record Caller(String name, String client, boolean isAdministrator, Option
 
     public static Caller ofSubject(String name, String client, String subject) {
         return new Caller(name, client, false, Optional.empty(), Optional.empty(), List.of(subject));
+    }
+
+    public Caller withLockTokens(Set<UUID> tokens) {
+        return new Caller(name, client, isAdministrator, account, secret, otherSubjects, tokens);
     }
 
     /** The subjects under which the caller may have uploaded public files and objects; new uploads use the first. */

@@ -1,0 +1,88 @@
+package apidrive.directory;
+
+import static apidrive.problem.Problem.FILE_LOCKED;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.directory.right.Caller;
+import apidrive.problem.ProblemException;
+import apidrive.sql.Sql;
+
+/** Reads WebDAV locks, and enforces them for all protocols. The calling method owns the transaction. */
+final class LockRows {
+    private static final String ABOVE_OR_BELOW = """
+            SELECT token, path, is_recursive, is_exclusive, creator, owner, ceil(extract(epoch FROM ends_at - now()))
+              FROM apidrive.lock
+             WHERE space = ? AND ends_at > now() AND (starts_with(?, path) OR ? AND starts_with(path, ?))""";
+    private static final String DELETE = "DELETE FROM apidrive.lock WHERE space = ? AND token = ?";
+
+    private LockRows() {
+    }
+
+    /** Returns the locks that apply to a path. */
+    static List<Lock> covering(Connection connection, int space, FilePath path) throws SQLException {
+        return covering(read(connection, space, path, false), path);
+    }
+
+    static List<Lock> covering(List<Lock> locks, FilePath path) {
+        return locks.stream().filter(lock -> lock.covers(path)).toList();
+    }
+
+    /** Returns at least the locks on a path, above it and below it. */
+    static List<Lock> around(Connection connection, int space, FilePath path) throws SQLException {
+        return read(connection, space, path, path.isFolder());
+    }
+
+    /** Throws FILE_LOCKED unless the locks let the caller write this file, or add a name to this folder. */
+    static void requireWritable(Connection connection, int space, FilePath path, Caller caller) throws SQLException {
+        requireOneHeld(covering(connection, space, path), caller);
+    }
+
+    /**
+     * Throws FILE_LOCKED unless the locks let the caller move or delete a file or folder. Administrators always may,
+     * so that a lock cannot keep abusive files online.
+     *
+     * @return the locks that end with the removal
+     */
+    static List<Lock> requireRemovable(Connection connection, int space, FilePath path, Caller caller)
+            throws SQLException {
+        List<Lock> locks = around(connection, space, path);
+        List<Lock> inside = locks.stream().filter(lock -> path.contains(lock.path())).toList();
+        if (!caller.isAdministrator()) {
+            requireOneHeld(covering(locks, path.parent()), caller);
+            inside.forEach(lock -> requireOneHeld(covering(locks, lock.path()), caller));
+        }
+        return inside;
+    }
+
+    static void delete(Connection connection, int space, List<Lock> locks) throws SQLException {
+        for (Lock lock : locks) {
+            Sql.run(connection, DELETE, space, lock.token());
+        }
+    }
+
+    static ProblemException locked(Lock lock) {
+        return FILE_LOCKED.because("a program has locked the file or folder through WebDAV; close it there, or try "
+                + "again in " + lock.timeout().plusMinutes(1).minusSeconds(1).toMinutes() + " min");
+    }
+
+    /** Several locks on one path are shared locks, so one of them is enough. */
+    private static void requireOneHeld(List<Lock> locks, Caller caller) {
+        if (!locks.isEmpty() && locks.stream().noneMatch(lock -> lock.isHeldBy(caller))) {
+            throw locked(locks.get(0));
+        }
+    }
+
+    private static List<Lock> read(Connection connection, int space, FilePath path, boolean includesBelow)
+            throws SQLException {
+        return Sql.rows(connection, ABOVE_OR_BELOW, row -> new Lock(row.getObject(1, UUID.class),
+                FilePath.parse(path.space(), row.getString(2)), row.getBoolean(3), row.getBoolean(4), row.getString(5),
+                Optional.ofNullable(row.getString(6)), Duration.ofSeconds(row.getLong(7))),
+                space, path.toString(), includesBelow, path.toString());
+    }
+}
