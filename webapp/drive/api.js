@@ -2,6 +2,7 @@
 // unique in its view.
 
 import { isFolder, urlOf } from '../account/shares.js';
+import { withoutFinderFiles } from '../page/finder.js';
 import { send } from '../page/http.js';
 import { keyInParent, parentOf } from './address.js';
 
@@ -20,7 +21,8 @@ export const childOf = ({ Space, Path }, name, asFolder) => ({ Space, Path: Path
 
 /** Returns {items, Rights}. */
 export async function listFolder(folder) {
-  const { Entries: items, Rights } = await allPages(folder, { limit: FOLDER_PAGE });
+  const { Entries, Rights } = await allPages(folder, { limit: FOLDER_PAGE });
+  const items = withoutFinderFiles(Entries);
   for (const item of items) {
     const key = item.Kind === 'folder' ? `${item.Name}/` : item.Name;
     Object.assign(item, { key, Space: folder.Space, Path: folder.Path + key, Rights });

@@ -2,6 +2,7 @@
 // icon, heading and text for the case that it is `empty`. It may have a `folder`, and a line `about` itself.
 
 import { isFolder, subjectOf } from '../account/shares.js';
+import { withoutFinderFiles } from '../page/finder.js';
 import { plural } from '../page/format.js';
 import { HttpError, drive, send } from '../page/http.js';
 import { PUBLIC, account, contains, isReceived, isSame, locationOf, may, titleOf, topFolders } from './account.js';
@@ -74,7 +75,7 @@ async function search(accountLoaded, names) {
   const text = names.join('/');
   const found = await send('GET', drive(`search?q=${encodeURIComponent(text)}&limit=${MOST_RESULTS}`));
   return { title: `Results for “${text}”`, column: LOCATION,
-    items: found.Entries.map((entry) => ({ ...entry, key: keyOf(entry) })),
+    items: withoutFinderFiles(found.Entries).map((entry) => ({ ...entry, key: keyOf(entry) })),
     about: !found.IsComplete && 'There may be more. Type more of the name to find them.',
     empty: ['search', 'Nothing found', 'Try another part of the name. The trash is not searched.'] };
 }

@@ -8,6 +8,7 @@
 //   isCounted  true if downloads are limited; previews would use them up
 
 import { el } from '../page/dom.js';
+import { withoutFinderFiles } from '../page/finder.js';
 import { button, confirmAction } from '../page/forms.js';
 import { HttpError, encodePath, send } from '../page/http.js';
 import { fileTile, folderTile, icon } from '../page/icons.js';
@@ -78,7 +79,8 @@ async function listing(source, path, sum) {
   const pictures = el('ul', { class: 'pictures' });
   const rows = el('ul', { class: 'rows' });
   const all = [];
-  const more = await paged(source.url + encodePath(path), (entries, hasMore) => {
+  const more = await paged(source.url + encodePath(path), (page, hasMore) => {
+    const entries = withoutFinderFiles(page);
     all.push(...entries);
     for (const entry of entries.toSorted((one, other) => isFile(one) - isFile(other))) {
       const place = encodePath(path + entry.Name);
@@ -92,7 +94,7 @@ async function listing(source, path, sum) {
     album = Array.from(pictures.querySelectorAll('a'), (link) => link.getAttribute('href'));
     sum.textContent = hasMore ? `More than ${all.length} files and folders` : summary(all);
   });
-  return all.length > 0 ? el('div', {}, pictures, rows, more)
+  return all.length > 0 || !more.hidden ? el('div', {}, pictures, rows, more)
     : empty('folder', 'This folder is empty', source.rights.includes('add') ? 'Choose “Add files”, or drop files here.'
       : 'Check again later.');
 }

@@ -12,7 +12,8 @@ import { date, until } from '../../page/format.js';
 const CREDENTIALS = drive('account/credentials');
 const KINDS = [
   { id: 'app-password', title: 'App passwords', noun: 'app password',
-    use: 'For apps that ask for a name and a password.', user: 'Name', secret: 'Password' },
+    use: 'For apps that ask for a name and a password, such as Finder or Windows Explorer.',
+    user: 'Name', secret: 'Password', address: ['WebDAV address', new URL('../../dav/', import.meta.url).href] },
   { id: 'token', title: 'Tokens', noun: 'token', use: 'For scripts and the command line.', secret: 'Token' },
   { id: 'access-key', title: 'Access keys', noun: 'access key',
     use: 'For programs that ask for a key ID and a secret.', user: 'Key ID', secret: 'Secret' },
@@ -33,6 +34,7 @@ export const apps = {
       ...KINDS.map((kind) => el('section', { class: 'part' },
         el('div', { class: 'head' }, el('div', {}, el('h2', {}, kind.title), el('p', {}, kind.use)),
           button(`New ${kind.noun}`, () => create(kind, reload))),
+        kind.address && copyField(...kind.address),
         el('ul', { class: 'rows' },
           all.filter((one) => one.Kind === kind.id).map((one) => credentialRow(one, reload)))))];
   },
@@ -55,6 +57,7 @@ function create(kind, reload) {
   ], [button('Cancel', dialog.close), submit(`Create ${kind.noun}`)], async ({ name, days }) => {
     const credential = await send('POST', CREDENTIALS, { Kind: kind.id, Name: name.trim(), EndsAt: endsAt(days) });
     dialog.show(el('p', {}, `Copy the ${kind.secret.toLowerCase()} now: it is not shown again.`),
+      kind.address && copyField(...kind.address),
       kind.user && copyField(kind.user, credential.User),
       copyField(kind.secret, credential.Secret, 'primary'),
       el('div', { class: 'buttons' }, button('Done', dialog.close)));

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
 /** The pages for accounts, people and links in a real browser, on a node that is closed to the public. */
@@ -118,6 +119,9 @@ class AccountPagesIT {
         browser.type("name", "cleo", Keys.TAB, PASSWORD, Keys.ENTER);
         browser.click("Your account");
         browser.click("Apps and keys");
+        assertThat(browser.awaitElement(By.cssSelector("input[readonly]")).getDomProperty("value"))
+                .isEqualTo(node.uri("/dav/").toString());
+        browser.assertFitsAndIsAccessible("account-apps");
         browser.click("New token");
         browser.type("name", MARKUP, Keys.ENTER);
         String token = browser.copyFieldValue();

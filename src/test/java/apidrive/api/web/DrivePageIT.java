@@ -88,6 +88,13 @@ class DrivePageIT extends PageFixture {
     }
 
     @Test
+    void hides_the_files_of_finder() {
+        open("Mac", ".DS_Store", "._a.txt", ".profile", "a.txt");
+
+        awaitNames(".profile", "a.txt");
+    }
+
+    @Test
     void sorts_files_and_downloads_one_or_several_as_a_zip() throws IOException {
         open("Bills", "9.txt", "10.txt", "old/1.txt");
         awaitNames("old", "9.txt", "10.txt");
