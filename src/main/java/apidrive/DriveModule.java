@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import apidrive.api.cloudstrype.files.FilesProtocol;
+import apidrive.api.dav.DavProtocol;
 import apidrive.api.files.FileRoutes;
 import apidrive.api.files.FilesServlet;
 import apidrive.api.files.LinkServlet;
@@ -37,6 +38,7 @@ import apidrive.directory.KeyListing;
 import apidrive.directory.Keys;
 import apidrive.directory.Links;
 import apidrive.directory.Listing;
+import apidrive.directory.Resources;
 import apidrive.directory.Spaces;
 import apidrive.directory.Trash;
 import apidrive.directory.TrashCleanupJob;
@@ -62,6 +64,7 @@ final class DriveModule implements AutoCloseable {
     private final Blobs blobs;
     private final DtfcModule dtfc;
     private final HifadhiModule hifadhi;
+    private final Protocol dav;
     private final List<Protocol> protocols;
     private final Protocol s3;
     private final List<Job> jobs = new ArrayList<>();
@@ -104,6 +107,10 @@ final class DriveModule implements AutoCloseable {
         S3Protocol localS3 = new S3Protocol(s3Storage, access.accessKeys(database), access.authenticator(),
                 config.protocols().s3Domain(), clock);
         this.s3 = proxy.map(localS3::forwardedTo).orElse(localS3);
+        DavProtocol localDav = new DavProtocol(new DavProtocol.Parts(files, directory, listing,
+                new Resources(database), parts.trash(), new Spaces(database), access.shares(directory, database),
+                objects.responder(), chunks.writeConcern(null, null), rateLimit, access.authenticator()));
+        this.dav = proxy.map(localDav::forwardedTo).orElse(localDav);
         jobs.add(new TrashCleanupJob(database, config.directory().restoreWindow()));
         NetworkCapacity capacity =
                 new NetworkCapacity(network.membership(), storage.local().service(), config.network().copies());
@@ -155,7 +162,7 @@ final class DriveModule implements AutoCloseable {
 
     /** The protocols of other systems. */
     List<Protocol> protocols() {
-        return Stream.concat(protocols.stream(), Stream.of(hifadhi.protocol(), s3)).toList();
+        return Stream.concat(protocols.stream(), Stream.of(hifadhi.protocol(), s3, dav)).toList();
     }
 
     void start(JobRunner runner) {

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /** The protocols for clients of other systems, in the order in which they are matched against a request. */
 public enum ProtocolName {
-    SOS_UPLOAD, SOS_DOWNLOAD, SOS_BLOB, HIFADHI, CLOUDSTRYPE_AUTH, CLOUDSTRYPE_FILES, S3, DTFC;
+    SOS_UPLOAD, SOS_DOWNLOAD, SOS_BLOB, HIFADHI, CLOUDSTRYPE_AUTH, CLOUDSTRYPE_FILES, DAV, S3, DTFC;
 
     private static final String SEPARATOR = "-";
 

@@ -54,9 +54,9 @@ public enum Setting {
     DOWNLOADS("64", "Concurrent downloads of files and objects, 1 to 10000; each uses a server thread; further "
             + "requests get 503"),
     UPLOAD_LIFETIME("P1D", "How long a resumable upload is kept after its last request, PT1S to P366D"),
-    PROTOCOLS("s3,sos,dtfc,hifadhi,cloudstrype",
+    PROTOCOLS("dav,s3,sos,dtfc,hifadhi,cloudstrype",
             "Protocols of other systems on all ports except those in PORT_PROTOCOLS, "
-            + "comma-separated: s3, sos (or sos-upload, sos-download, sos-blob), dtfc, hifadhi, cloudstrype (or "
+            + "comma-separated: dav, s3, sos (or sos-upload, sos-download, sos-blob), dtfc, hifadhi, cloudstrype (or "
             + "cloudstrype-auth, cloudstrype-files); or none"),
     PORT_PROTOCOLS("", "Ports dedicated to a protocol, such as 9991=sos-upload,9992=sos-download,3001=sos-blob; list "
             + "a port twice for two protocols; `serve` listens on them, Tomcat and Jetty need connectors for them"),

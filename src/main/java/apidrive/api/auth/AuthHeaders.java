@@ -27,10 +27,11 @@ public final class AuthHeaders {
     /** The value of WWW-Authenticate that asks for a token (RFC 6750 §3). */
     public static final String BEARER_CHALLENGE = "Bearer realm=\"apidrive\"";
 
+    /** The value of WWW-Authenticate that asks for a name and a password (RFC 7617). */
+    public static final String BASIC_CHALLENGE = "Basic realm=\"apidrive\", charset=\"UTF-8\"";
     static final String CSRF = "X-CSRF-Token";
     private static final String CLOUDSTRYPE_CSRF = "X-CSRFToken";
-    static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS");
-    private static final String BASIC_CHALLENGE = "Basic realm=\"apidrive\", charset=\"UTF-8\"";
+    static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS", "PROPFIND");
 
     private AuthHeaders() {
     }

@@ -34,7 +34,12 @@ public final class FileUrl {
         if (!uri.startsWith(prefix)) {
             throw MALFORMED.because("write " + prefix + " without percent-encoding");
         }
-        String path = decoded(uri.substring(prefix.length()));
+        return parse(uri.substring(prefix.length()));
+    }
+
+    /** Reads {@code space/path}, which is percent-encoded. Throws MALFORMED. */
+    public static FilePath parse(String encoded) {
+        String path = decoded(encoded);
         int slash = path.indexOf('/');
         return slash < 0 ? FilePath.parse(path, "")
                 : FilePath.parse(path.substring(0, slash), path.substring(slash + 1));
@@ -58,7 +63,8 @@ public final class FileUrl {
         return parameters;
     }
 
-    private static String encoded(String text) {
+    /** Percent-encodes a path, except its slashes. */
+    public static String encoded(String text) {
         return URLEncoder.encode(text, UTF_8).replace("+", "%20").replace("%2F", "/");
     }
 

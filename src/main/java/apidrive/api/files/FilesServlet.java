@@ -31,8 +31,6 @@ import jakarta.servlet.http.HttpServletRequest;
 /** Serves files and folders by their paths. */
 public final class FilesServlet extends FileRoutes {
     private static final long serialVersionUID = 1L;
-    /** Stands for the entity tag that folders lack, so that {@code If-None-Match: *} fails if the folder exists. */
-    private static final String FOLDER_TAG = "\"folder\"";
 
     public FilesServlet(Parts parts, RequestMetrics requestMetrics, StoreRateLimit rateLimit) {
         super(parts, requestMetrics, rateLimit);
@@ -110,7 +108,7 @@ public final class FilesServlet extends FileRoutes {
         if (path.isFolder()) {
             boolean isNew = parts.directory().createFolder(path, caller);
             if (!isNew) {
-                Conditions.require(request.http(), Optional.of(FOLDER_TAG), Optional.empty());
+                Conditions.require(request.http(), Optional.of(Conditions.FOLDER_TAG), Optional.empty());
             }
             return request.answer(isNew ? 201 : 200,
                     new Document().with("Path", path.toString()).with("Secret", isNew ? secret : null));

@@ -58,6 +58,8 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
     private static final Timeout ANSWER_TIMEOUT = Timeout.ofMinutes(2);
     private static final Timeout COPY_TIMEOUT = Timeout.ofHours(1);  // a large copy sends nothing until it is done
     private static final Pattern SLOW = Pattern.compile("[?&](copy|move|root)=|/dtfc/|/hifadhi/");
+    private static final Set<String> SLOW_METHODS = Set.of("COPY", "MOVE");
+    private static final Set<String> WITH_BODY = Set.of("PUT", "POST", "PROPFIND", "PROPPATCH", "LOCK", "MKCOL");
     private static final Duration RETRY = Duration.ofSeconds(5);
     private static final int MAX_CONNECTIONS = 100;  // half of a container's threads, in case the directory hangs
     private static final int MAX_SESSION_BYTES = 4_096;
@@ -150,8 +152,9 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
         URI node = url.get();
         HttpUriRequestBase sent = new HttpUriRequestBase(method, node);
         sent.setPath(node.getRawPath() + new String(path.getBytes(UTF_8), StandardCharsets.ISO_8859_1));
+        boolean isSlow = SLOW_METHODS.contains(method) || SLOW.matcher(path).find();
         sent.setConfig(RequestConfig.custom().setAuthenticationEnabled(false).setProtocolUpgradeEnabled(false)
-                .setResponseTimeout(SLOW.matcher(path).find() ? COPY_TIMEOUT : ANSWER_TIMEOUT).build());
+                .setResponseTimeout(isSlow ? COPY_TIMEOUT : ANSWER_TIMEOUT).build());
         sent.setHeader(Forwarded.HEADER, forwarded.apply(request).sign(signer, method, path));
         return sent;
     }
@@ -163,7 +166,7 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
 
     private static void addBody(HttpServletRequest request, HttpUriRequestBase sent) {
         long length = request.getContentLengthLong();
-        if (length == 0 || length < 0 && !Set.of("PUT", "POST").contains(request.getMethod())) {
+        if (length == 0 || length < 0 && !WITH_BODY.contains(request.getMethod())) {
             return;
         }
         if (length < 0 || length > Chunk.MAX_BYTES) {

@@ -44,8 +44,10 @@ public record ForwardedProtocol(Protocol protocol, DirectoryProxy proxy,
     @Override
     public Answer answer(HttpServletRequest request, String path) {
         String prefix = "/" + protocol.name().system();
+        String sent = RequestPath.of(request);
+        boolean hasPrefix = sent.startsWith(prefix + "/") || sent.equals(prefix) && claims(request.getMethod(), sent);
         try {
-            return proxy.forward(request, RequestPath.of(request).startsWith(prefix + "/") ? "" : prefix,
+            return proxy.forward(request, hasPrefix ? "" : prefix,
                     headers.apply(request, path));
         } catch (RuntimeException e) {
             return refusal(e, request);

@@ -95,6 +95,11 @@ class RightsTableIT {
                     admin   | PUT /api/auth/group/, DELETE /api/auth/group/{id}
                     admin   | PUT /api/auth/group/{id}/user/guest, DELETE /api/auth/group/{id}/user/guest"""),
             ProtocolName.S3, rows("key | GET /s3/, PUT /s3/abc, GET /s3/abc/a, PUT /s3/abc/a, DELETE /s3/abc/a"),
+            ProtocolName.DAV, rows("""
+                    nothing | OPTIONS /dav/, OPTIONS /dav/owner/
+                    read    | GET ~, HEAD ~, PROPFIND ~
+                    sign-in | GET /dav/, PROPFIND /dav/owner/{id}, PUT ~, MKCOL ~, DELETE ~, COPY ~, MOVE ~
+                    sign-in | PROPPATCH ~, LOCK ~, UNLOCK ~""".replace("~", "/dav/public/{id}")),
             ProtocolName.SOS_UPLOAD, rows("write | POST /upload, POST /sos/upload"),
             ProtocolName.SOS_DOWNLOAD, rows("read | GET /fetch/a, HEAD /fetch/a"),
             ProtocolName.SOS_BLOB,
@@ -171,11 +176,11 @@ class RightsTableIT {
         Person stranger = Person.stranger(node);
         Map<String, Person> clients = Map.of(
                 "nothing" + List.of("", " read", " read write").get(access.ordinal()), stranger,
-                "nothing read write (token)", stranger.bearer(Person.administrator(node)
+                "nothing read write sign-in", stranger.bearer(Person.administrator(node)
                         .ok("POST", "/api/admin/tokens", "Name", "a", "Kind", "writer").text("Token").orElseThrow()),
-                "nothing read write account", stranger.basic(guest.ok("POST", "/api/drive/account/credentials",
+                "nothing read write sign-in account", stranger.basic(guest.ok("POST", "/api/drive/account/credentials",
                         "Kind", "app-password", "Name", "a").text("Secret").orElseThrow()),
-                "nothing read write account session", guest);
+                "nothing read write sign-in account session", guest);
         List<Row> rows = Stream.concat(routes(), PROTOCOLS.values().stream().flatMap(List::stream))
                 .filter(row -> !row.needs().contains("secret")).toList();
         try (TestNode other = TestNode.start(node.database(), Map.of("public-access", access.text(),

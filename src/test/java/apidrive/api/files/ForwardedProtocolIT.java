@@ -3,8 +3,10 @@ package apidrive.api.files;
 import static apidrive.api.object.Web.header;
 import static apidrive.api.object.Web.random;
 import static apidrive.api.object.Web.text;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayInputStream;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +19,7 @@ import java.util.Map;
 import apidrive.TestNetwork;
 import apidrive.TestNode;
 import apidrive.admin.AdminCaller;
+import apidrive.api.account.Person;
 import apidrive.api.object.Web;
 import apidrive.config.JoinToken;
 import apidrive.config.NodeConfig;
@@ -27,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** SOS and dtfc at a node that joined by a token: it forwards their requests to the node that has the directory. */
+/** Protocols at a node that joined by a token: it forwards their requests to the node that has the directory. */
 @Timeout(120)
 class ForwardedProtocolIT {
     private static final byte[] DATA = random(3_000_000);
@@ -79,6 +82,22 @@ class ForwardedProtocolIT {
         assertSame("GET", "/blob/NoId");
         assertSame("DELETE", "/blob/empty");
         assertSame("GET", "/sos/unknown/path?a=b");
+    }
+
+    @Test
+    void webdav_clients_get_the_answers_of_the_node_with_the_directory() {
+        Person client = Person.administrator(directory).at(node);
+        assertThat(client.stream("/dav/public/a;b", DATA).statusCode()).isEqualTo(201);
+        assertThat(client.with("Destination", node.uri("/dav/public/moved").toString())
+                .status("MOVE", "/dav/public/a;b")).isEqualTo(201);
+        byte[] query = "<propfind xmlns='DAV:'><prop><unknown/></prop></propfind>".getBytes(UTF_8);
+
+        assertThat(text(far.stream("PROPFIND", "/dav/public/", new ByteArrayInputStream(query), "Depth", "1",
+                "apidrive-dav-base", "/forged"))).contains(">/dav/public/moved<", "unknown");
+        assertThat(client.with("Depth", "1").status("PROPFIND", "/dav")).isEqualTo(207);
+        assertSame("GET", "/dav/public/moved", "Range", "bytes=70000-70009");
+        assertSame("PROPFIND", "/dav/public/moved");
+        assertThat(client.status("DELETE", "/dav/public/moved")).isEqualTo(204);
     }
 
     @Test

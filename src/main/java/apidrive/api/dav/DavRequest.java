@@ -1,0 +1,123 @@
+package apidrive.api.dav;
+
+import static apidrive.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.problem.Problem.MALFORMED;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+import apidrive.api.http.Conditions;
+import apidrive.api.object.ObjectResponder;
+import apidrive.directory.FilePath;
+import apidrive.directory.FileVersion;
+import apidrive.directory.Precondition;
+import apidrive.directory.Resource;
+import apidrive.directory.right.Caller;
+import apidrive.wire.HeaderText;
+import jakarta.servlet.http.HttpServletRequest;
+import org.apache.jackrabbit.webdav.DavConstants;
+import org.apache.jackrabbit.webdav.header.DepthHeader;
+
+/** A WebDAV request: its caller, path, headers and conditions. Methods throw MALFORMED. */
+final class DavRequest {
+    private final HttpServletRequest http;
+    private final DavUrls urls;
+    private final FilePath path;
+    private final IfHeader ifHeader;
+    private final DavTree tree;
+    private final Map<FilePath, IfHeader.State> states = new HashMap<>();
+
+    DavRequest(HttpServletRequest http, Caller caller, DavProtocol.Parts parts) {
+        this.http = http;
+        this.urls = DavUrls.of(http);
+        this.path = DavUrls.requestPath(http);
+        this.ifHeader = IfHeader.parse(header(DavConstants.HEADER_IF).orElse(""), path, urls);
+        this.tree = new DavTree(parts, caller.withLockTokens(ifHeader.tokens()));
+    }
+
+    HttpServletRequest http() {
+        return http;
+    }
+
+    DavUrls urls() {
+        return urls;
+    }
+
+    DavTree tree() {
+        return tree;
+    }
+
+    Caller caller() {
+        return tree.caller();
+    }
+
+    /** The path as the client wrote it; that of a folder may lack its slash. */
+    FilePath path() {
+        return path;
+    }
+
+    /** Returns the file or folder at the path. Throws FILE_NOT_FOUND. */
+    Resource resource() {
+        return tree.find(path).orElseThrow(() -> FILE_NOT_FOUND.because("there is no file or folder '" + path + "'"));
+    }
+
+    Optional<String> header(String name) {
+        return Optional.ofNullable(http.getHeader(name)).map(HeaderText::decode);
+    }
+
+    /** Returns 0, 1 or {@link DavConstants#DEPTH_INFINITY}, the default. */
+    int depth() {
+        try {
+            return DepthHeader.parse(http, DavConstants.DEPTH_INFINITY).getDepth();
+        } catch (IllegalArgumentException e) {
+            throw MALFORMED.because("Depth must be 0, 1 or infinity", e);
+        }
+    }
+
+    /** Whether the depth is infinity, for methods that do not allow 1. */
+    boolean isRecursive() {
+        if (depth() == DavConstants.DEPTH_1) {
+            throw MALFORMED.because("Depth must be 0 or infinity");
+        }
+        return depth() == DavConstants.DEPTH_INFINITY;
+    }
+
+    FilePath destination() {
+        return header(DavConstants.HEADER_DESTINATION).flatMap(urls::path)
+                .orElseThrow(() -> MALFORMED.because("Destination must be a URL below " + urls.base() + "/"));
+    }
+
+    /** Reads the states that the header If names. Throws PRECONDITION_FAILED if it is false. */
+    void requireIfHeader() {
+        for (FilePath named : ifHeader.paths()) {
+            Optional<Resource> resource = tree.findVisible(named);
+            states.put(named, new IfHeader.State(entityTag(resource.flatMap(Resource::version)),
+                    tree.lockTokens(resource.map(Resource::path).orElse(named))));
+        }
+        ifHeader.require(states);
+    }
+
+    /** Returns the header If as a condition, so that a transaction checks it again with a file's current tag. */
+    Precondition ifCondition(FilePath file) {
+        return current -> {
+            states.computeIfPresent(file, (named, old) -> new IfHeader.State(entityTag(current), old.tokens()));
+            ifHeader.require(states);
+        };
+    }
+
+    /** Returns all conditions on the request's file or folder, whose exact path is {@code target}. */
+    Precondition condition(FilePath target) {
+        if (target.isFolder()) {
+            return current -> Conditions.require(http, Optional.of(Conditions.FOLDER_TAG), Optional.empty());
+        }
+        return current -> {
+            ObjectResponder.precondition(http).require(current);
+            ifCondition(target).require(current);
+        };
+    }
+
+    private static Optional<String> entityTag(Optional<FileVersion> version) {
+        return version.map(FileVersion::object).map(ObjectResponder::tag);
+    }
+}

@@ -1,0 +1,96 @@
+package apidrive.api.dav;
+
+import static apidrive.problem.Problem.FORBIDDEN;
+import static apidrive.problem.Problem.PARENT_NOT_FOUND;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import apidrive.directory.FilePath;
+import apidrive.directory.Resource;
+import apidrive.directory.Resources;
+import apidrive.directory.Share;
+import apidrive.directory.right.Caller;
+
+/**
+ * The tree that one caller sees: a root with a folder for each space. A share appears at its real path. The folders
+ * above it, which the caller may not see, are virtual: they contain only the way to the caller's shares.
+ */
+record DavTree(DavProtocol.Parts parts, Caller caller) {
+    /** The folder that contains the spaces. No space has an empty name. */
+    static final FilePath ROOT = FilePath.parse("", "");
+    /** The date of virtual folders. Some file systems cannot store one before 1980. */
+    private static final Instant NO_DATE = Instant.parse("2000-01-01T00:00:00Z");
+
+    /** Finds a file or folder that the caller may see. Clients often omit the slash after the name of a folder. */
+    Optional<Resource> findVisible(FilePath path) {
+        Optional<Resource> exact = parts.resources().find(path, caller);
+        return exact.isPresent() || path.isFolder() ? exact : parts.resources().find(path.asFolder(), caller);
+    }
+
+    /** Finds a visible file or folder, or a virtual folder. */
+    Optional<Resource> find(FilePath path) {
+        FilePath folder = path.asFolder();
+        return findVisible(path).or(() -> folder.equals(ROOT) || received().anyMatch(folder::contains)
+                ? Optional.of(virtual(folder)) : Optional.empty());
+    }
+
+    /** Checks that a new name has a folder. Throws PARENT_NOT_FOUND, and FORBIDDEN for a name in the root. */
+    void requireParent(FilePath path) {
+        if (path.isTop()) {
+            throw FORBIDDEN.because("the top level contains only spaces; open one of them first");
+        }
+        if (find(path.parent()).isEmpty()) {
+            throw PARENT_NOT_FOUND.because("there is no folder '" + path.space() + "/" + path.parent() + "'");
+        }
+    }
+
+    /** Visits what a folder contains. Throws FILE_NOT_FOUND if the folder has disappeared. */
+    void forEachChild(Resource folder, Resources.Visitor visitor) throws IOException {
+        if (!folder.equals(virtual(folder.path()))) {
+            parts.resources().forEachChild(folder.path(), caller, visitor);
+            return;
+        }
+        for (FilePath child : virtualChildren(folder.path()).distinct().toList()) {
+            Optional<Resource> visible = parts.resources().find(child, caller);
+            if (visible.isPresent() || child.isFolder()) {
+                visitor.visit(visible.orElse(virtual(child)));
+            }
+        }
+    }
+
+    Optional<Resources.Quota> quota(String space) {
+        return parts.resources().quota(space, caller);
+    }
+
+    List<UUID> lockTokens(FilePath path) {
+        return parts.resources().lockTokens(path, caller);
+    }
+
+    private Stream<FilePath> virtualChildren(FilePath folder) {
+        if (folder.equals(ROOT)) {
+            List<String> spaces = new ArrayList<>(caller.account().map(parts.spaces()::of).orElse(List.of()));
+            received().map(FilePath::space).forEach(spaces::add);
+            spaces.add("public");
+            return spaces.stream().map(space -> FilePath.parse(space, ""));
+        }
+        return received().filter(path -> folder.contains(path) && !folder.equals(path))
+                .map(path -> new FilePath(path.space(), path.keys().subList(0, folder.keys().size() + 1)));
+    }
+
+    private Stream<FilePath> received() {
+        return Stream.iterate(parts.shares().received(caller, new UUID(0, 0)), page -> !page.isEmpty(),
+                        page -> parts.shares().received(caller, page.get(page.size() - 1).id()))
+                .flatMap(List::stream).map(Share::path);
+    }
+
+    private static Resource virtual(FilePath folder) {
+        return new Resource(folder, NO_DATE, Optional.empty(), Map.of(), List.of());
+    }
+}

@@ -1,0 +1,56 @@
+package apidrive.api.dav;
+
+import static apidrive.problem.Problem.MALFORMED;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+import apidrive.api.auth.Forwarded;
+import apidrive.api.files.FileUrl;
+import apidrive.api.http.RequestPath;
+import apidrive.directory.FilePath;
+import jakarta.servlet.http.HttpServletRequest;
+
+/**
+ * Converts between URLs and paths. Scheme and host are ignored, because a proxy may have changed them.
+ *
+ * @param base the path at which the client reaches WebDAV, without a slash at its end
+ */
+record DavUrls(String base) {
+    static final String PREFIX = "/dav";
+    /** The base at the node that forwards a request, whose context path may differ. */
+    static final String BASE_HEADER = "Apidrive-Dav-Base";
+    private static final Pattern ORIGIN_OR_QUERY = Pattern.compile("^(?i:https?)://[^/]*|\\?.*");
+
+    static DavUrls of(HttpServletRequest http) {
+        return Forwarded.of(http).map(forwarded -> http.getHeader(BASE_HEADER)).map(DavUrls::new)
+                .orElseGet(() -> local(http));
+    }
+
+    /** Returns the path in the request line. Throws MALFORMED. */
+    static FilePath requestPath(HttpServletRequest http) {
+        return local(http).path(http.getRequestURI())
+                .orElseThrow(() -> MALFORMED.because("write " + PREFIX + "/ without percent-encoding"));
+    }
+
+    /** Returns the path of a URL; empty if it is not below the base. Throws MALFORMED. */
+    Optional<FilePath> path(String url) {
+        String path = ORIGIN_OR_QUERY.matcher(url).replaceAll("");
+        if (path.equals(base)) {
+            return Optional.of(DavTree.ROOT);
+        }
+        return path.startsWith(base + "/") ? Optional.of(FileUrl.parse(path.substring(base.length() + 1)))
+                : Optional.empty();
+    }
+
+    String href(FilePath path) {
+        return base + "/" + (path.equals(DavTree.ROOT) ? "" : FileUrl.encoded(path.space() + "/" + path));
+    }
+
+    /** On a port that serves only WebDAV, the prefix is optional. */
+    private static DavUrls local(HttpServletRequest http) {
+        boolean hasPrefix = RequestPath.isIn(RequestPath.of(http), Set.of(PREFIX));
+        return new DavUrls(http.getContextPath() + (hasPrefix ? PREFIX : ""));
+    }
+}

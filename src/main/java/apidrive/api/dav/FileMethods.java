@@ -1,0 +1,165 @@
+package apidrive.api.dav;
+
+import static apidrive.problem.Problem.FILE_EXISTS;
+import static apidrive.problem.Problem.FORBIDDEN;
+import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.problem.Problem.PRECONDITION_FAILED;
+import static apidrive.problem.Problem.UNSUPPORTED_MEDIA_TYPE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+import apidrive.api.http.Answer;
+import apidrive.api.object.ObjectResponder;
+import apidrive.api.object.StoreRequest;
+import apidrive.directory.FilePath;
+import apidrive.directory.Resource;
+import apidrive.directory.Transfer;
+import apidrive.directory.VersionDraft;
+import apidrive.directory.WrittenVersion;
+import apidrive.drive.Files;
+import apidrive.drive.SpaceTransfer;
+import apidrive.manifest.Label;
+import apidrive.object.write.StorePreconditions;
+import apidrive.problem.ProblemException;
+import org.apache.jackrabbit.webdav.header.OverwriteHeader;
+import org.apache.tika.Tika;
+import org.apache.tika.mime.MimeTypes;
+import org.apache.tika.parser.EmptyParser;
+
+/** GET, HEAD, PUT, MKCOL, DELETE, COPY and MOVE. Thread-safe. */
+record FileMethods(DavProtocol.Parts parts) {
+    private static final String FOLDER_TEXT =
+            "This is a WebDAV folder. Open its address in a file manager, and sign in with an app password.\n";
+
+    Answer get(DavRequest request) {
+        FilePath path = request.resource().path();
+        if (path.isFolder()) {
+            return Answer.of(200).body("text/plain" + Answer.CHARSET, FOLDER_TEXT.getBytes(UTF_8));
+        }
+        Files.Open file = parts.files().open(path, request.caller(), Optional.empty());
+        return parts.responder().of(file.object(), file.version().object().label(), file.version().modifiedAt(),
+                Map.of(), request.http());
+    }
+
+    Answer put(DavRequest request) throws IOException {
+        FilePath path = request.path();
+        Optional<Resource> existing = request.tree().findVisible(path);
+        if (existing.isEmpty()) {
+            request.tree().requireParent(path);
+        }
+        if (existing.map(Resource::path).orElse(path).isFolder()) {
+            throw DavProtocol.notAllowed(request, "PUT cannot write a folder");
+        }
+        StoreRequest sent = StoreRequest.of(request.http(), "");  // the path gives the name
+        PutBody body = new PutBody(request.http());
+        WrittenVersion written = parts.files().put(path, request.caller(), request.condition(path),
+                new Files.Upload(body, body.length(), label(sent.label(), path), Map.of(),
+                        StorePreconditions.ofSha256(sent.condition().expected()), parts.writeConcern(),
+                        admission(request)));
+        return Answer.of(written.isNew() ? 201 : 204).with("ETag", ObjectResponder.tag(written.version().object()));
+    }
+
+    /** Stores an empty content for the request's path; {@code commit} then adds the file. */
+    void storeEmpty(DavRequest request, Function<VersionDraft, WrittenVersion> commit) throws IOException {
+        parts.files().storeAndCommit(request.path().parent(), request.caller(),
+                new Files.Upload(InputStream.nullInputStream(), 0, label(Label.NONE, request.path()), Map.of(),
+                        StorePreconditions.NONE, parts.writeConcern(), admission(request)), commit);
+    }
+
+    Answer createFolder(DavRequest request) throws IOException {
+        if (request.http().getInputStream().read() >= 0) {
+            throw UNSUPPORTED_MEDIA_TYPE.because("MKCOL takes no body");
+        }
+        if (request.tree().find(request.path().withoutSlash()).isEmpty()) {
+            request.tree().requireParent(request.path());
+            if (parts.directory().createFolder(request.path().asFolder(), request.caller())) {
+                return Answer.of(201);
+            }
+        }
+        throw DavProtocol.notAllowed(request, "a file or folder of this name exists");
+    }
+
+    Answer delete(DavRequest request) {
+        FilePath path = source(request, true);
+        parts.trash().add(path, request.caller(), request.condition(path));
+        return Answer.of(204);
+    }
+
+    /** Answers COPY or MOVE. */
+    Answer transfer(DavRequest request, boolean isMove) throws IOException {
+        FilePath from = source(request, isMove);
+        FilePath named = request.destination();
+        request.tree().requireParent(named);
+        FilePath to = from.isFolder() ? named.asFolder() : named.withoutSlash();
+        if (to.name().isEmpty()) {
+            throw MALFORMED.because("Destination ends in an empty name");
+        }
+        Optional<FilePath> replaced = request.tree().findVisible(to)
+                .or(() -> request.tree().findVisible(to.withoutSlash())).map(Resource::path);
+        boolean isOverwrite = new OverwriteHeader(request.http()).isOverwrite();
+        if (replaced.isPresent() && !isOverwrite) {
+            throw PRECONDITION_FAILED.because("the destination exists, and Overwrite is not T");
+        }
+        try {
+            run(request, new Transfer(parts.directory(), request.caller(), from, to, replaced,
+                    request.condition(from), request.ifCondition(replaced.orElse(to))), isMove);
+        } catch (ProblemException e) {
+            // Another client has created the destination meanwhile.
+            throw e.problem() == FILE_EXISTS && !isOverwrite ? PRECONDITION_FAILED.because(e.detail(), e) : e;
+        }
+        return Answer.of(replaced.isPresent() ? 204 : 201);
+    }
+
+    private void run(DavRequest request, Transfer transfer, boolean isMove) throws IOException {
+        if (transfer.from().isFolder() && !request.isRecursive()) {
+            transfer.copyFolderOnly();
+        } else if (!transfer.from().space().equals(transfer.to().space())) {
+            transferToOtherSpace(request, transfer, isMove);
+        } else if (isMove) {
+            transfer.move();
+        } else {
+            transfer.copy();
+        }
+    }
+
+    private void transferToOtherSpace(DavRequest request, Transfer transfer, boolean isMove) throws IOException {
+        transfer.prepareOtherSpace(isMove);
+        new SpaceTransfer(parts.files(), parts.directory(), parts.listing(), request.caller(), transfer.isNewVersion(),
+                parts.writeConcern(), admission(request))
+                .copy(transfer.from(), Optional.empty(), transfer.to(), transfer.condition());
+        transfer.finishOtherSpace();
+        if (isMove) {
+            parts.trash().add(transfer.from(), request.caller(), transfer.condition());
+        }
+    }
+
+    private Runnable admission(DavRequest request) {
+        return () -> parts.rateLimit().admit(request.http());
+    }
+
+    /** Returns the exact path of what is to be copied or removed. */
+    private static FilePath source(DavRequest request, boolean isRemoved) {
+        FilePath path = request.resource().path();
+        if (path.isTop()) {
+            throw FORBIDDEN.because("a space cannot be copied, moved or deleted");
+        }
+        if (isRemoved && path.isFolder() && !request.isRecursive()) {
+            throw MALFORMED.because("a folder is moved or deleted with everything in it, so Depth must be infinity");
+        }
+        return path;
+    }
+
+    /** Most file managers send no media type, so the name decides: the web page needs a type for its previews. */
+    private static Label label(Label sent, FilePath path) {
+        String extension = path.name().substring(Math.max(0, path.name().lastIndexOf('.')));
+        String type = sent.mediaType().equals(Label.OCTETS)
+                ? new Tika(MimeTypes.getDefaultMimeTypes(), EmptyParser.INSTANCE).detect("file" + extension)
+                : sent.mediaType();
+        return new Label(type, Optional.of(path.name()), sent.headers());
+    }
+}

@@ -1,0 +1,111 @@
+package apidrive.api.dav;
+
+import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.problem.Problem.TOO_LARGE;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import apidrive.api.http.Answer;
+import apidrive.directory.FilePath;
+import apidrive.directory.Lock;
+import apidrive.directory.Locks;
+import apidrive.directory.Resource;
+import org.apache.jackrabbit.webdav.DavConstants;
+import org.apache.jackrabbit.webdav.header.DepthHeader;
+import org.apache.jackrabbit.webdav.header.TimeoutHeader;
+import org.apache.jackrabbit.webdav.lock.Scope;
+import org.apache.jackrabbit.webdav.lock.Type;
+import org.w3c.dom.Element;
+
+/** LOCK and UNLOCK (RFC 4918 §9.10, §9.11). Thread-safe. */
+record LockMethods(Locks locks, FileMethods files) {
+    private static final int MAX_OWNER_LENGTH = 1_024;
+    private static final Pattern TOKEN = Pattern.compile("<?" + DavConstants.OPAQUE_LOCK_TOKEN_PREFIX
+            + "(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})>?");
+    private static final Pattern SECONDS = Pattern.compile("Second-([1-9]\\d{0,9})");
+
+    /** Creates a lock, and an empty file if the path is free. A request without a body refreshes a lock. */
+    Answer lock(DavRequest request) throws IOException {
+        Xml xml = new Xml();
+        Optional<Element> body = xml.read(request.http(), "lockinfo");
+        if (body.isEmpty()) {
+            return answer(200, locks.refresh(request.resource().path(), request.caller(), timeout(request)), xml,
+                    request);
+        }
+        Optional<FilePath> existing = request.tree().find(request.path()).map(Resource::path);
+        Lock lock = requested(body.get(), existing.orElse(request.path()), xml, request);
+        if (existing.isPresent() || lock.path().isFolder()) {
+            locks.create(lock, request.caller(), request.condition(lock.path()));
+        } else {
+            request.tree().requireParent(lock.path());
+            request.condition(lock.path()).require(Optional.empty());
+            files.storeEmpty(request, draft -> locks.createWithFile(lock, request.caller(), draft));
+        }
+        return answer(existing.isPresent() ? 200 : 201, lock, xml, request)
+                .with(DavConstants.HEADER_LOCK_TOKEN, "<" + uri(lock) + ">");
+    }
+
+    Answer unlock(DavRequest request) {
+        Optional<UUID> token = token(request.header(DavConstants.HEADER_LOCK_TOKEN)
+                .orElseThrow(() -> MALFORMED.because("the header Lock-Token is missing")));
+        return token.isPresent() && locks.release(request.resource().path(), request.caller(), token.get())
+                ? Answer.of(204) : new Xml().error(409, "lock-token-matches-request-uri");
+    }
+
+    /** Reads a lock token, with or without angle brackets; empty if it cannot be one of ours. */
+    static Optional<UUID> token(String text) {
+        return Optional.of(TOKEN.matcher(text)).filter(Matcher::matches).map(found -> UUID.fromString(found.group(1)));
+    }
+
+    /** Returns the property {@code lockdiscovery}. */
+    static Element discovery(List<Lock> locks, Xml xml, DavUrls urls) {
+        Element discovery = xml.element("lockdiscovery");
+        for (Lock lock : locks) {
+            Element active = xml.element("activelock", xml.of(Type.WRITE),
+                    xml.of(lock.isExclusive() ? Scope.EXCLUSIVE : Scope.SHARED),
+                    xml.text("depth", new DepthHeader(lock.isRecursive()).getHeaderValue()));
+            lock.owner().map(xml::fromStored).ifPresent(active::appendChild);
+            active.appendChild(xml.text("timeout", new TimeoutHeader(lock.timeout().toMillis()).getHeaderValue()));
+            active.appendChild(xml.element("locktoken", xml.text("href", uri(lock))));
+            active.appendChild(xml.element("lockroot", xml.text("href", urls.href(lock.path()))));
+            discovery.appendChild(active);
+        }
+        return discovery;
+    }
+
+    private static Lock requested(Element body, FilePath path, Xml xml, DavRequest request) {
+        boolean isExclusive = has(body, "lockscope", "exclusive");
+        if (!has(body, "locktype", "write") || isExclusive == has(body, "lockscope", "shared")) {
+            throw MALFORMED.because("a lock must be an exclusive or a shared write lock");
+        }
+        Optional<String> owner = Xml.child(body, "owner").map(xml::toStored);
+        if (owner.orElse("").length() > MAX_OWNER_LENGTH) {
+            throw TOO_LARGE.because("the owner of a lock has at most " + MAX_OWNER_LENGTH + " characters");
+        }
+        return new Lock(UUID.randomUUID(), path, request.isRecursive(), isExclusive, Lock.creator(request.caller()),
+                owner, timeout(request));
+    }
+
+    private static boolean has(Element body, String child, String grandchild) {
+        return Xml.child(body, child).flatMap(element -> Xml.child(element, grandchild)).isPresent();
+    }
+
+    private static Duration timeout(DavRequest request) {
+        return request.header(DavConstants.HEADER_TIMEOUT).map(SECONDS::matcher).filter(Matcher::find)
+                .map(found -> Duration.ofSeconds(Long.parseLong(found.group(1)))).orElse(Lock.MAX_TIMEOUT);
+    }
+
+    private static Answer answer(int status, Lock lock, Xml xml, DavRequest request) {
+        return xml.answer(status, xml.element("prop", discovery(List.of(lock), xml, request.urls())));
+    }
+
+    private static String uri(Lock lock) {
+        return DavConstants.OPAQUE_LOCK_TOKEN_PREFIX + lock.token();
+    }
+}

@@ -1,0 +1,131 @@
+package apidrive.api.dav;
+
+import static apidrive.problem.Problem.MALFORMED;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import apidrive.api.http.AbortedResponseFilter;
+import apidrive.api.http.Answer;
+import apidrive.api.http.HttpDate;
+import apidrive.api.object.ObjectResponder;
+import apidrive.directory.FilePath;
+import apidrive.directory.FileVersion;
+import apidrive.directory.Resource;
+import apidrive.directory.Resources;
+import org.apache.jackrabbit.webdav.DavConstants;
+import org.apache.jackrabbit.webdav.lock.Scope;
+import org.apache.jackrabbit.webdav.lock.SupportedLock;
+import org.apache.jackrabbit.webdav.lock.Type;
+import org.apache.jackrabbit.webdav.property.ResourceType;
+import org.w3c.dom.Element;
+
+/** One PROPFIND (RFC 4918 §9.1). The answer is streamed, so memory does not grow with the size of the folder. */
+final class Propfind {
+    private static final String QUOTA_USED = "quota-used-bytes";
+    private static final String QUOTA_AVAILABLE = "quota-available-bytes";
+    private static final List<String> PROTECTED = List.of("resourcetype", "creationdate", "getlastmodified",
+            "getcontentlength", "getcontenttype", "getetag", "supportedlock", "lockdiscovery", QUOTA_USED,
+            QUOTA_AVAILABLE);
+
+    private final DavRequest request;
+    private final Xml xml = new Xml();
+    private final SupportedLock supportedLock = new SupportedLock();
+    private final Map<String, Optional<Resources.Quota>> quotas = new HashMap<>();
+    private final List<Element> named;
+    private final boolean wantsAll;
+    private final boolean wantsNamesOnly;
+
+    /** Reads the body; none stands for {@code allprop}. Throws MALFORMED and TOO_LARGE. */
+    Propfind(DavRequest request) throws IOException {
+        Element body = xml.read(request.http(), "propfind").orElse(xml.element("propfind", xml.element("allprop")));
+        if (Stream.of("prop", "allprop", "propname").filter(name -> Xml.child(body, name).isPresent()).count() != 1) {
+            throw MALFORMED.because("propfind needs exactly one of prop, allprop and propname");
+        }
+        this.request = request;
+        this.wantsAll = Xml.child(body, "prop").isEmpty();
+        this.wantsNamesOnly = Xml.child(body, "propname").isPresent();
+        this.named = Xml.child(body, wantsAll ? "include" : "prop").map(Xml::children).orElse(List.of());
+        supportedLock.addEntry(Type.WRITE, Scope.EXCLUSIVE);
+        supportedLock.addEntry(Type.WRITE, Scope.SHARED);
+    }
+
+    /** Whether the server computes this property, so that clients cannot set it. */
+    static boolean isProtected(Element property) {
+        return PROTECTED.stream().anyMatch(name -> Xml.is(property, name));
+    }
+
+    Answer answer() {
+        Resource resource = request.resource();
+        if (request.depth() == DavConstants.DEPTH_0 || !resource.path().isFolder()) {
+            return xml.answer(207, xml.element("multistatus", response(resource)));
+        }
+        if (request.depth() == DavConstants.DEPTH_INFINITY) {
+            return xml.error(403, "propfind-finite-depth");
+        }
+        return Answer.of(207).with("Content-Type", Xml.MEDIA_TYPE)
+                .body(out -> AbortedResponseFilter.guard(request.http(), "WebDAV listing", () -> list(resource, out)));
+    }
+
+    private void list(Resource folder, OutputStream out) throws IOException {
+        Resources.Visitor writer = resource -> out.write(xml.write(response(resource)).getBytes(UTF_8));
+        out.write((Xml.DECLARATION + "<D:multistatus xmlns:D=\"DAV:\">").getBytes(UTF_8));
+        writer.visit(folder);
+        request.tree().forEachChild(folder, writer);
+        out.write("</D:multistatus>\n".getBytes(UTF_8));
+    }
+
+    private Element response(Resource resource) {
+        Map<String, Element> all = new LinkedHashMap<>();
+        liveProperties(resource).forEach(property -> all.put(Xml.name(property), property));
+        resource.properties().forEach((name, text) -> all.put(name, xml.fromStored(text)));
+        if (wantsNamesOnly) {
+            all.replaceAll((name, property) -> xml.nameOnly(property));
+        }
+        List<Element> found = wantsAll ? List.copyOf(all.values())
+                : named.stream().map(Xml::name).map(all::get).filter(Objects::nonNull).toList();
+        List<Element> missing = named.stream().filter(property -> !all.containsKey(Xml.name(property)))
+                .map(xml::nameOnly).toList();
+        Map<Integer, List<Element>> byStatus = new HashMap<>(Map.of(200, found, 404, missing));
+        byStatus.values().removeIf(List::isEmpty);
+        return xml.response(request.urls().href(resource.path()), byStatus.isEmpty() ? Map.of(200, found) : byStatus);
+    }
+
+    private List<Element> liveProperties(Resource resource) {
+        FilePath path = resource.path();
+        List<Element> live = new ArrayList<>(List.of(
+                xml.of(new ResourceType(path.isFolder() ? ResourceType.COLLECTION : ResourceType.DEFAULT_RESOURCE)),
+                xml.text("displayname", path.isTop() ? path.space() : path.name()),
+                xml.text("creationdate", resource.createdAt().truncatedTo(ChronoUnit.SECONDS)),
+                xml.text("getlastmodified", HttpDate.of(resource.modifiedAt())),
+                xml.of(supportedLock),
+                LockMethods.discovery(resource.locks(), xml, request.urls())));
+        resource.version().map(FileVersion::object).ifPresent(object -> {
+            live.add(xml.text("getcontentlength", object.size()));
+            live.add(xml.text("getcontenttype", object.label().mediaType()));
+            live.add(xml.text("getetag", ObjectResponder.tag(object)));
+        });
+        // The quota is not a part of allprop (RFC 4331 §2). Without a limit, any number would be wrong.
+        if (path.isFolder() && named.stream().anyMatch(Propfind::isQuota)) {
+            quotas.computeIfAbsent(path.space(), request.tree()::quota).ifPresent(quota -> {
+                live.add(xml.text(QUOTA_USED, quota.used()));
+                live.add(xml.text(QUOTA_AVAILABLE, quota.available()));
+            });
+        }
+        return live;
+    }
+
+    private static boolean isQuota(Element property) {
+        return Xml.is(property, QUOTA_USED) || Xml.is(property, QUOTA_AVAILABLE);
+    }
+}

@@ -1,0 +1,49 @@
+package apidrive.api.dav;
+
+import static apidrive.problem.Problem.MALFORMED;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import apidrive.api.http.Answer;
+import apidrive.directory.DeadProperties;
+import apidrive.directory.FilePath;
+import org.w3c.dom.Element;
+
+/** PROPPATCH (RFC 4918 §9.2): sets and removes dead properties, all or none. Thread-safe. */
+record Proppatch(DeadProperties properties) {
+    Answer answer(DavRequest request) throws IOException {
+        FilePath path = request.resource().path();
+        Xml xml = new Xml();
+        Map<String, Element> named = new LinkedHashMap<>();
+        Map<String, String> set = new HashMap<>();
+        for (Element instruction : xml.read(request.http(), "propertyupdate").map(Xml::children).orElse(List.of())) {
+            for (Element property : Xml.child(instruction, "prop").map(Xml::children).orElse(List.of())) {
+                String name = Xml.name(property);
+                if (Xml.is(instruction, "set")) {
+                    named.put(name, xml.nameOnly(property));
+                    set.put(name, xml.toStored(property));
+                } else if (Xml.is(instruction, "remove")) {
+                    named.put(name, xml.nameOnly(property));
+                    set.remove(name);
+                }
+            }
+        }
+        if (named.isEmpty()) {
+            throw MALFORMED.because("the body names no property");
+        }
+        Map<Integer, List<Element>> results;
+        if (named.values().stream().anyMatch(Propfind::isProtected)) {
+            results = named.values().stream()
+                    .collect(Collectors.groupingBy(property -> Propfind.isProtected(property) ? 403 : 424));
+        } else {
+            properties.patch(path, request.caller(), request.condition(path), named.keySet(), set);
+            results = Map.of(200, List.copyOf(named.values()));
+        }
+        return xml.answer(207, xml.element("multistatus", xml.response(request.urls().href(path), results)));
+    }
+}

@@ -1,0 +1,189 @@
+package apidrive.api.dav;
+
+import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.problem.Problem.TOO_LARGE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilder;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.transform.OutputKeys;
+import javax.xml.transform.Transformer;
+import javax.xml.transform.TransformerException;
+import javax.xml.transform.TransformerFactory;
+import javax.xml.transform.dom.DOMSource;
+import javax.xml.transform.stream.StreamResult;
+
+import apidrive.api.http.Answer;
+import apidrive.api.http.Bodies;
+import apidrive.api.object.StoreRequest;
+import jakarta.servlet.http.HttpServletRequest;
+import org.apache.jackrabbit.webdav.DavConstants;
+import org.apache.jackrabbit.webdav.Status;
+import org.apache.jackrabbit.webdav.xml.DomUtil;
+import org.apache.jackrabbit.webdav.xml.XmlSerializable;
+import org.w3c.dom.Document;
+import org.w3c.dom.Element;
+import org.w3c.dom.Node;
+import org.xml.sax.SAXException;
+import org.xml.sax.helpers.DefaultHandler;
+
+/** Reads and writes the XML of one request. Names without a namespace are those of {@code DAV:}. Not thread-safe. */
+final class Xml {
+    static final String MEDIA_TYPE = "application/xml" + Answer.CHARSET;
+    static final String DECLARATION = "<?xml version=\"1.0\" encoding=\"utf-8\"?>\n";
+    private static final int MAX_BYTES = 64 * 1024;
+    private static final int MAX_DEPTH = 32;  // copying and writing elements is recursive
+    private static final int MAX_ELEMENTS = 500;  // a listing repeats the requested names for each file
+    private static final Pattern NOT_IN_XML = Pattern.compile("[\\x00-\\x1F\\uFFFE\\uFFFF]");
+
+    private final DocumentBuilder parser;
+    private final Transformer writer;
+    private final Document document;
+
+    Xml() {
+        try {
+            DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultNSInstance();
+            // Without a DOCTYPE there are no entities, which could read files, call URLs or fill the heap.
+            factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
+            factory.setAttribute("jdk.xml.maxElementDepth", MAX_DEPTH);
+            factory.setCoalescing(true);
+            parser = factory.newDocumentBuilder();
+            writer = TransformerFactory.newDefaultInstance().newTransformer();
+        } catch (ParserConfigurationException | TransformerException e) {
+            throw new IllegalStateException("Java's XML library lacks a feature", e);
+        }
+        parser.setErrorHandler(new DefaultHandler());  // otherwise the parser prints each error
+        writer.setOutputProperty(OutputKeys.METHOD, "xml");  // even for a property with the name html
+        writer.setOutputProperty(OutputKeys.OMIT_XML_DECLARATION, "yes");
+        document = parser.newDocument();
+    }
+
+    /** Returns the body's root element; empty if there is no body. Throws MALFORMED and TOO_LARGE. */
+    Optional<Element> read(HttpServletRequest http, String root) throws IOException {
+        StoreRequest.requireUnencoded(http);
+        byte[] bytes = Bodies.read(http.getInputStream(), Bodies.contentLength(http), MAX_BYTES);
+        if (bytes.length == 0) {
+            return Optional.empty();
+        }
+        Document body = parse(bytes);
+        // XML 1.1 allows characters that would make every later listing invalid.
+        if (!body.getXmlVersion().equals("1.0") || !is(body.getDocumentElement(), root)) {
+            throw MALFORMED.because("the body must be XML 1.0 with the root DAV:" + root);
+        }
+        if (body.getElementsByTagName("*").getLength() > MAX_ELEMENTS) {
+            throw TOO_LARGE.because("the body has more than " + MAX_ELEMENTS + " elements");
+        }
+        refuseInstructions(body);
+        return Optional.of(body.getDocumentElement());
+    }
+
+    /** Returns the text of an element, which declares the namespaces that it uses. */
+    String write(Element element) {
+        StringWriter text = new StringWriter();
+        try {
+            writer.transform(new DOMSource(element), new StreamResult(text));
+        } catch (TransformerException e) {
+            throw MALFORMED.because("an element cannot be written as XML", e);
+        }
+        return text.toString();
+    }
+
+    /** Returns the text of a client's element. Throws MALFORMED if it could not be a part of later answers. */
+    String toStored(Element element) {
+        String text = write(element);
+        parse(write(element("prop", fromStored(text))).getBytes(UTF_8));
+        return text;
+    }
+
+    Element fromStored(String text) {
+        return (Element) document.importNode(parse(text.getBytes(UTF_8)).getDocumentElement(), true);
+    }
+
+    Element element(String name, Element... children) {
+        Element element = DomUtil.createElement(document, name, DavConstants.NAMESPACE);
+        Stream.of(children).forEach(element::appendChild);
+        return element;
+    }
+
+    /** Returns an element with a text, in which characters that XML does not allow are replaced. */
+    Element text(String name, Object value) {
+        return DomUtil.createElement(document, name, DavConstants.NAMESPACE,
+                NOT_IN_XML.matcher(value.toString()).replaceAll("\uFFFD"));
+    }
+
+    Element of(XmlSerializable value) {
+        return value.toXml(document);
+    }
+
+    /** Returns an empty element with the same name. */
+    Element nameOnly(Element property) {
+        return document.createElementNS(property.getNamespaceURI(), property.getTagName());
+    }
+
+    /** Returns the part of a multi-status answer for one file or folder, given its properties by status. */
+    Element response(String href, Map<Integer, List<Element>> properties) {
+        Element response = element("response", text("href", href));
+        // Some clients read only the first propstat, so 200 comes first.
+        new TreeMap<>(properties).forEach((status, elements) -> response.appendChild(
+                element("propstat", element("prop", elements.toArray(Element[]::new)), of(new Status(status)))));
+        return response;
+    }
+
+    Answer answer(int status, Element root) {
+        return Answer.of(status).body(MEDIA_TYPE, (DECLARATION + write(root)).getBytes(UTF_8));
+    }
+
+    /** Returns an error with one of the condition codes of RFC 4918 §16. */
+    Answer error(int status, String condition) {
+        return answer(status, element("error", element(condition)));
+    }
+
+    /** Returns {@code {namespace}name}. */
+    static String name(Element element) {
+        return DomUtil.getExpandedName(element.getLocalName(), DomUtil.getNamespace(element));
+    }
+
+    static boolean is(Element element, String name) {
+        return DomUtil.matches(element, name, DavConstants.NAMESPACE);
+    }
+
+    static Optional<Element> child(Element parent, String name) {
+        return Optional.ofNullable(DomUtil.getChildElement(parent, name, DavConstants.NAMESPACE));
+    }
+
+    static List<Element> children(Element parent) {
+        List<Element> children = new ArrayList<>();
+        DomUtil.getChildren(parent).forEachRemaining(children::add);
+        return children;
+    }
+
+    private Document parse(byte[] bytes) {
+        try {
+            return parser.parse(new ByteArrayInputStream(bytes));
+        } catch (SAXException | IOException e) {
+            throw MALFORMED.because("the body is not XML, has a DOCTYPE, or has more than " + MAX_DEPTH + " levels",
+                    e);
+        }
+    }
+
+    /** A processing instruction could turn off the writer's escaping, and so add any XML to a listing. */
+    private static void refuseInstructions(Node parent) {
+        for (Node child = parent.getFirstChild(); child != null; child = child.getNextSibling()) {
+            if (child.getNodeType() == Node.PROCESSING_INSTRUCTION_NODE) {
+                throw MALFORMED.because("the body contains a processing instruction");
+            }
+            refuseInstructions(child);
+        }
+    }
+}
