@@ -3,13 +3,13 @@
 import { el } from './dom.js';
 import { bytes } from './format.js';
 
-const PARTS = ['Files', 'Versions', 'Trash'];
+const PARTS = { Files: 'Files', Versions: 'Versions', Trash: 'Trash', Uploads: 'Unfinished uploads' };
 const NEARLY_FULL = 0.9;
 
-/** `space` is {Quota, Used, Files, Versions, Trash}, in bytes. */
+/** `space` is {Quota, Used, Files, Versions, Trash, Uploads}, in bytes. */
 export function usage(space) {
   const { Quota: quota, Used: used } = space;
-  const parts = PARTS.filter((part) => space[part] > 0);
+  const parts = Object.keys(PARTS).filter((part) => space[part] > 0);
   const segment = (part) => {
     const element = el('i', { 'data-part': part });
     element.style.width = `${100 * space[part] / Math.max(quota ?? 0, used)}%`;
@@ -22,5 +22,5 @@ export function usage(space) {
     quota !== null && el('div', {}, parts.map(segment)),
     el('ul', {},
       parts.map((part) => el('li', {}, quota !== null && el('i', { 'data-part': part }),
-        `${part} ${bytes(space[part])}`))));
+        `${PARTS[part]} ${bytes(space[part])}`))));
 }

@@ -20,6 +20,7 @@ import apidrive.admin.ShareAdminResource;
 import apidrive.api.account.AccountResource;
 import apidrive.api.account.ShareResource;
 import apidrive.api.account.SignInResource;
+import apidrive.api.account.UnfinishedUploadResource;
 import apidrive.api.auth.Authenticator;
 import apidrive.api.auth.Forwarded;
 import apidrive.api.auth.IdentitySource;
@@ -42,6 +43,7 @@ import apidrive.config.ProtocolName;
 import apidrive.config.PublicAccess;
 import apidrive.directory.Directory;
 import apidrive.directory.Listing;
+import apidrive.directory.Multiparts;
 import apidrive.directory.Search;
 import apidrive.directory.Shares;
 import apidrive.directory.Spaces;
@@ -136,6 +138,7 @@ final class AccessModule implements AutoCloseable {
                 new ShareAdminResource(shares),
                 new AccountResource(authenticator, accounts, passwords, sessions, credentials, accessKeys(database),
                         spaces, clock),
+                new UnfinishedUploadResource(authenticator, new Multiparts(directory, database)),
                 new ShareResource(authenticator, shares, accounts, config.url(), clock),
                 new SearchResource(authenticator, new Search(database)),
                 new AccountAdminResource(accounts, passwords, spaces, config.url()));

@@ -38,6 +38,8 @@ import apidrive.directory.KeyListing;
 import apidrive.directory.Keys;
 import apidrive.directory.Links;
 import apidrive.directory.Listing;
+import apidrive.directory.MultipartCleanupJob;
+import apidrive.directory.Multiparts;
 import apidrive.directory.Resources;
 import apidrive.directory.Spaces;
 import apidrive.directory.Trash;
@@ -45,6 +47,7 @@ import apidrive.directory.TrashCleanupJob;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.dump.DumpJob;
 import apidrive.drive.Files;
+import apidrive.drive.PartJoiner;
 import apidrive.drive.Thumbnails;
 import apidrive.job.Job;
 import apidrive.job.JobRunner;
@@ -103,7 +106,9 @@ final class DriveModule implements AutoCloseable {
                 .map(protocol -> proxy.<Protocol>map(to -> new ForwardedProtocol(protocol, to)).orElse(protocol))
                 .toList();
         S3Storage s3Storage = new S3Storage(files, new Buckets(directory, database), new Keys(directory, database),
-                new KeyDeletions(directory), new KeyListing(database), objects.downloadLimit(), chunks, rateLimit);
+                new KeyDeletions(directory), new KeyListing(database), new Multiparts(directory, database),
+                new PartJoiner(directory, objects.writer(), objects.reader(), objects.downloadLimit()),
+                objects.downloadLimit(), chunks, rateLimit);
         S3Protocol localS3 = new S3Protocol(s3Storage, access.accessKeys(database), access.authenticator(),
                 config.protocols().s3Domain(), clock);
         this.s3 = proxy.map(localS3::forwardedTo).orElse(localS3);
@@ -112,6 +117,7 @@ final class DriveModule implements AutoCloseable {
                 objects.responder(), chunks.writeConcern(null, null), rateLimit, access.authenticator()));
         this.dav = proxy.map(localDav::forwardedTo).orElse(localDav);
         jobs.add(new TrashCleanupJob(database, config.directory().restoreWindow()));
+        jobs.add(new MultipartCleanupJob(database, config.directory().restoreWindow()));
         NetworkCapacity capacity =
                 new NetworkCapacity(network.membership(), storage.local().service(), config.network().copies());
         this.hifadhi = new HifadhiModule(config.hifadhi(), new HifadhiModule.Parts(files, directory,

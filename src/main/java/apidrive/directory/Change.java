@@ -68,6 +68,15 @@ final class Change {
         return addedBytes;
     }
 
+    /** Counts the bytes of parts against the quota; they are negative if parts were removed. */
+    void addBytes(long bytes) {
+        addedBytes += bytes;
+    }
+
+    Instant releaseAt() {
+        return releaseAt;
+    }
+
     void addContent(int space, VersionDraft draft) throws SQLException {
         FileRows.insertContent(connection, space, draft, now);
         addedBytes += draft.object().size();

@@ -1,6 +1,7 @@
 package apidrive.directory;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.object.PinnedObjects;
@@ -10,17 +11,23 @@ import apidrive.sql.Sql;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 
-/** The stored contents of all files, including older versions and files in the trash. Thread-safe. */
+/** The stored contents and parts of all files, including older versions, the trash and uploads. Thread-safe. */
 public final class Contents implements PinnedObjects {
     private static final String AFTER = """
-            SELECT content, root, stored_at FROM apidrive.content WHERE content > ? ORDER BY content LIMIT ?""";
+            SELECT * FROM (SELECT content AS pin, root, stored_at FROM apidrive.content
+                            UNION ALL SELECT pin, root, stored_at FROM apidrive.part) AS pinned
+             WHERE pin > ? ORDER BY pin LIMIT ?""";
+    private static final String UNFINISHED = """
+            SELECT name || '/' || bucket || '/' || key || ' (an unfinished upload)'
+              FROM apidrive.part JOIN apidrive.multipart_upload USING (space, upload) JOIN apidrive.space USING (space)
+             WHERE pin = ?""";
     private static final String PATH = """
             WITH RECURSIVE found AS (
                 (SELECT space, parent, COALESCE(trash.path, key) AS path
                    FROM apidrive.content JOIN apidrive.version USING (space, content)
                    JOIN apidrive.entry USING (space, entry)
                    LEFT JOIN apidrive.trash USING (space, entry)
-                  WHERE content = ? LIMIT 1)
+                  WHERE content = COALESCE((SELECT content FROM apidrive.part WHERE pin = ?), ?) LIMIT 1)
                  UNION ALL
                 SELECT entry.space, entry.parent, COALESCE(trash.path, entry.key) || found.path
                   FROM found JOIN apidrive.entry ON entry.space = found.space AND entry.entry = found.parent
@@ -44,7 +51,9 @@ public final class Contents implements PinnedObjects {
     /** Returns the space and path of a file that has these bytes, and whether it is in the trash. */
     @Override
     public String name(UUID pin) {
-        return database.inTransactionByIndex(connection ->
-                Sql.first(connection, PATH, row -> row.getString(1), pin)).orElse("");
+        return database.inTransactionByIndex(connection -> {
+            Optional<String> upload = Sql.first(connection, UNFINISHED, row -> row.getString(1), pin);
+            return upload.isPresent() ? upload : Sql.first(connection, PATH, row -> row.getString(1), pin, pin);
+        }).orElse("");
     }
 }

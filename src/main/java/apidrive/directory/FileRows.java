@@ -14,7 +14,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 
 import apidrive.chunk.postgres.PostgresReleases;
@@ -23,6 +22,7 @@ import apidrive.manifest.ObjectDigests;
 import apidrive.manifest.StoredObject;
 import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
+import apidrive.problem.ProblemException;
 import apidrive.sql.Instants;
 import apidrive.sql.Sql;
 import apidrive.wire.Digest;
@@ -46,7 +46,8 @@ final class FileRows {
             INSERT INTO apidrive.content (space, content, root, size, sha1, sha256, sha512, stored_at, aes_key, md5,
                                           deflated, multipart_tag)
             SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?
-            WHERE NOT EXISTS (SELECT FROM apidrive.content WHERE content = ?)""";
+            WHERE NOT EXISTS (SELECT FROM apidrive.content WHERE content = ?)
+               AND NOT EXISTS (SELECT FROM apidrive.part WHERE pin = ?)""";
     private static final String INSERT_VERSION = """
             INSERT INTO apidrive.version (space, entry, version, content, media_type, headers, metadata, modified_at,
                                           modified_by)
@@ -62,14 +63,20 @@ final class FileRows {
             "DELETE FROM apidrive.version WHERE space = ? AND entry = ANY (?) RETURNING content";
     /**
      * If another transaction adds a version with the content at the same time, the deletion violates the foreign key,
-     * and {@link apidrive.sql.Database} retries the transaction.
+     * and {@link apidrive.sql.Database} retries the transaction. Returns each pin, and the bytes that it frees.
      */
     private static final String DELETE_CONTENT = """
-            DELETE FROM apidrive.content
-             WHERE space = ? AND content = ANY (?)
-               AND NOT EXISTS (SELECT FROM apidrive.version
-                                WHERE version.space = content.space AND version.content = content.content)
-            RETURNING content, size""";
+            WITH deleted AS (
+                DELETE FROM apidrive.content
+                 WHERE space = ? AND content = ANY (?)
+                   AND NOT EXISTS (SELECT FROM apidrive.version
+                                    WHERE version.space = content.space AND version.content = content.content)
+                RETURNING space, content, size, multipart_tag),
+            parts AS (
+                DELETE FROM apidrive.part USING deleted
+                 WHERE multipart_tag IS NOT NULL AND part.space = deleted.space AND part.content = deleted.content
+                RETURNING pin)
+            SELECT content, size FROM deleted UNION ALL SELECT pin, 0 FROM parts""";
 
     /** Waits for transactions that are deleting other versions that refer to these contents. */
     private static final String LOCK_CONTENT = """
@@ -124,10 +131,14 @@ final class FileRows {
                 encoding.map(one -> one.key().bytes()).orElse(null),
                 draft.encrypted().map(one -> hex.parseHex(one.md5())).orElse(null),
                 encoding.filter(ContentEncoding::isCompressed).isPresent(),
-                draft.encrypted().flatMap(PrivateContent::multipartTag).orElse(null), pin);
+                draft.encrypted().flatMap(PrivateContent::multipartTag).orElse(null), pin, pin);
         if (rows == 0) {
-            throw BUSY.because("the node chose an id that is in use; try again", RETRY);
+            throw pinInUse();
         }
+    }
+
+    static ProblemException pinInUse() {
+        return BUSY.because("the node chose an id that is in use; try again", RETRY);
     }
 
     static void insertVersion(Connection connection, int space, long entry, Stored stored, Optional<UUID> author)
@@ -190,7 +201,7 @@ final class FileRows {
         Map<UUID, Long> released = new HashMap<>();
         Array all = connection.createArrayOf("uuid", contents.toArray());
         Sql.each(connection, DELETE_CONTENT, row -> released.put(content(row), row.getLong(2)), space, all);
-        if (released.size() < Set.copyOf(contents).size()
+        if (!released.keySet().containsAll(contents)
                 && !Sql.rows(connection, LOCK_CONTENT, FileRows::content, space, all).isEmpty()) {
             // If two transactions delete the last two versions, each still sees the other's version. So the second one
             // checks again.

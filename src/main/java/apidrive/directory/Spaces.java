@@ -53,7 +53,9 @@ public final class Spaces {
     private static final String SET_QUOTA = """
             UPDATE apidrive.space
                SET quota = ?, used = CASE WHEN ? THEN
-                   (SELECT COALESCE(sum(size), 0) FROM apidrive.content WHERE content.space = space.space) END
+                   (SELECT COALESCE(sum(size), 0) FROM apidrive.content WHERE content.space = space.space)
+                 + (SELECT COALESCE(sum(size), 0) FROM apidrive.part
+                     WHERE part.space = space.space AND upload IS NOT NULL) END
              WHERE name = ?""";
     private static final String SETTINGS =
             "SELECT max_versions, copies, compresses FROM apidrive.space WHERE name = ?";
@@ -64,7 +66,10 @@ public final class Spaces {
             SELECT name FROM apidrive.space
              WHERE account = ANY (?::uuid || ARRAY(SELECT group_id FROM apidrive.membership WHERE member = ?))
              ORDER BY account <> ?, name""";
-    /** Counts each content once, in the first category that applies: current (1), older version (2), trash (3). */
+    /**
+     * Counts each content once, in the first category that applies: current (1), older version (2), trash (3). The
+     * parts of unfinished uploads are category 4.
+     */
     private static final String USAGE = """
             WITH RECURSIVE chosen AS (
                 SELECT space, quota, is_group FROM apidrive.space LEFT JOIN apidrive.account USING (account)
@@ -79,15 +84,21 @@ public final class Spaces {
                                       WHEN version.version < entry.version THEN 2 ELSE 1 END) AS use
                   FROM chosen JOIN apidrive.content USING (space) JOIN apidrive.version USING (space, content)
                   JOIN apidrive.entry USING (space, entry) LEFT JOIN trashed USING (space, entry)
-                 GROUP BY content, size)
+                 GROUP BY content, size
+                 UNION ALL SELECT size, 4 FROM chosen JOIN apidrive.part USING (space) WHERE upload IS NOT NULL)
             SELECT is_group, quota, sums.*
               FROM chosen, (SELECT sum(size) FILTER (WHERE use = 1), sum(size) FILTER (WHERE use = 2),
-                                   sum(size) FILTER (WHERE use = 3),
+                                   sum(size) FILTER (WHERE use = 3), sum(size) FILTER (WHERE use = 4),
+                                  
                                    sum(ceil(size::numeric / ?)) FROM sizes) AS sums""";
 
-    /** The quota of a space, the bytes of its current versions, older versions and trash, and the chunks they fill. */
+    /** The quota of a space; the bytes of its files, older versions, trash and unfinished uploads; their chunks. */
     public record Usage(String name, boolean isGroup, Optional<Long> quota, long files, long versions, long trash,
-            long chunks) {
+            long uploads, long chunks) {
+        /** All bytes that count against the quota. */
+        public long used() {
+            return files + versions + trash + uploads;
+        }
     }
 
     private final Database database;
@@ -100,7 +111,7 @@ public final class Spaces {
     public synchronized Usage usage(String name) {
         return database.autocommit(connection -> Sql.first(connection, USAGE, row -> new Usage(name, row.getBoolean(1),
                 Optional.ofNullable(row.getObject(2, Long.class)), row.getLong(3), row.getLong(4), row.getLong(5),
-                row.getLong(6)), name, Chunk.MAX_BYTES)).orElseThrow(() -> unknown(name));
+                row.getLong(6), row.getLong(7)), name, Chunk.MAX_BYTES)).orElseThrow(() -> unknown(name));
     }
 
     /** Returns the name of the account's own space, then those of its groups. */
@@ -156,13 +167,15 @@ public final class Spaces {
             throw FOLDER_NOT_EMPTY.because("the space '" + name + "' or its trash still contains files or folders; "
                     + "delete them first");
         }
+        MultipartRows.deleteAll(connection, name);
         Sql.run(connection, DELETE, name);
     }
 
     /** The error for a file that does not fit into the quota. */
     public static ProblemException quotaExceeded() {
-        return QUOTA_EXCEEDED.because("the file does not fit into the quota, which also counts older versions and the "
-                + "trash; delete files, empty the trash, or ask an administrator for more space");
+        return QUOTA_EXCEEDED.because("the file does not fit into the quota, which also counts older versions, the "
+                + "trash and unfinished uploads; delete files, empty the trash, or ask an administrator for more "
+                + "space");
     }
 
     static void lock(Connection connection, String name, boolean isExclusive) throws SQLException {

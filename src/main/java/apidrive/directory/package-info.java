@@ -22,6 +22,6 @@
  * needs to know about markers.
  *
  * <p>Paths were not chosen as keys, because renaming a folder of 10,000 files would then change 10,000 rows. A version
- * has only one content, because all parts of an upload can share one pin.
+ * has only one content. After a multipart upload, that content lists the parts ({@link apidrive.object.PartList}).
  */
 package apidrive.directory;

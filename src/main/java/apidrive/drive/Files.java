@@ -229,21 +229,7 @@ public final class Files {
 
     private <T> ObjectCommitter<T> committer(Supplier<Optional<PrivateContent>> encrypted, Upload upload,
             Function<VersionDraft, T> commit) {
-        return new ObjectCommitter<>() {
-            @Override
-            public UUID newPin() {
-                return directory.newPin();
-            }
-
-            @Override
-            public T commit(StoredObject object, UUID pin) {
-                return commit.apply(new VersionDraft(pin, object, encrypted.get(), upload.metadata()));
-            }
-
-            @Override
-            public void release(UUID pin) {
-                directory.release(pin);
-            }
-        };
+        return new DirectoryCommitter<>(directory,
+                (object, pin) -> commit.apply(new VersionDraft(pin, object, encrypted.get(), upload.metadata())));
     }
 }

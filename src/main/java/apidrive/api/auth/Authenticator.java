@@ -135,7 +135,12 @@ public final class Authenticator {
     private String cookie(HttpServletRequest request, String name, String value, String path, String flags) {
         return name + "=" + value + "; Path=" + request.getContextPath() + path + "; Max-Age="
                 + (value.isEmpty() ? 0 : Sessions.BROWSER_LIFETIME.toSeconds()) + flags + "; SameSite=Strict"
-                + (ClientAddressResolver.isSecure(addresses, request) ? "; Secure" : "");
+                + (isSecure(request) ? "; Secure" : "");
+    }
+
+    /** Whether the client uses TLS, possibly to a proxy or another node. */
+    public boolean isSecure(HttpServletRequest request) {
+        return ClientAddressResolver.isSecure(addresses, request);
     }
 
     /** Returns an already authenticated client as a {@link Caller} for rights checks. */

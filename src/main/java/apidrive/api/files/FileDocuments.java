@@ -46,8 +46,8 @@ public final class FileDocuments {
     public static Document usage(Spaces.Usage usage) {
         return new Document().with("Name", usage.name()).with("IsGroup", usage.isGroup())
                 .with("Quota", usage.quota().orElse(null))
-                .with("Used", usage.files() + usage.versions() + usage.trash()).with("Files", usage.files())
-                .with("Versions", usage.versions()).with("Trash", usage.trash());
+                .with("Used", usage.used()).with("Files", usage.files())
+                .with("Versions", usage.versions()).with("Trash", usage.trash()).with("Uploads", usage.uploads());
     }
 
     static Document item(Trash.Item item) {

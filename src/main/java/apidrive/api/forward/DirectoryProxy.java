@@ -205,6 +205,9 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
             byte[] buffer = new byte[Chunk.MAX_BYTES];
             for (int read = read(in, buffer); read >= 0; read = read(in, buffer)) {
                 out.write(buffer, 0, read);
+                if (body.getContentLength() < 0 && !AuthHeaders.isSafe(request)) {
+                    out.flush();  // a slow change sends blanks, so that the client does not time out
+                }
             }
         }));
     }

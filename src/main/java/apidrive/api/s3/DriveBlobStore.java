@@ -62,6 +62,8 @@ final class DriveBlobStore implements BlobStore {
     private final ObjectWrites writes;
     private final ObjectDeletions deletions;
     private final ObjectListings listings;
+    private final MultipartUploads uploads;
+    private final HttpServletResponse response;
 
     DriveBlobStore(S3Storage storage, S3Call call, HttpServletResponse response) {
         this.call = call;
@@ -70,6 +72,8 @@ final class DriveBlobStore implements BlobStore {
         this.writes = new ObjectWrites(storage, call);
         this.deletions = new ObjectDeletions(storage.deletions(), call);
         this.listings = new ObjectListings(storage.listing(), call);
+        this.uploads = new MultipartUploads(storage, call);
+        this.response = response;
     }
 
     @Override
@@ -198,39 +202,39 @@ final class DriveBlobStore implements BlobStore {
 
     @Override
     public MultipartUpload initiateMultipartUpload(CreateMultipartUploadRequest request) {
-        throw new S3ProxyException(S3ErrorCode.NOT_IMPLEMENTED);
+        return new MultipartUpload(uploads.start(request), request);
     }
 
     @Override
     public void abortMultipartUpload(MultipartUpload upload) {
-        throw new S3ProxyException(S3ErrorCode.NOT_IMPLEMENTED);
+        uploads.abort();
     }
 
     @Override
     public CompleteMultipartUploadResponse completeMultipartUpload(MultipartUpload upload,
             CompleteMultipartUploadRequest request) {
-        throw new S3ProxyException(S3ErrorCode.NOT_IMPLEMENTED);
+        throw new IllegalStateException("MultipartRoutes answers this request");
     }
 
     @Override
     public UploadPartResponse uploadMultipartPart(MultipartUpload upload, UploadPartRequest request,
             InputStream bytes) {
-        throw new S3ProxyException(S3ErrorCode.NOT_IMPLEMENTED);
+        return uploads.uploadPart(bytes, response);
     }
 
     @Override
     public List<Part> listMultipartUpload(MultipartUpload upload) {
-        throw new S3ProxyException(S3ErrorCode.NOT_IMPLEMENTED);
+        throw new IllegalStateException("MultipartRoutes answers this request");
     }
 
     @Override
     public List<software.amazon.awssdk.services.s3.model.MultipartUpload> listMultipartUploads(String bucket) {
-        throw new S3ProxyException(S3ErrorCode.NOT_IMPLEMENTED);
+        return uploads.list(bucket);
     }
 
     @Override
     public long getMinimumMultipartPartSize() {
-        throw new S3ProxyException(S3ErrorCode.NOT_IMPLEMENTED);
+        return MultipartCompletion.MIN_PART_BYTES;
     }
 
     @Override

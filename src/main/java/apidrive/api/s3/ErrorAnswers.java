@@ -15,7 +15,6 @@ import apidrive.api.http.ProblemAnswers;
 import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
 import com.google.common.base.Throwables;
-import com.google.common.xml.XmlEscapers;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.gaul.s3proxy.blobstore.S3Exceptions;
@@ -53,9 +52,9 @@ final class ErrorAnswers {
 
     /** Returns an XML document whose root has only elements with text. */
     static String document(String root, Map<String, String> elements) {
-        StringBuilder xml = new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<" + root + ">");
+        StringBuilder xml = new StringBuilder(Xml.DECLARATION + "<" + root + ">");
         elements.forEach((name, text) ->
-                xml.append("<%1$s>%2$s</%1$s>".formatted(name, XmlEscapers.xmlContentEscaper().escape(text))));
+                xml.append(Xml.element(name, text)));
         return xml + "</" + root + ">";
     }
 

@@ -14,7 +14,7 @@ import org.gaul.s3proxy.blobstore.BlobStore;
 
 /** Runs S3Proxy's handler on authenticated requests, each with its own store. Thread-safe. */
 final class Handler {
-    private static final int MAX_XML_BYTES = 3 << 20;  // enough for 10,000 parts with SHA-256 checksums
+    static final int MAX_XML_BYTES = 3 << 20;  // enough for 10,000 parts with SHA-256 checksums
 
     /** S3Proxy does not pass the request when it asks for the store, and a handler per request is too slow. */
     private final ThreadLocal<BlobStore> current = new ThreadLocal<>();

@@ -55,6 +55,11 @@ record S3Address(String prefix, String path, Optional<String> bucket, Map<String
         return bucket.map("/"::concat).orElse("") + (path.isEmpty() ? "/" : path);
     }
 
+    /** Returns the URL that the client used, without its query. */
+    String url(boolean isSecure) {
+        return (isSecure ? "https://" : "http://") + headers.get("host") + prefix + path;
+    }
+
     /** Returns the header that carries this address to the directory node. */
     Map<String, String> encode() {
         Document fields = new Document().with("prefix", prefix).with("path-length", path.length())

@@ -113,8 +113,15 @@ public final class S3Protocol implements Protocol {
             new Tagging(storage, call).answer(response);
             return;
         }
+        if (MultipartRoutes.claims(request)) {
+            String url = S3Address.of(http, domain).url(authenticator.isSecure(http));
+            new MultipartRoutes(storage, call, url, response).answer(http);
+            return;
+        }
         try (DriveBlobStore store = new DriveBlobStore(storage, call, response)) {
-            handler.get().handle(http, request, store, response);
+            Optional<PartDownload> part = PartDownload.of(storage, call);
+            handler.get().handle(http, part.map(one -> one.asRange(response)).orElse(request), store, response);
+            part.ifPresent(one -> one.setLength(response));
         }
     }
 }

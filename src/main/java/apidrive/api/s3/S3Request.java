@@ -1,5 +1,7 @@
 package apidrive.api.s3;
 
+import static apidrive.problem.Problem.MALFORMED;
+
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +24,16 @@ record S3Request(Identity identity, String method, String bucket, String key, Ma
 
     Optional<String> parameter(String name) {
         return Optional.ofNullable(parameters.get(name));
+    }
+
+    /** Returns a parameter that is a number. Throws MALFORMED if it is negative or has more than ten digits. */
+    Optional<Integer> number(String name) {
+        return parameter(name).map(text -> {
+            if (!text.matches("\\d{1,10}")) {
+                throw MALFORMED.because(name + " must be a number that is not negative");
+            }
+            return (int) Math.min(Integer.MAX_VALUE, Long.parseLong(text));
+        });
     }
 
     /** Whether the body is the content of an object or a part. Any other body is a small XML document. */

@@ -1,17 +1,14 @@
 package apidrive.api.s3;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static javax.xml.stream.XMLStreamConstants.START_ELEMENT;
 
 import java.io.IOException;
-import java.io.StringReader;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
@@ -54,20 +51,15 @@ record Tagging(S3Storage storage, S3Call call) {
 
     /** Returns the tags in a {@code Tagging} document. A DTD is an error. */
     static Map<String, String> ofXml(byte[] document) {
-        XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
-        factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         try {
-            XMLStreamReader xml = factory.createXMLStreamReader(new StringReader(new String(document, UTF_8)));
+            XMLStreamReader xml = Xml.reader(document);
             for (String name : List.of("Tagging", "TagSet")) {
                 xml.nextTag();
                 xml.require(START_ELEMENT, null, name);
             }
             Map<String, String> tags = new HashMap<>();
             while (xml.nextTag() == START_ELEMENT) {
-                Map<String, String> tag = new HashMap<>();
-                while (xml.nextTag() == START_ELEMENT) {
-                    tag.put(xml.getLocalName(), xml.getElementText());
-                }
+                Map<String, String> tag = Xml.children(xml);
                 add(tags, tag.getOrDefault("Key", ""), tag.getOrDefault("Value", ""));
             }
             return tags;

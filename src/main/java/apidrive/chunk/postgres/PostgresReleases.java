@@ -50,6 +50,7 @@ public final class PostgresReleases implements Releases {
     /** Finds the pins still in use. Each branch uses an index, except for the small {@code upload} table. */
     private static final String NEEDED = """
             SELECT content FROM apidrive.content WHERE content = ANY (?)
+             UNION ALL SELECT pin FROM apidrive.part WHERE pin = ANY (?)
              UNION ALL SELECT pin FROM apidrive.object_pin WHERE pin = ANY (?)
              UNION ALL SELECT pin FROM apidrive.upload WHERE pin = ANY (?)
              UNION ALL SELECT pin FROM apidrive.pending_release WHERE pin = ANY (?)""";
@@ -137,7 +138,7 @@ public final class PostgresReleases implements Releases {
             Array requested = pins(connection, pins);
             Set<UUID> unknown = new TreeSet<>(pins);
             unknown.removeAll(released);
-            List<UUID> needed = rows(connection, NEEDED, requested, requested, requested, requested);
+            List<UUID> needed = rows(connection, NEEDED, requested, requested, requested, requested, requested);
             needed.forEach(unknown::remove);
             Sql.run(connection, DELETE_UNKNOWN, pins(connection, needed));
             Sql.run(connection, INSERT_UNKNOWN, runningTime, pins(connection, unknown));

@@ -26,7 +26,12 @@ public final class TestS3 implements AutoCloseable {
         Document created = person.ok("POST", "/api/drive/account/credentials", "Kind", "access-key", "Name", "test");
         this.key = AwsBasicCredentials.create(created.text("User").orElseThrow(),
                 created.text("Secret").orElseThrow());
-        this.client = S3Client.builder().endpointOverride(node.uri("/s3")).region(Region.US_EAST_1)
+        this.client = clientOf(node);
+    }
+
+    /** Returns a new client with this key for any node of the network. The caller closes it. */
+    public S3Client clientOf(TestNode endpoint) {
+        return S3Client.builder().endpointOverride(endpoint.uri("/s3")).region(Region.US_EAST_1)
                 .forcePathStyle(true).credentialsProvider(StaticCredentialsProvider.create(key))
                 .overrideConfiguration(settings -> settings.retryStrategy(AwsRetryStrategy.doNotRetry())).build();
     }

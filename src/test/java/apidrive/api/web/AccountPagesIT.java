@@ -18,6 +18,7 @@ import apidrive.admin.AdminCaller;
 import apidrive.api.account.Person;
 import apidrive.api.cloudstrype.auth.FormClient;
 import apidrive.api.object.Web;
+import apidrive.api.s3.TestS3;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
+import software.amazon.awssdk.core.sync.RequestBody;
 
 /** The pages for accounts, people and links in a real browser, on a node that is closed to the public. */
 class AccountPagesIT {
@@ -70,6 +72,27 @@ class AccountPagesIT {
     void noScriptFailed() {
         assertThat(browser.consoleWarnings())
                 .allMatch(complaint -> complaint.contains("responded with a status of 4"));
+    }
+
+    @Test
+    void the_owner_sees_an_unfinished_upload_and_discards_it() {
+        String path = "backups/" + MARKUP;
+        try (TestS3 s3 = TestS3.on(node, "sam")) {
+            Person.administrator(node).ok("PUT", "/api/admin/spaces/sam", "Quota", 1_000_000);
+            s3.client().createBucket(request -> request.bucket("backups"));
+            String id = s3.client().createMultipartUpload(start -> start.bucket("backups").key(MARKUP)).uploadId();
+            s3.client().uploadPart(part -> part.bucket("backups").key(MARKUP).uploadId(id).partNumber(1),
+                    RequestBody.fromBytes(new byte[250_000]));
+        }
+        open("/account/#storage");
+        browser.type("name", "sam", Keys.TAB, Person.PASSWORD, Keys.ENTER);
+        browser.awaitText("Unfinished uploads 250");
+        browser.assertFitsAndIsAccessible("account-unfinished-uploads");
+
+        browser.click("Discard: " + path);
+        browser.click("Discard upload");
+
+        browser.awaitText("0 B of 1");
     }
 
     @Test

@@ -63,7 +63,7 @@ record StorageRoutes(FilesProtocol.Parts parts) {
     private Answer ownClouds(Call call) {
         Spaces.Usage usage = parts.spaces().usage(call.account());
         long size = usage.quota().orElseGet(() -> parts.slots().get().total() * Chunk.MAX_BYTES);
-        return call.ok(clouds(size, usage.files() + usage.versions() + usage.trash(), usage.chunks()));
+        return call.ok(clouds(size, usage.used(), usage.chunks()));
     }
 
     private Answer publicClouds(Call call) {

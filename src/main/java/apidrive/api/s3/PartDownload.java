@@ -1,0 +1,67 @@
+package apidrive.api.s3;
+
+import static apidrive.problem.Problem.MALFORMED;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import apidrive.directory.Multipart;
+import jakarta.servlet.http.HttpServletResponse;
+import org.gaul.s3proxy.S3ErrorCode;
+import org.gaul.s3proxy.S3ProxyException;
+import org.gaul.s3proxy.checksum.FlexChecksum;
+
+/** Translates {@code ?partNumber} of a multipart object, which S3Proxy refuses, into the range of that part. */
+record PartDownload(S3Request request, List<Multipart.Part> parts, int index) {
+    /** Returns empty unless the request reads a part of a multipart object. Parts are counted from 1, without gaps. */
+    static Optional<PartDownload> of(S3Storage storage, S3Call call) {
+        S3Request request = call.request();
+        if (request.parameter("partNumber").isEmpty() || !List.of("GET", "HEAD").contains(request.method())) {
+            return Optional.empty();
+        }
+        if (request.header("Range").isPresent()) {
+            throw MALFORMED.because("a request has either partNumber or Range");
+        }
+        int number = MultipartUploads.partNumber(request);
+        List<Multipart.Part> parts = storage.multiparts().partsOfObject(call.key(request.bucket(), request.key()),
+                request.parameter("versionId"), call.caller());
+        if (parts.isEmpty()) {
+            return Optional.empty();
+        }
+        if (number > parts.size()) {
+            throw new S3ProxyException(S3ErrorCode.INVALID_PART);
+        }
+        return Optional.of(new PartDownload(request, parts, number - 1));
+    }
+
+    /** Sets the headers that describe the part, and returns the request for its range. */
+    S3Request asRange(HttpServletResponse response) {
+        Multipart.Part part = parts.get(index);
+        long first = parts.stream().limit(index).mapToLong(Multipart.Part::size).sum();
+        Map<String, String> headers = new HashMap<>(request.headers());
+        if (parts.size() > 1 || part.size() > 0) {  // an empty object has no ranges
+            headers.put("range", "bytes=" + first + "-" + (first + part.size() - 1));
+        }
+        if (!headers.containsKey("if-unmodified-since")) {  // the range is wrong if the object has been replaced
+            headers.putIfAbsent("if-match",
+                    '"' + Multipart.entityTag(parts.stream().map(Multipart.Part::md5).toList()) + '"');
+        }
+        response.setHeader("x-amz-mp-parts-count", Integer.toString(parts.size()));
+        if (headers.remove("x-amz-checksum-mode") != null) {
+            part.checksum().forEach((name, value) -> response.setHeader(FlexChecksum.valueOf(name).header(), value));
+        }
+        Map<String, String> parameters = new HashMap<>(request.parameters());
+        parameters.remove("partNumber");
+        return new S3Request(request.identity(), request.method(), request.bucket(), request.key(), headers,
+                parameters, request.body());
+    }
+
+    /** Corrects the answer to HEAD, in which S3Proxy ignores the range. */
+    void setLength(HttpServletResponse response) {
+        if (response.getStatus() == HttpServletResponse.SC_OK && request.method().equals("HEAD")) {
+            response.setHeader("Content-Length", Long.toString(parts.get(index).size()));
+        }
+    }
+}

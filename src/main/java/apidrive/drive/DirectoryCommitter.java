@@ -1,0 +1,27 @@
+package apidrive.drive;
+
+import java.util.UUID;
+import java.util.function.BiFunction;
+
+import apidrive.directory.Directory;
+import apidrive.manifest.StoredObject;
+import apidrive.object.write.ObjectCommitter;
+
+/** Gives a new object a pin of the directory, and records both with {@code transaction}. */
+record DirectoryCommitter<T>(Directory directory, BiFunction<StoredObject, UUID, T> transaction)
+        implements ObjectCommitter<T> {
+    @Override
+    public UUID newPin() {
+        return directory.newPin();
+    }
+
+    @Override
+    public T commit(StoredObject object, UUID pin) {
+        return transaction.apply(object, pin);
+    }
+
+    @Override
+    public void release(UUID pin) {
+        directory.release(pin);
+    }
+}

@@ -1,0 +1,92 @@
+package apidrive.drive;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+import apidrive.batch.Bulkhead;
+import apidrive.directory.Directory;
+import apidrive.directory.Multipart;
+import apidrive.directory.Multiparts;
+import apidrive.directory.PrivateContent;
+import apidrive.directory.VersionDraft;
+import apidrive.manifest.Label;
+import apidrive.manifest.ObjectDigests;
+import apidrive.manifest.StoredObject;
+import apidrive.object.ContentEncoding;
+import apidrive.object.ContentKey;
+import apidrive.object.ObjectHasher;
+import apidrive.object.PartList;
+import apidrive.object.read.ObjectReader;
+import apidrive.object.read.OpenObject;
+import apidrive.object.write.ObjectCommitter;
+import apidrive.object.write.ObjectWriter;
+import apidrive.object.write.StorePreconditions;
+import apidrive.replication.write.WriteConcern;
+
+/** Makes one content from stored parts, without storing their bytes again. Thread-safe. */
+public final class PartJoiner {
+    /** Parts in order, with the size and hashes of all their bytes. */
+    public record Joined(Multiparts.WithParts chosen, long size, ObjectDigests digests, String md5) {
+    }
+
+    private final Directory directory;
+    private final ObjectWriter writer;
+    private final ObjectReader reader;
+    private final Bulkhead downloadLimit;
+
+    /** Reading the parts counts against {@code downloadLimit}. */
+    public PartJoiner(Directory directory, ObjectWriter writer, ObjectReader reader, Bulkhead downloadLimit) {
+        this.directory = directory;
+        this.writer = writer;
+        this.reader = reader;
+        this.downloadLimit = downloadLimit;
+    }
+
+    /**
+     * Reads the parts once, because the hashes of a file do not follow from those of its parts. {@code observer}
+     * receives the bytes. Throws TOO_LARGE, BUSY, and errors from chunk reads.
+     */
+    public Joined hash(Multiparts.WithParts chosen, Consumer<byte[]> observer) {
+        long size = chosen.parts().stream().mapToLong(Multipart.Part::size).sum();
+        writer.requireAllowed(size, StorePreconditions.NONE);
+        ObjectHasher hasher = new ObjectHasher();
+        MessageDigest md5 = ObjectHasher.newDigest("MD5");
+        Bulkhead.Permit permit = downloadLimit.acquire();
+        try (permit; OpenObject.RangeReader all = reader.openRange(objects(chosen), 0, size)) {
+            for (byte[] block = all.next(); block != null; block = all.next()) {
+                hasher.update(block);
+                md5.update(block);
+                observer.accept(block);
+            }
+        }
+        return new Joined(chosen, size, hasher.digests(), HexFormat.of().formatHex(md5.digest()));
+    }
+
+    /** Stores the list of the parts; {@code commit} then runs the transaction that makes it a file. */
+    public <T> T storeAndCommit(Joined joined, WriteConcern writeConcern, Runnable admission,
+            Function<VersionDraft, T> commit) throws IOException {
+        Multipart upload = joined.chosen().upload();
+        Multipart.Settings settings = upload.settings();
+        ContentEncoding encoding = new ContentEncoding(ContentKey.random(), ContentEncoding.Layout.PART_LIST);
+        String tag = Multipart.entityTag(joined.chosen().parts().stream().map(Multipart.Part::md5).toList());
+        PrivateContent content = new PrivateContent(encoding, joined.md5(), Optional.of(tag));
+        ObjectCommitter<T> committer = new DirectoryCommitter<>(directory, (list, pin) -> {
+            StoredObject file = new StoredObject(list.root(), joined.size(), joined.digests(), settings.label());
+            return commit.apply(new VersionDraft(pin, file, Optional.of(content), settings.metadata()));
+        });
+        Optional<Integer> copies = directory.settings(upload.key().space()).copies();
+        return writer.writeEncrypted(new ByteArrayInputStream(PartList.encode(objects(joined.chosen()))), encoding,
+                StorePreconditions.NONE, Label.NONE, copies.map(writeConcern::withDefault).orElse(writeConcern),
+                admission, committer);
+    }
+
+    private static List<PartList.Part> objects(Multiparts.WithParts chosen) {
+        return chosen.parts().stream().map(Multipart.Part::object).toList();
+    }
+}
