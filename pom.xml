@@ -771,6 +771,7 @@
           <httpConnector>
             <host>${jetty.http.host}</host>
             <port>${jetty.http.port}</port>
+            <idleTimeout>660000</idleTimeout>  <!-- longer than APIDRIVE_TRANSFER_PAUSE -->
           </httpConnector>
           <systemProperties>
             <apidrive.port>${jetty.http.port}</apidrive.port>  <!-- for the addresses that the node prints -->

@@ -52,7 +52,7 @@ COMMENT ON COLUMN apidrive.object_pin.stored_at IS 'When the object was stored';
 COMMENT ON COLUMN apidrive.object_pin.ends_at IS
     'When the node deletes the object; null: it stays until a client deletes it';
 
--- A request that writes to an upload locks it through writer and writer_until: a row lock would hold a database
+-- A request that writes to an upload claims it through writer: a row lock would hold a database
 -- connection for as long as the client sends.
 CREATE TABLE apidrive.upload (
     id           bytea       NOT NULL PRIMARY KEY CHECK (octet_length(id) = 32),
@@ -69,7 +69,6 @@ CREATE TABLE apidrive.upload (
     pin          uuid,
     uploader     text        NOT NULL,
     writer       uuid,
-    writer_until timestamptz,
     created_at   timestamptz NOT NULL,
     expires_at   timestamptz NOT NULL
 );
@@ -92,6 +91,5 @@ COMMENT ON COLUMN apidrive.upload.root IS 'Id of the root chunk of the object; n
 COMMENT ON COLUMN apidrive.upload.pin IS 'Pin of the chunks; null: the upload is complete';
 COMMENT ON COLUMN apidrive.upload.uploader IS 'Account or secret of the uploader, written like the subject of a right';
 COMMENT ON COLUMN apidrive.upload.writer IS 'Random id of the request that writes to the upload; null: none';
-COMMENT ON COLUMN apidrive.upload.writer_until IS 'When the writer''s lock expires and another request may take over';
 COMMENT ON COLUMN apidrive.upload.created_at IS 'When the upload was created';
 COMMENT ON COLUMN apidrive.upload.expires_at IS 'When the upload is deleted; postponed whenever more bytes arrive';

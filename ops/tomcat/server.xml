@@ -12,16 +12,16 @@
   <Service name="Catalina">
     <!-- For use behind nginx. Without a proxy, set the address to listen on.
          keepAliveTimeout: a proxy must close idle connections sooner than these 20 s; ops/nginx does after 15 s.
-         maxSwallowSize: Tomcat reads up to 2 MiB of a refused body, so that the client sees the answer.
+         connectionTimeout: also ends a paused transfer, so keep it longer than APIDRIVE_TRANSFER_PAUSE.
          bindOnInit: the port opens only when the WAR is ready; until then nginx uses another WAR.
          maxHttp...HeaderSize, maxHeaderCount: room for a long path and all metadata of a file, percent-encoded.
          encodedSolidusHandling: file paths may contain %2F for a slash.
          continueResponseTiming: a client that expects 100-continue is refused before it sends its file. -->
     <Connector port="8080" address="127.0.0.1" protocol="org.apache.coyote.http11.Http11NioProtocol"
                maxHttpRequestHeaderSize="32768" maxHttpResponseHeaderSize="40960" maxHeaderCount="1100"
-               maxThreads="200" minSpareThreads="8" bindOnInit="false" acceptCount="200" maxConnections="8192"
-               connectionTimeout="20000" keepAliveTimeout="20000" maxKeepAliveRequests="-1" continueResponseTiming="onRead"
-               maxSwallowSize="2097152" URIEncoding="UTF-8" rejectIllegalHeader="true" encodedSolidusHandling="passthrough"/>
+               maxThreads="200" minSpareThreads="8" bindOnInit="false" acceptCount="1024" maxConnections="8192"
+               connectionTimeout="660000" keepAliveTimeout="20000" maxKeepAliveRequests="-1" continueResponseTiming="onRead"
+               URIEncoding="UTF-8" rejectIllegalHeader="true" encodedSolidusHandling="passthrough"/>
     <Engine name="Catalina" defaultHost="localhost">
       <!-- The WAR is deployed once, at startup. -->
       <Host name="localhost" appBase="webapps" unpackWARs="true" autoDeploy="false" deployOnStartup="true">

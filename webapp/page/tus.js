@@ -125,7 +125,7 @@ function parseResponse(request, url, isPart) {
   if (status === 409) {
     throw new TransientError('the connection broke', 0);
   }
-  if (status === 423 || status === 429 || status >= 500) {
+  if ([408, 423, 429].includes(status) || status >= 500) {
     throw new TransientError(reason, retryAfter(request));
   }
   throw new Failure(`The server refused the file: ${reason}`);

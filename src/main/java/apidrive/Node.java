@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
 
 import apidrive.api.auth.AccessFilter;
 import apidrive.api.auth.CorsFilter;
+import apidrive.api.connection.SlowClientFilter;
 import apidrive.api.drive.ApiPathFilter;
 import apidrive.api.drive.BatchResource;
 import apidrive.api.drive.HealthResource;
@@ -31,7 +32,6 @@ import apidrive.api.http.ApiServlet;
 import apidrive.api.http.ContentNegotiation;
 import apidrive.api.http.DocumentWriter;
 import apidrive.api.http.ProblemMapper;
-import apidrive.api.http.RequestDrainer;
 import apidrive.api.route.ExactPathFilter;
 import apidrive.api.route.ProtocolFilter;
 import apidrive.api.web.PageFilter;
@@ -186,7 +186,7 @@ public final class Node implements AutoCloseable {
     private Set<Object> createResources(NodeLoad load, Readiness readiness) {
         NodeConfig.Network settings = context.config().network();
         Set<Object> all = new LinkedHashSet<>(List.of(
-                new ContentNegotiation(), new ProblemMapper(), new DocumentWriter(), new RequestDrainer(),
+                new ContentNegotiation(), new ProblemMapper(), new DocumentWriter(),
                 traffic.rateLimit(), traffic.metrics(),
                 new BatchResource(replication.chunks(), traffic.rateLimit()),
                 new NodeResource(chunks.service(), load, traffic.metrics(), context.metrics()),
@@ -212,6 +212,7 @@ public final class Node implements AutoCloseable {
 
     private List<Filter> createFilters() {
         List<Filter> all = new ArrayList<>();
+        all.add(new SlowClientFilter(context.config(), traffic.addresses()));
         all.add(new AbortedResponseFilter());
         all.add(new ExactPathFilter());
         all.add(access.forwardedVerifier());

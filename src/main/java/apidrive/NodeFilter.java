@@ -17,7 +17,6 @@ import apidrive.api.http.ProblemAnswers;
 import apidrive.api.http.RequestPath;
 import apidrive.api.web.PageFilter;
 import apidrive.wire.Format;
-import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.FilterConfig;
@@ -43,7 +42,6 @@ final class NodeFilter implements Filter {
     private Node node;
     private volatile String reason = "the node has not started yet; it may wait for its database";
     private volatile List<Filter> all;
-    private volatile List<Filter> routes;
 
     /** Lets requests reach the node from now on. */
     synchronized void open(Node started) throws ServletException {
@@ -70,11 +68,11 @@ final class NodeFilter implements Filter {
     @Override
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain rest)
             throws IOException, ServletException {
-        List<Filter> filters = request.getDispatcherType() == DispatcherType.FORWARD ? routes : all;
+        List<Filter> filters = all;
         if (filters == null) {
             answerWithoutNode((HttpServletRequest) request, (HttpServletResponse) response);
         } else {
-            new Chain(filters.iterator(), rest).doFilter(request, response);
+            new Chain(filters.iterator()).doFilter(request, response);
         }
     }
 
@@ -90,15 +88,13 @@ final class NodeFilter implements Filter {
         }
         DriveApplication application = new DriveApplication(node.resources(), PageFilter.folders());
         ServletContainer resources = new ServletContainer(application);
-        List<Filter> last = List.of(new Servlets(node.servlets()), new PlainTypeFilter(), resources);
         List<Filter> filters = new ArrayList<>(node.filters());
-        filters.addAll(last);
+        filters.addAll(List.of(new Servlets(node.servlets()), new PlainTypeFilter(), resources));
         for (Filter filter : filters) {
             filter.init(config);
         }
         parts.addAll(node.servlets());
         parts.addAll(application.getInstances());
-        routes = last;
         all = filters;
     }
 
@@ -112,14 +108,14 @@ final class NodeFilter implements Filter {
         }
     }
 
-    /** Runs the remaining filters of the node, then those of the container. */
-    private record Chain(Iterator<Filter> remaining, FilterChain rest) implements FilterChain {
+    /** Runs the remaining filters of the node. The container's own chain is not valid on other threads. */
+    private record Chain(Iterator<Filter> remaining) implements FilterChain {
         @Override
         public void doFilter(ServletRequest request, ServletResponse response) throws IOException, ServletException {
             if (remaining.hasNext()) {
                 remaining.next().doFilter(request, response, this);
             } else {
-                rest.doFilter(request, response);
+                ((HttpServletResponse) response).sendError(HttpServletResponse.SC_NOT_FOUND);
             }
         }
     }

@@ -81,7 +81,7 @@ public final class NodeListener implements ServletContextListener {
         }
         FilterRegistration.Dynamic registration = context.addFilter("node", filter);
         registration.setAsyncSupported(true);
-        registration.addMappingForUrlPatterns(EnumSet.of(DispatcherType.REQUEST, DispatcherType.FORWARD), false, "/*");
+        registration.addMappingForUrlPatterns(EnumSet.of(DispatcherType.REQUEST), false, "/*");
     }
 
     @Override

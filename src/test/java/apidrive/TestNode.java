@@ -108,6 +108,7 @@ public final class TestNode implements AutoCloseable {
         ServerConnector connector = new ServerConnector(server, new HttpConnectionFactory(http));
         connector.setHost("127.0.0.1");
         connector.setPort(port);
+        connector.setAcceptQueueSize(1024);
         server.addConnector(connector);
     }
 

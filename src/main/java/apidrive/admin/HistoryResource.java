@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 @AdminOnly
 public final class HistoryResource {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryResource.class);
-    private static final int MAX_STREAMS = 16;  // each holds a thread of the container
+    private static final int MAX_STREAMS = 16;  // each holds a thread
     private static final Duration MAX_DURATION = Duration.ofMinutes(5);  // then the browser must authenticate again
     private static final Duration HEARTBEAT = Duration.ofSeconds(15);
 

@@ -3,48 +3,51 @@ package apidrive.batch;
 import static apidrive.problem.Problem.BUSY;
 
 import java.time.Duration;
-import java.util.concurrent.Semaphore;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /** A semaphore with a bounded queue: some calls run, some wait, and all others fail with BUSY at once. Thread-safe. */
 public final class Bulkhead {
+    /** The length of the queue of a bulkhead for transfers. Each waiting transfer occupies a thread. */
+    public static final int WAITING_TRANSFERS = 128;
+
     private static final Duration MAX_WAIT = Duration.ofSeconds(10);
     private static final Duration DATABASE_RETRY = Duration.ofSeconds(1);
     private static final Duration TRANSFER_RETRY = Duration.ofSeconds(5);
 
     /** The permission for one call to run. */
     public final class Permit implements AutoCloseable {
-        private final AtomicBoolean isReleased = new AtomicBoolean();
+        private final FairQueue.Ticket ticket;
 
-        private Permit() {
+        private Permit(FairQueue.Ticket ticket) {
+            this.ticket = ticket;
         }
 
         /** Releases the permit; does nothing the second time. */
         @Override
         public void close() {
-            if (!isReleased.getAndSet(true)) {
-                permits.release();
-            }
+            ticket.release();
         }
     }
 
-    private final int maxRunning;
-    private final int maxWaiting;
+    private final FairQueue queue;
+    private final boolean isForTransfers;
     private final String busyDetail;
     private final Duration retryAfter;
-    private final Semaphore permits;
-    private final AtomicInteger waiting = new AtomicInteger();
 
     /** Creates a bulkhead that refuses calls with this text and Retry-After. */
     public Bulkhead(int maxRunning, int maxWaiting, String busyDetail, Duration retryAfter) {
-        this.maxRunning = maxRunning;
-        this.maxWaiting = maxWaiting;
+        this(new FairQueue(maxRunning, maxWaiting), false, busyDetail, retryAfter);
+    }
+
+    private Bulkhead(FairQueue queue, boolean isForTransfers, String busyDetail, Duration retryAfter) {
+        this.queue = queue;
+        this.isForTransfers = isForTransfers;
         this.busyDetail = busyDetail;
         this.retryAfter = retryAfter;
-        this.permits = new Semaphore(maxRunning);
     }
 
     /** Creates a bulkhead for short calls to the database. */
@@ -53,21 +56,25 @@ public final class Bulkhead {
     }
 
     /**
-     * Creates a bulkhead without a queue for transfers, each of which occupies a thread until its client has finished.
+     * Creates a bulkhead for transfers, whose duration depends on their {@link Client}. Each address has a share, and
+     * slow clients give way to waiting ones: see {@link FairQueue}.
      *
      * @param transfers what error messages call them, such as "uploads"
      */
     public Bulkhead(String transfers, int maxRunning) {
-        this(maxRunning, 0, "this node serves at most " + maxRunning + " " + transfers + " at the same time",
-                TRANSFER_RETRY);
+        this(new FairQueue(maxRunning, WAITING_TRANSFERS), true,
+                "this node serves at most " + maxRunning + " " + transfers + " at the same time", TRANSFER_RETRY);
     }
 
-    /** Returns a permit, which the caller must close. Throws BUSY if the queue is full, or after 10 s in it. */
+    /** Returns a permit, which the caller must close. Throws BUSY if the queue is full, or the wait is too long. */
     public Permit acquire() {
-        if (!permits.tryAcquire()) {
-            await();
+        Optional<Client> client = isForTransfers ? Client.current() : Optional.empty();
+        FairQueue.Ticket ticket = queue.enter(client);
+        if (!await(ticket, client.map(Client::maxWait).orElse(MAX_WAIT))) {
+            ticket.release();
+            throw BUSY.because(busyDetail, retryAfter);
         }
-        return new Permit();
+        return new Permit(ticket);
     }
 
     /** Runs {@code work} with a permit. Throws like {@link #acquire}. */
@@ -80,25 +87,27 @@ public final class Bulkhead {
 
     /** Returns how many permits are in use. */
     public int running() {
-        return maxRunning - permits.availablePermits();
+        return queue.running();
     }
 
     /** Returns how many calls are waiting. */
     public int waiting() {
-        return waiting.get();
+        return queue.waiting();
     }
 
-    private void await() {
-        try {
-            boolean isQueueFull = waiting.incrementAndGet() > maxWaiting;
-            if (isQueueFull || !permits.tryAcquire(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw BUSY.because(busyDetail, retryAfter);
+    private boolean await(FairQueue.Ticket ticket, Duration maxWait) {
+        long start = System.nanoTime();
+        while (System.nanoTime() - start < maxWait.toNanos()) {
+            try {
+                return ticket.admitted().get(FairQueue.CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+            } catch (TimeoutException | ExecutionException e) {
+                queue.evictSlowClients();
+            } catch (InterruptedException e) {
+                ticket.release();
+                Thread.currentThread().interrupt();
+                throw BUSY.because("the node is stopping", retryAfter, e);
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw BUSY.because("the node is stopping", retryAfter, e);
-        } finally {
-            waiting.decrementAndGet();
         }
+        return ticket.admitted().getNow(false);
     }
 }

@@ -106,7 +106,10 @@ final class ConfigReader {
 
     private NodeConfig.Clients clients() {
         return new NodeConfig.Clients(number(RATE_CHUNKS, 0, Long.MAX_VALUE),
-                duration(RATE_PERIOD, Duration.ofSeconds(1), Duration.ofDays(366)), ranges(TRUSTED_PROXIES));
+                duration(RATE_PERIOD, Duration.ofSeconds(1), Duration.ofDays(366)), ranges(TRUSTED_PROXIES),
+                new NodeConfig.Transfers(duration(TRANSFER_PAUSE, Duration.ofSeconds(1), Duration.ofDays(1)),
+                        number(TRANSFER_RATE, 1, Integer.MAX_VALUE),
+                        duration(TRANSFER_WAIT, Duration.ZERO, Duration.ofHours(1))));
     }
 
     private NodeConfig.Access access() {

@@ -50,7 +50,17 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
      * @param rateChunks     chunks that an address may store per {@code ratePeriod}; 0 for no limit
      * @param trustedProxies proxies whose X-Forwarded-For is trusted
      */
-    public record Clients(long rateChunks, Duration ratePeriod, List<AddressRange> trustedProxies) {
+    public record Clients(long rateChunks, Duration ratePeriod, List<AddressRange> trustedProxies,
+            Transfers transfers) {
+    }
+
+    /**
+     * The limits for slow clients.
+     *
+     * @param minBytesPerSecond applies only while other requests wait
+     * @param maxWait           for a free place
+     */
+    public record Transfers(Duration maxPause, long minBytesPerSecond, Duration maxWait) {
     }
 
     /** An external database and its roles. {@code owner} equals {@code runner} if only one role is set. */

@@ -50,9 +50,9 @@ public enum Setting {
     OBJECT_BYTES("1024GiB", "Maximum size of a file or object, 64KiB to 1 PiB"),
     READ_AHEAD("16", "Chunks that a download fetches in advance, 2 to 256"),
     UPLOADS("32", "Concurrent uploads of files and objects, 1 to 10000; each uses a server thread and up to 3 MiB of "
-            + "heap; further requests get 503"),
+            + "heap; further requests wait"),
     DOWNLOADS("64", "Concurrent downloads of files and objects, 1 to 10000; each uses a server thread; further "
-            + "requests get 503"),
+            + "requests wait"),
     UPLOAD_LIFETIME("P1D", "How long a resumable upload is kept after its last request, PT1S to P366D"),
     PROTOCOLS("dav,s3,sos,dtfc,hifadhi,cloudstrype",
             "Protocols of other systems on all ports except those in PORT_PROTOCOLS, "
@@ -100,6 +100,12 @@ public enum Setting {
     RATE_CHUNKS("1000000", "Chunks that one address (IPv6: one /64) may store in a period, 0 for no limit"),
     RATE_PERIOD("P1D", "Period of RATE_CHUNKS, PT1S to P366D"),
     TRUSTED_PROXIES("", "Addresses or CIDR ranges of proxies, comma-separated; only their X-Forwarded-For is trusted"),
+    TRANSFER_PAUSE("PT10M", "How long a client may pause in an upload or download, PT1S to P1D; "
+            + "the timeouts of Tomcat, Jetty and a proxy must be longer"),
+    TRANSFER_RATE("8192", "Bytes per second below which a transfer gives way "
+            + "to requests that wait for its place"),
+    TRANSFER_WAIT("PT1M", "How long an upload or download waits for a free place "
+            + "before it gets 503, PT0S to PT1H"),
     NETWORK("default", "Name of the network: 1 to 64 letters, digits, . _ -; nodes of other networks "
             + "are refused"),
     NETWORK_KEY_FILE("", "File with the key that all nodes of a closed network share, 16 to 4096 bytes; empty: the "

@@ -83,7 +83,7 @@ public final class Settings {
                     Origin.DEFAULT);
             int requests = count(environment, "WORKERS") * count(environment, "THREADS");
             for (Setting limit : List.of(Setting.UPLOADS, Setting.DOWNLOADS)) {
-                // Hifadhi queues excess requests but a node refuses them, so only ever raise the limit.
+                // Hifadhi queues excess requests longer than a node does, so only ever raise the limit.
                 if (requests > Integer.parseInt(text(limit))) {
                     put(limit, Integer.toString(requests), Origin.ENVIRONMENT);
                 }

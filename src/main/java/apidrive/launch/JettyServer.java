@@ -4,12 +4,13 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
 import org.eclipse.jetty.ee10.webapp.WebAppContext;
-import org.eclipse.jetty.io.ArrayByteBufferPool;
 import org.eclipse.jetty.http.UriCompliance;
+import org.eclipse.jetty.io.ArrayByteBufferPool;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Server;
@@ -25,6 +26,9 @@ final class JettyServer {
     private static final int THREADS = 200;
     private static final int IDLE_THREADS = 8;
     private static final int THREAD_IDLE_MILLIS = 30_000;
+    /** Applies only during a request. Longer than any APIDRIVE_TRANSFER_PAUSE, which the node enforces itself. */
+    private static final long REQUEST_IDLE_MILLIS = Duration.ofHours(25).toMillis();
+    private static final int ACCEPT_QUEUE = 1024;  // a connection that does not fit is delayed by a second
     private static final int INPUT_BYTES = 72 * 1024;  // a request with a chunk fits into one read
     private static final int OUTPUT_BYTES = 96 * 1024;  // a response with a chunk fits into one write
     private static final int REQUEST_HEADER_BYTES = 32 * 1024;  // a long path and all metadata, percent-encoded
@@ -51,6 +55,7 @@ final class JettyServer {
         HttpConfiguration http = new HttpConfiguration();
         http.setSendServerVersion(false);
         http.setHeaderCacheCaseSensitive(true);  // otherwise Jetty changes "charset=utf-8", which S3 clients sign
+        http.setIdleTimeout(REQUEST_IDLE_MILLIS);
         http.setOutputBufferSize(OUTPUT_BYTES);
         http.setRequestHeaderSize(REQUEST_HEADER_BYTES);
         http.setMaxResponseHeaderSize(RESPONSE_HEADER_BYTES);
@@ -74,6 +79,7 @@ final class JettyServer {
         ServerConnector added = new ServerConnector(server, connections);
         added.setHost(host);
         added.setPort(port);
+        added.setAcceptQueueSize(ACCEPT_QUEUE);
         server.addConnector(added);
         return added;
     }

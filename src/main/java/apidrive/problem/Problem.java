@@ -34,6 +34,7 @@ public enum Problem {
     LINK_NOT_FOUND(404, "No such link"),
     METHOD_NOT_ALLOWED(405, "Method not allowed"),
     NOT_ACCEPTABLE(406, "No acceptable representation"),
+    REQUEST_TIMEOUT(408, "The client is too slow"),
     /** Different bytes are already stored under this id. */
     ID_TAKEN(409, "The id belongs to other bytes"),
     FILE_EXISTS(409, "A file or folder of this name exists"),

@@ -9,6 +9,7 @@ import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
 import jakarta.servlet.http.HttpServletResponse;
 
 /**
@@ -28,7 +29,7 @@ public final class ApiPathFilter extends HttpFilter {
         if (path.equals(normalized)) {
             chain.doFilter(request, response);
         } else {
-            request.getRequestDispatcher(normalized).forward(request, response);
+            chain.doFilter(new NormalizedRequest(request, normalized), response);
         }
     }
 
@@ -38,5 +39,31 @@ public final class ApiPathFilter extends HttpFilter {
         }
         String lower = path.toLowerCase(Locale.ROOT);
         return lower.endsWith("/") ? lower.substring(0, lower.length() - 1) : lower;
+    }
+
+    /** A request with another path. */
+    private static final class NormalizedRequest extends HttpServletRequestWrapper {
+        private final String path;
+
+        NormalizedRequest(HttpServletRequest request, String path) {
+            super(request);
+            this.path = path;
+        }
+
+        @Override
+        public String getServletPath() {
+            return path;
+        }
+
+        @Override
+        public String getRequestURI() {
+            return getContextPath() + path.replace("{", "%7B").replace("}", "%7D");
+        }
+
+        @Override
+        public StringBuffer getRequestURL() {
+            StringBuffer url = super.getRequestURL();
+            return url.replace(url.length() - super.getRequestURI().length(), url.length(), getRequestURI());
+        }
     }
 }

@@ -56,7 +56,8 @@ final class MediaMetadata {
             "org.apache.xmpbox.XMPMetadata", "org.apache.commons.io.IOUtils", "org.apache.commons.logging.Log",
             "org.slf4j.Logger");
 
-    private final Bulkhead probeLimit = new Bulkhead("media probes", MAX_PROCESSES);
+    private final Bulkhead probeLimit = new Bulkhead(MAX_PROCESSES, 0, "too many media probes are running",
+            Duration.ofSeconds(5));
     private final Cache<ChunkId, Optional<Map<String, Object>>> cache =
             Caffeine.newBuilder().maximumSize(MAX_CACHED_FILES).executor(Runnable::run).build();
 

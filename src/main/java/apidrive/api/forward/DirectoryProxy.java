@@ -61,7 +61,9 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
     private static final Set<String> SLOW_METHODS = Set.of("COPY", "MOVE");
     private static final Set<String> WITH_BODY = Set.of("PUT", "POST", "PROPFIND", "PROPPATCH", "LOCK", "MKCOL");
     private static final Duration RETRY = Duration.ofSeconds(5);
-    private static final int MAX_CONNECTIONS = 100;  // half of a container's threads, in case the directory hangs
+    private static final int MAX_FORWARDED = 100;
+    private static final int MAX_LOOKUPS = 100;  // half of a container's threads, in case the directory hangs
+    private static final int MAX_CONNECTIONS = MAX_FORWARDED + MAX_LOOKUPS;
     private static final int MAX_SESSION_BYTES = 4_096;
     /** Header fields that belong to one connection, or that the HTTP client or the container writes. */
     private static final Set<String> NOT_FORWARDED = Set.of("connection", "date", "expect", "host", "keep-alive",
@@ -70,7 +72,8 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
     private final Supplier<URI> url;
     private final Function<HttpServletRequest, Forwarded> forwarded;
     private final JwtSigner signer;
-    private final Bulkhead connectionLimit = new Bulkhead("forwarded requests", MAX_CONNECTIONS);
+    private final Bulkhead connectionLimit = new Bulkhead("forwarded requests", MAX_FORWARDED);
+    private final Bulkhead lookupLimit = new Bulkhead(MAX_LOOKUPS, 0, "too many sessions are being checked", RETRY);
     private final CloseableHttpClient http = HttpClients.custom().disableAutomaticRetries().disableRedirectHandling()
             .disableContentCompression().disableCookieManagement().disableDefaultUserAgent()
             .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create().useSystemProperties()
@@ -95,7 +98,7 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
     public Optional<Identity> find(HttpServletRequest request) {
         HttpUriRequestBase sent = prepare(request, "GET", "/api/drive/session");
         copyFields(request, sent, List.of("Authorization", "Cookie"));
-        Bulkhead.Permit permit = connectionLimit.acquire();
+        Bulkhead.Permit permit = lookupLimit.acquire();
         try (permit; ClassicHttpResponse answer = http.executeOpen(null, sent, null)) {
             if (List.of(Problem.UNAUTHENTICATED.status(), Problem.LOCKED_OUT.status()).contains(answer.getCode())) {
                 return Optional.empty();
@@ -197,6 +200,9 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
                     default -> field.getValue();
                 });
             }
+        }
+        if (request.getMethod().equals("HEAD") && received.containsHeader("Connection")) {
+            answer.with("Connection", received.getFirstHeader("Connection").getValue());  // SOS closes after HEAD
         }
         HttpEntity body = received.getEntity();
         return body == null ? answer

@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import apidrive.api.auth.AccessFilter;
 import apidrive.api.http.Answer;
 import apidrive.api.http.ProblemAnswers;
-import apidrive.api.http.RequestDrainer;
 import apidrive.api.http.RequestMetrics;
 import apidrive.api.http.RequestPath;
 import jakarta.servlet.Filter;
@@ -40,11 +39,7 @@ public record ForwardingFilter(DirectoryProxy proxy, RequestMetrics requestMetri
 
     private Answer forward(HttpServletRequest request) {
         try {
-            Answer answer = proxy.forward(request, "", Map.of());
-            if (answer.status() >= HttpServletResponse.SC_BAD_REQUEST) {
-                RequestDrainer.drain(request);
-            }
-            return answer;
+            return proxy.forward(request, "", Map.of());
         } catch (RuntimeException e) {
             return ProblemAnswers.refusal(e, request);
         }

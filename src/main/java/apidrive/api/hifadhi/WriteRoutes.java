@@ -13,7 +13,6 @@ import java.util.function.Supplier;
 import apidrive.api.form.Form;
 import apidrive.api.hifadhi.ShardClient.Message;
 import apidrive.api.http.Answer;
-import apidrive.api.http.RequestDrainer;
 import apidrive.directory.HifadhiInstances.Instance;
 import apidrive.directory.HifadhiSpace;
 import apidrive.directory.WrittenVersion;
@@ -62,7 +61,6 @@ record WriteRoutes(LocalFiles files, FileCache cache, Shard shard, Supplier<Capa
         if (request.query(REDIRECTED).isPresent()) {
             return Optional.empty();
         }
-        RequestDrainer.drain(request.http());
         return shard.others().stream()
                 .filter(other -> other.isHealthy() && InstanceStatistics.freeBytes(other.figures()) > size)
                 .max(Comparator.comparingDouble(other -> InstanceStatistics.freeBytes(other.figures())))

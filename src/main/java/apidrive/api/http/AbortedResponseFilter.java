@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Closes the connection if an answer ends before its Content-Length. Jetty does this itself. Tomcat keeps the
- * connection open unless a filter throws, so the client would hang, or read the next answer as the rest of this one.
+ * Closes the connection if an answer ends before its Content-Length. Unless a filter throws, the connection
+ * may stay open, so the client would hang, or read the next answer as the rest of this one.
  * The resource cannot throw instead, because its problem document would be written into the body.
  */
 public final class AbortedResponseFilter extends HttpFilter {

@@ -61,7 +61,6 @@ public abstract class ApiServlet extends HttpServlet {
                 throw ProblemAnswers.wrongMethod(request, list(allowed));
             }
         } catch (Exception | Error e) {
-            RequestDrainer.drain(request);
             answer = ProblemAnswers.of(e, request);
         }
         StoreRateLimit.fields(request).forEach(answer::with);

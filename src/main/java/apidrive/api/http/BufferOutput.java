@@ -13,7 +13,7 @@ import jakarta.servlet.ServletOutputStream;
  * streams of Jetty and Tomcat accept a buffer, as all do from Servlet 6.1. The method is looked up in the stream's
  * runtime class, because a container may hide its classes from a WAR. Other streams get an array.
  */
-final class BufferOutput {
+public final class BufferOutput {
     private static final String WRITE = "write";
     private static final MethodType DECLARED_TYPE = MethodType.methodType(void.class, ByteBuffer.class);
     private static final MethodType CALL_TYPE =
@@ -24,11 +24,20 @@ final class BufferOutput {
     private record WriteMethod(Class<?> stream, MethodHandle write) {
     }
 
+    /** A stream that keeps a buffer until it is sent, instead of copying it. */
+    public interface Queue {
+        void add(ByteBuffer bytes);
+    }
+
     private BufferOutput() {
     }
 
-    /** Writes from the buffer's first byte up to its limit. */
-    static void write(ByteBuffer bytes, ServletOutputStream out) throws IOException {
+    /** Writes from the buffer's first byte up to its limit. The bytes must not change afterwards. */
+    public static void write(ByteBuffer bytes, ServletOutputStream out) throws IOException {
+        if (out instanceof Queue queue) {
+            queue.add(bytes);
+            return;
+        }
         if (bytes.hasArray()) {
             out.write(bytes.array(), bytes.arrayOffset(), bytes.limit());
             return;

@@ -74,7 +74,6 @@ public final class ProblemAnswers {
     /** Answers a request that a filter refuses, before a route has read its body. */
     public static Answer refusal(RuntimeException thrown, HttpServletRequest request) {
         ContentNegotiation.negotiate(request);
-        RequestDrainer.drain(request);
         return of(thrown, request);
     }
 

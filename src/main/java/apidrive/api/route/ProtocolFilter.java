@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
 
 import apidrive.api.auth.Authenticator;
 import apidrive.api.http.Answer;
-import apidrive.api.http.RequestDrainer;
 import apidrive.api.http.RequestMetrics;
 import apidrive.api.http.RequestPath;
 import apidrive.api.http.StoreRateLimit;
@@ -105,8 +104,9 @@ public final class ProtocolFilter extends HttpFilter {
     private void answer(Route route, HttpServletRequest request, HttpServletResponse response) throws IOException {
         requestMetrics.answer(request, response, () -> {
             Answer answer = dispatch(route, request);
-            if (answer.status() >= HttpServletResponse.SC_BAD_REQUEST) {
-                RequestDrainer.drain(request);
+            if (request.getMethod().equals("HEAD") && route.protocol().name() == ProtocolName.DTFC) {
+                // As dtfc does. Its scripts use "curl -X HEAD", which waits for a body of the announced length.
+                answer.without("Content-Length").with("Connection", "close");
             }
             StoreRateLimit.fields(request).forEach(answer::with);
             return answer;

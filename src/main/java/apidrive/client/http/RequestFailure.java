@@ -21,7 +21,7 @@ public record RequestFailure(Kind kind, String message, Optional<Duration> retry
     public enum Kind {
         /** The server does not have the chunk. */
         ABSENT,
-        /** The server is overloaded: 429, 503. */
+        /** The server is overloaded: 429, 503, or 408 for a transfer that had to give way. */
         BUSY,
         /** The server lacks the chunk, and a peer that may have it is unreachable: 503 with CHUNK_UNAVAILABLE. */
         CHUNK_UNAVAILABLE,
@@ -47,7 +47,7 @@ public record RequestFailure(Kind kind, String message, Optional<Duration> retry
     public static RequestFailure of(ServerResponse answer) {
         Kind kind = switch (answer.status()) {
             case 404, 410 -> Kind.ABSENT;
-            case 429 -> Kind.BUSY;
+            case 408, 429 -> Kind.BUSY;
             case 503 -> answer.problem().filter(Problem.CHUNK_UNAVAILABLE::equals).isPresent() ? Kind.CHUNK_UNAVAILABLE
                     : Kind.BUSY;
             case 507 -> Kind.FULL;

@@ -35,8 +35,6 @@ import com.github.benmanes.caffeine.cache.Cache;
 
 /** One request that appends bytes to an upload. */
 public final class UploadAppend {
-    /** How long an upload's lock lasts unless it is extended; longer than the servlet container's read timeout. */
-    static final Duration LOCK_TIME = Duration.ofMinutes(1);
     private static final long CHECKPOINT_BYTES = 16 << 20;  // the most that a crash can lose
     private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(10);
 
@@ -106,7 +104,7 @@ public final class UploadAppend {
                 if (savesProgress) {
                     save(chunker, hash);
                 } else {
-                    extendLock(chunker.bytes());
+                    checkClaim(chunker.bytes());
                 }
             }
         }
@@ -123,15 +121,15 @@ public final class UploadAppend {
     private Upload save(ObjectChunker chunker, ObjectHasher hash) {
         ObjectChunker.State state = chunker.state();
         Upload upload = upload(chunker.bytes());
-        table.save(claim, upload, state, clock.instant().plus(LOCK_TIME));
+        table.save(claim, upload, state);
         hashes.put(claim.id(), hash.copy());
         savedAt = clock.instant();
         savedBytes = chunker.bytes();
         return upload;
     }
 
-    private void extendLock(long bytes) {
-        table.extendLock(claim, clock.instant().plus(LOCK_TIME));
+    private void checkClaim(long bytes) {
+        table.requireCurrent(claim);
         savedAt = clock.instant();
         savedBytes = bytes;
     }
@@ -167,7 +165,7 @@ public final class UploadAppend {
                 hash.update(next.data());
                 if (isDue(savedBytes)) {
                     hashes.put(claim.id(), hash.copy());
-                    extendLock(savedBytes);
+                    checkClaim(savedBytes);
                 }
             }
         }

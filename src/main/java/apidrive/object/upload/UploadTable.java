@@ -29,9 +29,9 @@ import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 
 /**
- * The table of uploads. A request takes a time-limited lock on an upload by writing a random id to its row; a row lock
- * would tie up a database connection for the whole transfer. If the lock expires and another request acquires it,
- * further writes by the first request fail.
+ * The table of uploads. A request claims an upload by writing a random id to its row; a row lock would tie up a
+ * database connection for the whole transfer. The newest claim wins, because the connection of an older request may be
+ * dead. Further writes by the older request fail.
  */
 final class UploadTable {
     private static final Duration RETRY = Duration.ofSeconds(2);
@@ -43,23 +43,20 @@ final class UploadTable {
                 created_at, expires_at, pin, uploader)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
     private static final String FIND = "SELECT " + COLUMNS + " FROM apidrive.upload WHERE id = ? AND expires_at > ?";
-    private static final String LOCK = "SELECT " + COLUMNS
-            + ", writer IS NOT NULL AND writer_until > ? FROM apidrive.upload "
-            + "WHERE id = ? AND expires_at > ? FOR UPDATE";
-    private static final String CLAIM = "UPDATE apidrive.upload SET writer = ?, writer_until = ? WHERE id = ?";
-    private static final String EXTEND_LOCK =
-            "UPDATE apidrive.upload SET writer_until = ? WHERE id = ? AND writer = ?";
+    private static final String LOCK = FIND + " FOR UPDATE";
+    private static final String CLAIM = "UPDATE apidrive.upload SET writer = ? WHERE id = ?";
+    private static final String IS_CLAIMED = "SELECT 1 FROM apidrive.upload WHERE id = ? AND writer = ?";
     private static final String SAVE = """
             UPDATE apidrive.upload
-               SET length = ?, received = ?, tree = ?, tail = ?, expires_at = ?, writer_until = ?
+               SET length = ?, received = ?, tree = ?, tail = ?, expires_at = ?
              WHERE id = ? AND writer = ?""";
     private static final String FINISH = """
             UPDATE apidrive.upload
                SET length = ?, received = ?, tree = '', tail = '', root = ?, expires_at = ?,
-                   writer = NULL, writer_until = NULL, pin = NULL
+                   writer = NULL, pin = NULL
              WHERE id = ? AND writer = ?""";
     private static final String RELEASE =
-            "UPDATE apidrive.upload SET writer = NULL, writer_until = NULL WHERE id = ? AND writer = ?";
+            "UPDATE apidrive.upload SET writer = NULL WHERE id = ? AND writer = ?";
     private static final String DELETE = "DELETE FROM apidrive.upload %s RETURNING pin";
     private static final String DELETE_ONE = DELETE.formatted("WHERE id = ? AND expires_at > ?");
     private static final String DELETE_OWN = DELETE.formatted("WHERE id = ? AND writer = ?");
@@ -102,8 +99,8 @@ final class UploadTable {
                 .orElseThrow(UploadTable::unknown).upload();
     }
 
-    /** Locks an upload. Throws UPLOAD_NOT_FOUND, UPLOAD_LOCKED, or OFFSET_MISMATCH if it is not at {@code offset}. */
-    Claim claim(Digest id, long offset, Instant now, Instant until) {
+    /** Takes over an upload. Throws UPLOAD_NOT_FOUND, or OFFSET_MISMATCH if it is not at {@code offset}. */
+    Claim claim(Digest id, long offset, Instant now) {
         UUID writer = UUID.randomUUID();
         return database.inTransaction(connection -> {
             Row row = lock(connection, id, now);
@@ -111,26 +108,27 @@ final class UploadTable {
                 throw OFFSET_MISMATCH.because("the upload has " + row.upload().received() + " bytes, not " + offset)
                         .with("Upload-Offset", Long.toString(row.upload().received()));
             }
-            Sql.run(connection, CLAIM, writer, until, id.bytes());
+            Sql.run(connection, CLAIM, writer, id.bytes());
             return new Claim(id, writer, row);
         });
     }
 
-    /** Extends the lock. Throws UPLOAD_LOCKED if another request has locked the upload, or it was deleted. */
-    void extendLock(Claim claim, Instant until) {
+    /** Throws UPLOAD_LOCKED if another request has claimed the upload, or it was deleted. */
+    void requireCurrent(Claim claim) {
         require(database.autocommit(connection ->
-                Sql.run(connection, EXTEND_LOCK, until, claim.id().bytes(), claim.writer())));
+                Sql.rows(connection, IS_CLAIMED, row -> true, claim.id().bytes(), claim.writer())).size());
     }
 
-    /** Saves the bytes received so far, and extends the lock. Throws like {@link #extendLock}. */
-    void save(Claim claim, Upload upload, ObjectChunker.State state, Instant until) {
+    /** Saves the bytes received so far. Throws like {@link #requireCurrent}. */
+    void save(Claim claim, Upload upload, ObjectChunker.State state) {
         require(database.autocommit(connection -> Sql.run(connection, SAVE, nullable(upload.length()),
-                upload.received(), state.tree(), state.tail(), upload.expiresAt(), until, claim.id().bytes(),
+                upload.received(), state.tree(), state.tail(), upload.expiresAt(), claim.id().bytes(),
                 claim.writer())));
     }
 
     /**
-     * Completes the upload, and records the object with its pin, in one transaction. Throws like {@link #extendLock}.
+     * Completes the upload, and records the object with its pin, in one transaction. Throws like
+     * {@link #requireCurrent}.
      */
     void finish(Claim claim, Upload upload, StoredObject object, Instant now) {
         database.inTransaction(connection -> {
@@ -155,7 +153,7 @@ final class UploadTable {
 
     /**
      * Deletes the upload that a request has locked, and its chunks if it is not complete. Throws like
-     * {@link #extendLock}.
+     * {@link #requireCurrent}.
      */
     void delete(Claim claim, Instant now) {
         require(delete(now, DELETE_OWN, claim.id().bytes(), claim.writer()));
@@ -176,12 +174,7 @@ final class UploadTable {
     }
 
     private static Row lock(Connection connection, Digest id, Instant now) throws SQLException {
-        return Sql.first(connection, LOCK, row -> {
-            if (row.getBoolean(15)) {
-                throw UPLOAD_LOCKED.because("another request is writing to this upload", RETRY);
-            }
-            return row(row);
-        }, now, id.bytes(), now).orElseThrow(UploadTable::unknown);
+        return Sql.first(connection, LOCK, UploadTable::row, id.bytes(), now).orElseThrow(UploadTable::unknown);
     }
 
     private static Row row(ResultSet row) throws SQLException {
@@ -202,8 +195,12 @@ final class UploadTable {
 
     private static void require(int rows) {
         if (rows == 0) {
-            throw UPLOAD_LOCKED.because("another request is writing to this upload, or it was deleted", RETRY);
+            throw superseded();
         }
+    }
+
+    static ProblemException superseded() {
+        return UPLOAD_LOCKED.because("a newer request is writing to this upload, or has deleted it", RETRY);
     }
 
     private static ProblemException unknown() {

@@ -15,11 +15,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 import apidrive.batch.Bulkhead;
+import apidrive.batch.Client;
 import apidrive.manifest.Label;
 import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
@@ -58,6 +61,8 @@ public final class Uploads {
     private final Bulkhead bulkhead;
     private final long maxBytes;
     private final Duration lifetime;
+    /** The client that is writing to each upload through this process. */
+    private final Map<Digest, Client> writers = new ConcurrentHashMap<>();
     private final Cache<Digest, ObjectHasher> hashes = Caffeine.newBuilder().maximumSize(MAX_HASHES)
             .expireAfterAccess(HASH_TTL).executor(Runnable::run).build();
 
@@ -116,6 +121,7 @@ public final class Uploads {
      * Appends the bytes that the client sends, and returns the state of the upload. If the connection breaks, the
      * bytes so far are kept, unless the request has a checksum. Throws UPLOAD_NOT_FOUND (also if the upload's chunks
      * have been deleted), UPLOAD_LOCKED, OFFSET_MISMATCH, CHECKSUM_MISMATCH, TOO_LARGE, or any chunk write error.
+     * An older request that is still appending ends with UPLOAD_LOCKED.
      *
      * @param offset   must equal the number of bytes received so far
      * @param length   size of the object in bytes, if no earlier request had it
@@ -125,11 +131,12 @@ public final class Uploads {
             Optional<Checksum> checksum, Runnable admission) throws IOException {
         requireSize(length.orElse(0));
         Digest id = key(secret);
-        Bulkhead.Permit permit = bulkhead.acquire();
-        try (permit) {
-            Instant now = clock.instant();
-            UploadTable.Claim claim = table.claim(id, offset, now, now.plus(UploadAppend.LOCK_TIME));
-            try {
+        UploadTable.Claim claim = table.claim(id, offset, clock.instant());
+        Optional<Client> client = Client.current();
+        try {
+            client.ifPresent(newer -> cancel(writers.put(id, newer)));
+            Bulkhead.Permit permit = bulkhead.acquire();
+            try (permit) {
                 Upload before = claim.row().upload();
                 OptionalLong total = resolveLength(before.length(), length);
                 requireRoom(offset, total, declared);
@@ -140,16 +147,17 @@ public final class Uploads {
                         claim.row().pin().orElseThrow());
                 return new UploadAppend(table, claim, total, maxBytes, uploader, hashes, leafSource, clock,
                         this::expiry).run(in, checksum, contentKey(secret, before));
-            } catch (ProblemException failure) {
-                if (!GONE.contains(failure.problem())) {
-                    throw failure;
-                }
-                table.delete(claim, clock.instant());
-                hashes.invalidate(id);
-                throw UPLOAD_NOT_FOUND.because("stored bytes were deleted meanwhile; begin a new upload", failure);
-            } finally {
-                table.release(claim);
             }
+        } catch (ProblemException failure) {
+            if (!GONE.contains(failure.problem())) {
+                throw failure;
+            }
+            table.delete(claim, clock.instant());
+            hashes.invalidate(id);
+            throw UPLOAD_NOT_FOUND.because("stored bytes were deleted meanwhile; begin a new upload", failure);
+        } finally {
+            client.ifPresent(ended -> writers.remove(id, ended));
+            table.release(claim);
         }
     }
 
@@ -157,6 +165,7 @@ public final class Uploads {
     public void terminate(String secret) {
         table.delete(key(secret), clock.instant());
         hashes.invalidate(key(secret));
+        cancel(writers.remove(key(secret)));
     }
 
     /** The largest size of an object in bytes. */
@@ -167,6 +176,12 @@ public final class Uploads {
     /** Deletes at most {@code limit} uploads that have expired; returns how many. */
     public int deleteExpired(Instant now, int limit) {
         return table.deleteExpired(now, limit);
+    }
+
+    private static void cancel(Client older) {
+        if (older != null) {
+            older.cancel(UploadTable.superseded());
+        }
     }
 
     private Instant expiry(Instant now) {

@@ -84,14 +84,14 @@ class ContractTest {
     }
 
     @Test
-    void dt_5_head_reports_existence_length_and_type() {
+    void dt_5_head_reports_existence_and_type() {
         byte[] data = random(70_000);
         String hash = put("/five.bin", data);
         HttpResponse<byte[]> head = web.call("HEAD", "/" + hash, null);
 
         assertThat(head.statusCode()).isEqualTo(200);
         assertThat(head.body()).isEmpty();
-        assertThat(header(head, "Content-Length")).isEqualTo("70000");
+        assertThat(header(head, "Content-Length")).as("as in dtfc, for curl -X HEAD").isNull();
         assertThat(header(head, "Content-Type")).isEqualTo("application/octet-stream");
         assertThat(web.call("HEAD", "/" + hash + "/nopeerload", null).statusCode()).isEqualTo(200);
         HttpResponse<byte[]> none = web.call("HEAD", "/" + UNKNOWN, null);

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.Timeout;
 /** The limits of the dtfc protocol, and its checks against serving wrong bytes. */
 @Timeout(120)
 class DtfcLimitsTest {
+    private static final String SLOW_PUT =
+            "PUT /slow.txt HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\nExpect: 100-continue\r\n\r\n";
     private static final String BUSY = "Service Unavailable. Try again in 2 minutes.\n";
 
     @Test
@@ -78,8 +80,8 @@ class DtfcLimitsTest {
         try (TestNode node = TestNode.start(Map.of("dtfc-transfers", "1"))) {
             Web web = new Web(node);
             String hash = put(web, "/a.txt", bytes("a"));
-            try (Socket slow = open(node, "PUT /slow.txt HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\n12345")) {
-                assertThat(slow.isConnected()).isTrue();
+            try (Socket slow = open(node, SLOW_PUT)) {
+                assertThat(slow.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 100");
                 Awaitility.await().untilAsserted(() ->
                         assertThat(web.call("GET", "/" + hash, null).statusCode()).isEqualTo(429));
                 HttpResponse<byte[]> refused = web.call("GET", "/" + hash, null);
@@ -121,10 +123,10 @@ class DtfcLimitsTest {
 
     @Test
     void dt_16_a_busy_node_answers_503_with_retry_after() throws Exception {
-        try (TestNode node = TestNode.start(Map.of("uploads", "1"))) {
+        try (TestNode node = TestNode.start(Map.of("uploads", "1", "transfer-wait", "PT0S"))) {
             Web web = new Web(node);
-            try (Socket slow = open(node, "PUT /slow.txt HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\n12345")) {
-                assertThat(slow.isConnected()).isTrue();
+            try (Socket slow = open(node, SLOW_PUT)) {
+                assertThat(slow.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 100");
                 Awaitility.await().untilAsserted(() ->
                         assertThat(web.call("PUT", "/b.txt", bytes("b")).statusCode()).isEqualTo(503));
                 HttpResponse<byte[]> busy = web.call("PUT", "/b.txt", bytes("b"));

@@ -71,12 +71,13 @@ class ObjectLimitsIT {
 
     @Test
     void transfers_over_the_concurrency_limit_get_503() throws Exception {
-        try (TestNode node = TestNode.start(Map.of("uploads", "1", "downloads", "1"))) {
+        try (TestNode node = TestNode.start(Map.of("uploads", "1", "downloads", "1", "transfer-wait", "PT0S"))) {
             Web web = new Web(node);
             String large = Web.document(web.stream("PUT", PATH, new GeneratedBytes(64 << 20))).text("Root")
                     .orElseThrow();
-            try (Socket slow = open(web, "PUT " + PATH + " HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\n12345")) {
-                assertThat(slow.isConnected()).isTrue();
+            try (Socket slow = open(web, "PUT " + PATH + " HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n"
+                    + "Expect: 100-continue\r\n\r\n")) {
+                assertThat(slow.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 100");
                 Awaitility.await().untilAsserted(() ->
                         assertThat(web.call("PUT", PATH, new byte[1]).statusCode()).isEqualTo(503));
                 HttpResponse<byte[]> refused = web.call("PUT", PATH, new byte[1]);

@@ -296,17 +296,14 @@ class UploadTest {
     }
 
     @Test
-    void locks_out_a_second_writer() throws Exception {
+    void a_request_with_a_wrong_offset_leaves_the_writer_alone() throws Exception {
         byte[] data = random(100_000);
         String upload = header(create(data.length), "Location");
         try (Socket socket = startPatch(upload, 0, 100_000, "")) {
             socket.getOutputStream().write(data, 0, 50_000);
             socket.getOutputStream().flush();
             awaitWriter();
-            HttpResponse<byte[]> locked = patch(upload, 0, data);
-            assertThat(locked.statusCode()).isEqualTo(423);
-            assertThat(problem(locked)).isEqualTo("upload-locked");
-            assertThat(header(locked, "Retry-After")).isNotNull();
+            assertThat(patch(upload, 7, new byte[1]).statusCode()).isEqualTo(409);
         }
         Awaitility.await().untilAsserted(() -> assertThat(header(head(upload), "Upload-Offset")).isEqualTo("50000"));
         HttpResponse<byte[]> conflict = patch(upload, 0, data);
@@ -316,18 +313,15 @@ class UploadTest {
     }
 
     @Test
-    void a_writer_that_lost_its_lock_cannot_continue() throws Exception {
+    void a_newer_request_ends_the_silent_older_one() throws Exception {
         byte[] data = random(200_000);
         String upload = header(create(data.length), "Location");
         try (Socket socket = startPatch(upload, 0, 200_000, "")) {
             socket.getOutputStream().write(data, 0, 100_000);
             socket.getOutputStream().flush();
             awaitWriter();
-            assertThat(patch(upload, 0, data).statusCode()).isEqualTo(423);
-            node.database().execute(
-                    "UPDATE apidrive.upload SET writer_until = now() - interval '1 second' WHERE root IS NULL");
             assertThat(patch(upload, 0, Arrays.copyOf(data, 150_000)).statusCode()).isEqualTo(204);
-            socket.getOutputStream().write(data, 100_000, 100_000);
+            socket.setSoTimeout(20_000);
             assertThat(new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII))
                     .isEqualTo("HTTP/1.1 423");
         }

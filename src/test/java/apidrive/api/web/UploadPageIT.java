@@ -77,8 +77,6 @@ class UploadPageIT {
         } finally {
             network.restart(0);
         }
-        // The stopped node's write lock on the upload would last another minute.
-        network.node(0).database().execute("UPDATE apidrive.upload SET writer_until = now()");
         browser.awaitState("done");
 
         assertThat(proxy.sent()).as("stored bytes are not sent again").isLessThan(SIZE + 20_000_000L);

@@ -56,7 +56,7 @@ class UploadTableTest {
     void a_complete_upload_leaves_its_pin_to_the_object() {
         UUID pin = new UUID(4, 4);
         uploads.create(digest(4), pinned(pin, NOON.plusSeconds(20)));
-        UploadTable.Claim claim = uploads.claim(digest(4), 0, NOON, NOON.plusSeconds(1));
+        UploadTable.Claim claim = uploads.claim(digest(4), 0, NOON);
         uploads.finish(claim, claim.row().upload(), object(1, LABEL), NOON);
 
         uploads.delete(digest(4), NOON);
@@ -67,8 +67,8 @@ class UploadTableTest {
     @Test
     void a_superseded_claim_cannot_delete_the_upload() {
         uploads.create(digest(6), pinned(new UUID(6, 6), NOON.plusSeconds(20)));
-        UploadTable.Claim late = uploads.claim(digest(6), 0, NOON, NOON.plusSeconds(1));
-        UploadTable.Claim next = uploads.claim(digest(6), 0, NOON.plusSeconds(2), NOON.plusSeconds(10));
+        UploadTable.Claim late = uploads.claim(digest(6), 0, NOON);
+        UploadTable.Claim next = uploads.claim(digest(6), 0, NOON.plusSeconds(2));
 
         assertThat(problem(() -> uploads.delete(late, NOON.plusSeconds(3)))).isEqualTo(UPLOAD_LOCKED);
         uploads.delete(next, NOON.plusSeconds(3));
@@ -78,30 +78,24 @@ class UploadTableTest {
     @Test
     void only_the_current_claim_can_write_to_an_upload() {
         uploads.create(digest(1), upload(0, NOON.plus(HOUR)));
-        UploadTable.Claim first = uploads.claim(digest(1), 0, NOON, NOON.plusSeconds(10));
-        assertThat(problem(() -> uploads.claim(digest(1), 0, NOON.plusSeconds(9), NOON.plusSeconds(20))))
-                .isEqualTo(Problem.UPLOAD_LOCKED);
-        uploads.extendLock(first, NOON.plusSeconds(30));
-        assertThat(problem(() -> uploads.claim(digest(1), 0, NOON.plusSeconds(29), NOON.plus(HOUR))))
-                .isEqualTo(Problem.UPLOAD_LOCKED);
+        UploadTable.Claim first = uploads.claim(digest(1), 0, NOON);
+        uploads.requireCurrent(first);
 
-        UploadTable.Claim second = uploads.claim(digest(1), 0, NOON.plusSeconds(30), NOON.plusSeconds(40));
+        UploadTable.Claim second = uploads.claim(digest(1), 0, NOON.plusSeconds(30));
         Upload further = upload(7, NOON.plus(HOUR)).upload();
-        assertThat(problem(() -> uploads.save(first, further, ObjectChunker.State.EMPTY, NOON)))
+        assertThat(problem(() -> uploads.save(first, further, ObjectChunker.State.EMPTY)))
                 .isEqualTo(Problem.UPLOAD_LOCKED);
-        assertThat(problem(() -> uploads.extendLock(first, NOON.plus(HOUR)))).isEqualTo(Problem.UPLOAD_LOCKED);
+        assertThat(problem(() -> uploads.requireCurrent(first))).isEqualTo(Problem.UPLOAD_LOCKED);
         assertThat(problem(() -> uploads.finish(first, further, object(1, LABEL), NOON)))
                 .isEqualTo(Problem.UPLOAD_LOCKED);
         assertThat(database.number("SELECT count(*) FROM apidrive.object_pin")).as("objects").isZero();
         uploads.release(first);
-        assertThat(problem(() -> uploads.claim(digest(1), 0, NOON.plusSeconds(31), NOON.plusSeconds(40))))
-                .isEqualTo(Problem.UPLOAD_LOCKED);
-        uploads.save(second, further, new ObjectChunker.State(new byte[] {1}, new byte[] {2, 3}),
-                NOON.plusSeconds(40));
+        uploads.requireCurrent(second);
+        uploads.save(second, further, new ObjectChunker.State(new byte[] {1}, new byte[] {2, 3}));
         uploads.release(second);
 
-        assertThat(problem(() -> uploads.claim(digest(1), 0, NOON, NOON))).isEqualTo(Problem.OFFSET_MISMATCH);
-        UploadTable.Row row = uploads.claim(digest(1), 7, NOON, NOON).row();
+        assertThat(problem(() -> uploads.claim(digest(1), 0, NOON))).isEqualTo(Problem.OFFSET_MISMATCH);
+        UploadTable.Row row = uploads.claim(digest(1), 7, NOON).row();
         assertThat(row.state().tree()).containsExactly(1);
         assertThat(row.state().tail()).containsExactly(2, 3);
         assertThat(row.writeConcern()).isEqualTo(new WriteConcern(4, 2));

@@ -1,0 +1,78 @@
+package apidrive.api.connection;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.regex.Pattern;
+
+import apidrive.api.http.RequestPath;
+import apidrive.batch.Bulkhead;
+import apidrive.batch.Client;
+import apidrive.batch.FairQueue;
+import apidrive.config.NodeConfig;
+
+/**
+ * Chooses the thread that runs a route. Administrators, peers, uploads and all other requests have separate limits,
+ * so that none of these groups can lock out another. Requests over a limit wait without a thread. Thread-safe.
+ */
+final class Workers {
+    /** The busiest routes. They build their answer in memory, so they can stay on the container's thread. */
+    private static final Pattern IN_MEMORY =
+            Pattern.compile("/health/\\w+|/api/peer/[\\w/-]+|/api/drive/(store|retrieve|chunk(/[\\w-]+)?)");
+    private static final Set<String> ADMIN =
+            Set.of("/api/admin", "/metrics", "/admin", "/page", "/style.css", "/lib/chart.js");
+    private static final String PEER = "/api/peer/";
+    private static final int THREADS = 96;  // for each group, in addition to those for uploads and downloads
+    private static final int MAX_WAITING = 2_000;
+
+    private final Executor threads;
+    private final FairQueue admin = new FairQueue(THREADS, MAX_WAITING);
+    private final FairQueue peers = new FairQueue(THREADS, MAX_WAITING);
+    private final FairQueue uploads;
+    private final FairQueue others;
+
+    /** {@code threads} must start each task at once. */
+    Workers(Executor threads, NodeConfig.Objects limits) {
+        this.threads = threads;
+        this.uploads = new FairQueue(THREADS + limits.uploads(), MAX_WAITING);
+        this.others = new FairQueue(THREADS + limits.downloads() + Bulkhead.WAITING_TRANSFERS, MAX_WAITING);
+    }
+
+    /** Runs the route now or later. {@code path} is not decoded, so no other route can pose as one of those above. */
+    void run(Exchange exchange, String path, boolean isBodyPending) {
+        if (isBodyPending) {
+            enqueue(exchange, path.startsWith(PEER) ? peers : uploads);
+        } else if (IN_MEMORY.matcher(path).matches()) {
+            exchange.runRoute(false);
+        } else {
+            enqueue(exchange, RequestPath.isIn(path, ADMIN) && !path.contains("..") ? admin : others);
+        }
+    }
+
+    void evictSlowClients() {
+        List.of(admin, peers, uploads, others).forEach(FairQueue::evictSlowClients);
+    }
+
+    private void enqueue(Exchange exchange, FairQueue queue) {
+        FairQueue.Ticket ticket = queue.enter(Optional.of(exchange));
+        exchange.routeSkipped().thenRunAsync(ticket::release, threads);
+        ticket.admitted().thenAccept(isAdmitted -> {
+            if (isAdmitted) {
+                threads.execute(() -> work(exchange, ticket));
+            } else {
+                exchange.cancel(Exchange.busy());
+            }
+        });
+    }
+
+    private static void work(Exchange exchange, FairQueue.Ticket ticket) {
+        Client.CURRENT.set(exchange);
+        try {
+            exchange.runRoute(true);
+        } finally {
+            Client.CURRENT.remove();
+            ticket.release();
+        }
+    }
+}
