@@ -47,12 +47,12 @@ COMMENT ON TABLE apidrive.object_pin IS 'One row per object that a client stored
 COMMENT ON COLUMN apidrive.object_pin.pin IS 'Pin of the chunks, which are kept as long as this row exists';
 COMMENT ON COLUMN apidrive.object_pin.root IS 'Id of the root chunk';
 COMMENT ON COLUMN apidrive.object_pin.uploader IS
-    'SHA-256 of the root and the uploader''s account or secret; needed to delete the object. Zeros: the node stored it';
+    'SHA-256 of the root and the uploader''s account or secret; needed to delete the object. All zeros: an object of the node itself';
 COMMENT ON COLUMN apidrive.object_pin.stored_at IS 'When the object was stored';
 COMMENT ON COLUMN apidrive.object_pin.ends_at IS
     'When the node deletes the object; null: it stays until a client deletes it';
 
--- A request that writes to an upload claims it through writer: a row lock would hold a database
+-- A request that writes to an upload claims it by setting the column writer: a row lock would hold a database
 -- connection for as long as the client sends.
 CREATE TABLE apidrive.upload (
     id           bytea       NOT NULL PRIMARY KEY CHECK (octet_length(id) = 32),

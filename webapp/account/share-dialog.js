@@ -97,7 +97,7 @@ function peoplePanel(target, create) {
   return panel;
 }
 
-/** The field `days`, and the field `date` that its last option shows. */
+/** The field `days`, and the field `date`, which appears when the last option of `days` is chosen. */
 function endFields() {
   const days = endField();
   const today = new Date().toLocaleDateString('sv'); // Swedish dates are ISO 8601
@@ -125,7 +125,7 @@ function qrCode(url) {
   return el('figure', { class: 'qr' }, code, caption);
 }
 
-/** The field `rights`, and a checkbox named after each right, which its last option shows. */
+/** The field `rights`, and one checkbox per right. The checkboxes appear when the last option is chosen. */
 function rightsField(legend, target) {
   const choices = isFolder(target) ? [READ, ADD, EDIT, COLLECT, CUSTOM] : [READ, CHANGE, CUSTOM];
   const boxes = el('div', { class: 'single-rights', hidden: true },
@@ -133,7 +133,7 @@ function rightsField(legend, target) {
       .map(([name, label]) => option(label, { type: 'checkbox', name, checked: name === 'see' })));
   const change = ({ target: { form: { elements } } }) => {
     boxes.hidden = elements.rights.value !== CUSTOM[0];
-    elements.see.disabled = ['read', 'change', 'delete'].some((name) => elements[name].checked); // they include it
+    elements.see.disabled = ['read', 'change', 'delete'].some((name) => elements[name].checked); // these imply see
     elements.see.checked ||= elements.see.disabled;
   };
   return el('fieldset', { change }, el('legend', {}, legend),

@@ -1,4 +1,4 @@
-// Changes files and folders, and says what happened. Changes that can be undone are made without a question.
+// Changes files and folders, and says what happened. Changes that can be undone are made without confirmation.
 
 import { openShareDialog } from '../account/share-dialog.js';
 import { isFolder } from '../account/shares.js';
@@ -85,7 +85,7 @@ export function deleteForever(items) {
     () => changeEach(items, api.deleteForever, 'deleted forever'));
 }
 
-/** Closes the question at once, so that it does not cover the progress of the change. */
+/** Closes the confirmation dialog at once, so that it does not cover the progress of the change. */
 function confirmChange(title, text, label, change) {
   confirmAction(title, text, label, () => {
     change();

@@ -1,4 +1,4 @@
-// The list of a view, with its selection and its keys. One row is active: only that row is reached with Tab.
+// The list of a view, with its selection and shortcuts. One row is active: only that row is reached with Tab.
 
 import { el } from '../page/dom.js';
 import { count, plural } from '../page/format.js';

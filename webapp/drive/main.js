@@ -109,7 +109,7 @@ function arrive(address) {
   }
 }
 
-/** The view to show when loading has failed. A list that is on the page stays there while the server is away. */
+/** The view to show when loading has failed. A list that is on the page stays there while the server is down. */
 async function viewAfter(failure, hash) {
   const blank = { items: [], column: {} };
   if (failure.status === 401 && (await loadSession().catch(() => null))?.Account === null) {

@@ -1,4 +1,4 @@
-// Menus. On a phone they come from below.
+// Menus. On a phone they open at the bottom of the screen.
 
 import { el } from '../page/dom.js';
 import { icon } from '../page/icons.js';

@@ -20,7 +20,7 @@ const MESSAGES = {
 };
 
 /**
- * Uploads chosen and dropped files to `currentFolder()`, which is {Space, Path, Title} or null, and sums up in the
+ * Uploads chosen and dropped files to `currentFolder()`, which is {Space, Path, Title} or null, with progress in the
  * element `tray`. `knownTag(space, path)` is the ETag that the user's list shows: only that version is replaced.
  * Calls `onChange` when `rows` would return something new, and `onStored` with {Space, Path} after each file.
  */
@@ -97,7 +97,7 @@ export function createUploads({ tray, currentFolder, knownTag, onChange, onStore
     onChange();
   }
 
-  /** One row for each file or subfolder of the folder that is being uploaded. */
+  /** One row for each file or subfolder in this folder whose upload is unfinished. */
   function rows({ Space, Path }) {
     const inside = items.filter(({ space, path }) => space === Space && path.startsWith(Path) && path !== Path);
     return [...Map.groupBy(inside, ({ path }) => /^[^/]*\/?/.exec(path.slice(Path.length))[0])]

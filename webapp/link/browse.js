@@ -116,7 +116,7 @@ function deleteButton(source, path) {
   const remove = async () => {
     await send('DELETE', source.url + encodePath(path));
     if (path === '') {
-      location.reload(); // the link ends with its file
+      location.reload(); // deleting the shared file makes its link invalid
     } else {
       location.hash = hashOf(path.replace(/[^/]*\/?$/, ''));
     }

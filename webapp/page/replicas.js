@@ -3,7 +3,7 @@
 
 import { csrfHeader } from './http.js';
 
-const EXPECTED_URLS = 3; // for each chunk, by clients of the original
+const EXPECTED_URLS = 3; // clients of the original API Drive expect this many for each chunk
 const OFFLINE_STATES = ['dead', 'left'];
 const MAX_SERVERS = 1_000; // in a larger network the list may lack this node; the manifest then names it too
 

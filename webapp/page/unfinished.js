@@ -2,7 +2,7 @@
 
 const PREFIX = 'upload ';
 
-/** The key of a file's upload. An upload with another `purpose`, such as another lifetime, does not resume it. */
+/** The key of a file's upload. An upload is resumed only for the same `purpose`, such as the same lifetime. */
 export const keyOf = (file, purpose) =>
   PREFIX + JSON.stringify([file.name, file.size, file.lastModified, file.type, purpose]);
 

@@ -106,7 +106,7 @@ function showResult(ids) {
     { extra: isAlbum && button('Copy as one link', copy, 'quiet'), stays: isAlbum });
 }
 
-/** The end of a new upload, or null. If the same bytes were uploaded before, the latest end counts. */
+/** The expiry time of a new upload, or null. If the same bytes were uploaded before, the latest expiry applies. */
 function endOf(id, days) {
   const earlier = finished().filter((entry) => entry.id === id).map(({ endsAt }) => endsAt);
   return days && earlier.every(Boolean) ? Math.max(Date.now() + days * DAY, ...earlier) : null;

@@ -1,4 +1,4 @@
-// The list of a link that names several files.
+// Lists the files of a link that has several.
 
 import { el } from '../page/dom.js';
 import { bytes } from '../page/format.js';

@@ -17,7 +17,7 @@ export const page = (wanted) => api.servers({ ...wanted, limit: ROWS });
 /** Fetches the first 1,000 servers, which in most networks is all of them. */
 export const fetchServers = () => api.servers({ limit: MAX_SERVERS });
 
-/** Says how many servers there are, and are offline. Uses the totals of `network` if the list is incomplete. */
+/** Counts all servers and the offline ones. Uses the totals of `network` if the list is incomplete. */
 export function countServers({ servers, next }, network) {
   const { Alive, Suspect, Dead } = network.Members;
   const all = next === null ? servers.length : Alive + Suspect + Dead;

@@ -42,7 +42,7 @@ export function activityCard(samples) {
   return charts.length > 0 && summary('Last hour', el('a', { href: '#activity' }, 'All activity'), charts);
 }
 
-/** A small chart of chunks per second that ends now, with their sum; false if that is 0. */
+/** A small chart of recent chunks per second, with the total number of chunks; false if the total is 0. */
 function spark(label, rates) {
   const sum = Math.round(SAMPLE_SECONDS * rates.reduce((all, rate) => all + rate, 0));
   const max = Math.max(...rates);

@@ -58,7 +58,7 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
      * The limits for slow clients.
      *
      * @param minBytesPerSecond applies only while other requests wait
-     * @param maxWait           for a free place
+     * @param maxWait           how long a transfer may wait in the queue
      */
     public record Transfers(Duration maxPause, long minBytesPerSecond, Duration maxWait) {
     }

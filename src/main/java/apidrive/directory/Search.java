@@ -30,7 +30,7 @@ import apidrive.sql.Sql;
  * backup would need the extension pg_trgm, and inserting an entry would take over four times as long.
  */
 public final class Search {
-    /** The best plan depends on the size of the space, and compiling it takes longer than running it. */
+    /** Plans each query anew, because spaces differ in size. JIT compilation would take longer than the query. */
     private static final String SETTINGS = """
             SELECT set_config('plan_cache_mode', 'force_custom_plan', true), set_config('jit', 'off', true)""";
     private static final String SPACES = """
@@ -61,7 +61,7 @@ public final class Search {
                     LIMIT 1) AS current ON true
              ORDER BY path""";
     private static final String IN_SPACE = MATCHES.formatted("apidrive.entry", FileRows.COLUMNS);
-    /** Compares no name outside the share, so even the time that it takes reveals none. */
+    /** Searches only inside the share, so that the response time reveals nothing about other names. */
     private static final String IN_SHARE = """
             WITH RECURSIVE below AS (
                 SELECT * FROM apidrive.entry WHERE space = ? AND entry = ?
@@ -138,8 +138,8 @@ public final class Search {
     }
 
     /**
-     * Returns a quick first filter for {@code lower_key}, where letters outside ASCII keep their case. Each case of
-     * the first such letter gets a pattern; later ones match any character.
+     * Returns LIKE patterns as a quick first filter. Letters outside ASCII keep their case in {@code lower_key}, so
+     * the first such letter gets one pattern for each of its cases, and later ones become wildcards.
      */
     private static List<String> likePatterns(String text) {
         List<String> patterns = List.of("%");

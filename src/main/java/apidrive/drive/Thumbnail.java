@@ -22,7 +22,7 @@ public record Thumbnail(String mediaType, byte[] bytes) {
     private static final Map<String, String> FORMATS = Map.of("\u00FF\u00D8", "jpeg", "\u0089PNG", "png",
             "GIF8", "gif");
     private static final int HEAD_BYTES = 128 * 1_024;
-    private static final long MAX_PIXELS = 30_000_000;  // a progressive JPEG needs up to 8 native bytes for each
+    private static final long MAX_PIXELS = 30_000_000;  // a progressive JPEG needs up to 8 bytes off heap per pixel
     private static final int MAX_SIDE = 30_000;  // decoders keep whole rows
     private static final int MAX_DECODED_SIDE = 1_280;  // decoders skip pixels to stay below this
     private static final int MAX_PASSES = 16;  // a usual progressive JPEG has 10
@@ -71,7 +71,7 @@ public record Thumbnail(String mediaType, byte[] bytes) {
         return net.coobird.thumbnailator.Thumbnails.of(picture).size(side, side).imageType(type).asBufferedImage();
     }
 
-    /** Reads only the EXIF orientation. ImageIO would parse all metadata, and fails on that of many cameras. */
+    /** Reads only the EXIF orientation. ImageIO would parse all metadata, and fails on many cameras' files. */
     private static Optional<Orientation> orientation(String head) {
         int start = head.indexOf("Exif\0\0");
         try {

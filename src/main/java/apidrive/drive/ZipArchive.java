@@ -82,7 +82,7 @@ public final class ZipArchive implements AutoCloseable {
         }
     }
 
-    /** Writes the archive, with ZIP64 where needed. Checks the caller's rights to each file when its turn comes. */
+    /** Writes the archive, with ZIP64 where needed. Checks the caller's rights to each file before reading it. */
     public void writeTo(OutputStream out) throws IOException {
         try (ZipOutputStream zip = new Output(new BufferedOutputStream(out))) {
             zip.setLevel(Deflater.NO_COMPRESSION);  // most large files are compressed already

@@ -28,7 +28,7 @@ final class JettyServer {
     private static final int THREAD_IDLE_MILLIS = 30_000;
     /** Applies only during a request. Longer than any APIDRIVE_TRANSFER_PAUSE, which the node enforces itself. */
     private static final long REQUEST_IDLE_MILLIS = Duration.ofHours(25).toMillis();
-    private static final int ACCEPT_QUEUE = 1024;  // a connection that does not fit is delayed by a second
+    private static final int ACCEPT_QUEUE = 1024;  // if it is full, new connections are delayed by a second
     private static final int INPUT_BYTES = 72 * 1024;  // a request with a chunk fits into one read
     private static final int OUTPUT_BYTES = 96 * 1024;  // a response with a chunk fits into one write
     private static final int REQUEST_HEADER_BYTES = 32 * 1024;  // a long path and all metadata, percent-encoded

@@ -117,7 +117,7 @@ public final class Main {
     }
 
     /**
-     * Marks a file or folder for deletion. Shutdown hooks run concurrently, and the others still need the libraries.
+     * Marks a file or folder for deletion. Shutdown hooks run concurrently, and other hooks still need the libraries.
      * The JVM deletes marked files when all hooks have ended, in reverse order.
      */
     private static void deleteAfterHooks(File file) {

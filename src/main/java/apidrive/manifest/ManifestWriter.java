@@ -20,7 +20,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
  * {@code Digest}.
  */
 public final class ManifestWriter {
-    /** Clients of the original expect this many URLs for each chunk. */
+    /** Clients of the original API Drive expect this many URLs for each chunk. */
     public static final int EXPECTED_URLS = 3;
 
     private static final JsonFactory JSON = new JsonFactory();

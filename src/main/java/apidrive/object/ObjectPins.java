@@ -133,7 +133,7 @@ public final class ObjectPins implements PinnedObjects {
                 after, limit));
     }
 
-    /** The uploads of one object. The last one ends at {@code endsAt}; empty if one has no end, or there are none. */
+    /** An object's number of uploads and their latest expiry, which is empty if one is permanent or none exists. */
     public record Retention(long uploads, Optional<Instant> endsAt) {
     }
 

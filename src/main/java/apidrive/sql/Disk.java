@@ -20,7 +20,7 @@ public interface Disk {
 
     State state();
 
-    /** Returns the bytes that uploads may still use; empty if the node cannot see the disk. */
+    /** Returns the bytes that uploads may still use; empty if the node cannot measure the free space. */
     Optional<Long> room();
 
     /** Whether uploads may enlarge the files of the database. */

@@ -7,13 +7,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The disk of an embedded PostgreSQL. Uploads stop before it is full, because PostgreSQL ends if it cannot write its
+ * The disk of an embedded PostgreSQL. Uploads stop before it is full, because PostgreSQL stops if it cannot write its
  * log. Deleting rows does not shrink the file of a table, so the free space inside that file is counted separately.
  */
 final class EmbeddedDisk implements Disk {
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedDisk.class);
-    private static final long WORKING_BYTES = 24 * DiskReserve.MIB;  // a new file of the log, and two batches
-    private static final long CHECKPOINT_BYTES = 8 * DiskReserve.MIB;  // half a file of the log
+    private static final long WORKING_BYTES = 24 * DiskReserve.MIB;  // a new WAL segment and two batches
+    private static final long CHECKPOINT_BYTES = 8 * DiskReserve.MIB;  // half a WAL segment
     private static final long FULL_BYTES = 4 * DiskReserve.MIB;  // with less room, a batch of chunks may not fit
 
     /** Does not truncate the file: a program that fills the disk would take the freed space. */
@@ -89,7 +89,7 @@ final class EmbeddedDisk implements Disk {
         reserve.adjust();
     }
 
-    /** After a checkpoint, PostgreSQL overwrites the old files of its log instead of adding new ones. */
+    /** After a checkpoint, PostgreSQL recycles old WAL segments instead of adding new ones. */
     private synchronized void limitLog(long bytes) {
         changedBytes += bytes;
         if (changedBytes >= CHECKPOINT_BYTES) {

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The disk of an external PostgreSQL. The node cannot see it, and learns only from a failed write that it is full. */
+/** The disk of an external PostgreSQL. The node learns only from a failed write that it is full. */
 public final class ExternalDisk implements Disk {
     private static final Logger LOG = LoggerFactory.getLogger(ExternalDisk.class);
     private static final Duration FULL_FOR = Duration.ofMinutes(5);  // long enough for monitoring to notice
@@ -45,7 +45,7 @@ public final class ExternalDisk implements Disk {
 
     @Override
     public void recordChange(long bytes) {
-        // the server's administrator sizes the log
+        // the server's administrator sizes the write-ahead log
     }
 
     @Override

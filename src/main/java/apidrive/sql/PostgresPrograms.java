@@ -31,7 +31,7 @@ import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
 final class PostgresPrograms {
     private static final long POLL_MILLIS = 50;
     private static final Pattern ERROR =
-            Pattern.compile("(?:FATAL|PANIC|error): ++(?!the database system is)(.+)");  // not a refused client
+            Pattern.compile("(?:FATAL|PANIC|error): ++(?!the database system is)(.+)");  // skips refused connections
 
     private final Path folder;
 

@@ -60,7 +60,7 @@ public final class CorsFilter implements Filter {
         HttpServletRequest request = (HttpServletRequest) received;
         HttpServletResponse response = (HttpServletResponse) sent;
         response.setHeader("Vary", "Origin");
-        // The node that forwarded a request has applied its own list.
+        // The node that forwarded a request has already checked its origin.
         if (!AuthHeaders.isCrossOrigin(request) || Forwarded.of(request).isPresent()) {
             chain.doFilter(request, response);
             return;
@@ -109,8 +109,8 @@ public final class CorsFilter implements Filter {
     }
 
     /**
-     * Lets the page read the answer. A password may be one that the browser remembers; the page could then take the
-     * private answer from the browser's cache, so it must be listed by name.
+     * Lets the page read the answer. If the request has a Basic password, the origin must be listed by name: the
+     * browser may have added the password, and any page could then read the private answer from the browser's cache.
      */
     private void exposeAnswer(HttpServletRequest request, HttpServletResponse response) {
         if (AuthHeaders.basicPassword(request).isEmpty() || isListed(request)) {

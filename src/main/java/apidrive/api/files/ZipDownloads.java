@@ -102,7 +102,7 @@ public final class ZipDownloads {
                 .orElseThrow(() -> NOT_FOUND.because("this selection has expired; start the download again"));
     }
 
-    /** Parses one body at a time, because hostile JSON takes 30 times its size in memory. */
+    /** Parses one body at a time, because hostile JSON can take 30 times its size in memory. */
     private static synchronized List<String> names(byte[] body) {
         List<?> names = Format.JSON.readDocument(body).get("Names", List.class).orElse(List.of());
         if (names.isEmpty() || !names.stream().allMatch(String.class::isInstance)) {

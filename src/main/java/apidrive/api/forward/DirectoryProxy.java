@@ -62,7 +62,7 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
     private static final Set<String> WITH_BODY = Set.of("PUT", "POST", "PROPFIND", "PROPPATCH", "LOCK", "MKCOL");
     private static final Duration RETRY = Duration.ofSeconds(5);
     private static final int MAX_FORWARDED = 100;
-    private static final int MAX_LOOKUPS = 100;  // half of a container's threads, in case the directory hangs
+    private static final int MAX_LOOKUPS = 100;  // limits the blocked threads if the directory node hangs
     private static final int MAX_CONNECTIONS = MAX_FORWARDED + MAX_LOOKUPS;
     private static final int MAX_SESSION_BYTES = 4_096;
     /** Header fields that belong to one connection, or that the HTTP client or the container writes. */
@@ -202,7 +202,7 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
             }
         }
         if (request.getMethod().equals("HEAD") && received.containsHeader("Connection")) {
-            answer.with("Connection", received.getFirstHeader("Connection").getValue());  // SOS closes after HEAD
+            answer.with("Connection", received.getFirstHeader("Connection").getValue());  // SOS and dtfc: "close"
         }
         HttpEntity body = received.getEntity();
         return body == null ? answer

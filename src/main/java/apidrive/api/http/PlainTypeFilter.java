@@ -15,7 +15,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import jakarta.ws.rs.core.HttpHeaders;
 
 /**
- * Shows JAX-RS a valid Content-Type without parameters, because it refuses a request whose type it cannot parse.
+ * Gives JAX-RS a valid Content-Type without parameters, because JAX-RS refuses a request whose type it cannot parse.
  * JAX-RS calls {@code getHeaders}; resources still get the client's text from {@code getHeader}.
  */
 public final class PlainTypeFilter extends HttpFilter {

@@ -53,7 +53,7 @@ public final class ObjectResponder {
         return answer.body(ranges::writeTo);
     }
 
-    /** Returns the conditions of a request that changes a file. They refer to the tag and date that reads send. */
+    /** Returns the conditions of a request that changes a file. They refer to its ETag and Last-Modified. */
     public static Precondition precondition(HttpServletRequest request) {
         return current -> Conditions.require(request, current.map(version -> tag(version.object())),
                 current.map(FileVersion::modifiedAt));

@@ -15,7 +15,7 @@ import jakarta.servlet.http.HttpServletRequestWrapper;
 import jakarta.servlet.http.HttpServletResponse;
 
 /**
- * Gives all routes the path from the request line where a container would change it. Containers and JAX-RS cut a name
+ * Gives all routes the path exactly as the client sent it in the request line. Containers and JAX-RS cut a name
  * at a semicolon, so that {@code DELETE report;old} would delete {@code report}. Tomcat may leave {@code %25} encoded.
  */
 public final class ExactPathFilter extends HttpFilter {

@@ -72,7 +72,7 @@ public final class ProtocolFilter extends HttpFilter {
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         if (authenticator.publicAccess(request) == PublicAccess.NONE) {
-            response.setHeader("Vary", "Origin, Authorization, Cookie");  // a cache must not answer other clients
+            response.setHeader("Vary", "Origin, Authorization, Cookie");  // no cached answers for other clients
         }
         Optional<Route> route = route(request);
         if (route.isEmpty()) {
@@ -105,7 +105,7 @@ public final class ProtocolFilter extends HttpFilter {
         requestMetrics.answer(request, response, () -> {
             Answer answer = dispatch(route, request);
             if (request.getMethod().equals("HEAD") && route.protocol().name() == ProtocolName.DTFC) {
-                // As dtfc does. Its scripts use "curl -X HEAD", which waits for a body of the announced length.
+                // The original dtfc does this too. Otherwise "curl -X HEAD" in its scripts would wait for a body.
                 answer.without("Content-Length").with("Connection", "close");
             }
             StoreRateLimit.fields(request).forEach(answer::with);

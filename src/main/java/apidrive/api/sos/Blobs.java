@@ -136,8 +136,8 @@ public final class Blobs {
     }
 
     /**
-     * Writes a version with the metadata and encoding that the blob already has for the same bytes. If they are not
-     * those of {@code expected}, reads them and tries again, so that a concurrent upload does not lose them.
+     * Writes a version, and keeps the blob's metadata and encoding if its bytes are the same. If the result would
+     * differ from {@code expected}, for example after a concurrent upload, rereads the blob and tries again.
      */
     private WrittenVersion commitKeepingMetadata(FilePath path, HttpServletRequest request, VersionDraft sent,
             VersionDraft expected) {

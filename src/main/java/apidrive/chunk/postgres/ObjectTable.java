@@ -26,8 +26,8 @@ import apidrive.wire.Digest;
  */
 public final class ObjectTable {
     /**
-     * If clients store the same bytes again, the latest media type and file name win, unless both are absent. They
-     * cannot add an encoding, because a wrong one makes the object unreadable in browsers.
+     * If clients store the same bytes again, the latest media type and file name win, unless both are absent. Clients
+     * cannot add an encoding later, because a wrong one makes the object unreadable in browsers.
      */
     private static final String SAVE = """
             INSERT INTO apidrive.object (root, size, sha1, sha256, sha512, media_type, file_name, encoding)

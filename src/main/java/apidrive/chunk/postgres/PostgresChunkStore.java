@@ -54,7 +54,7 @@ public final class PostgresChunkStore implements ChunkStore {
     private final ExpiryPartitions partitions;
     private final PartitionSweeper sweeper;
 
-    /** Creates a store with {@code slots} slots, on a disk that it cannot see. */
+    /** Creates a store with {@code slots} slots, on a disk whose free space is unknown. */
     public PostgresChunkStore(Database database, long slots, Lease lease) {
         this(database, new ExternalDisk(), slots, lease);
     }
@@ -173,7 +173,7 @@ public final class PostgresChunkStore implements ChunkStore {
         });
     }
 
-    /** Deleted files leave their space in the table of pinned chunks; see {@link DiskSpaceJob}. */
+    /** Claims space that deleted files left in the table of pinned chunks; see {@link DiskSpaceJob}. */
     private boolean tryReuseSpace(PreparedPut prepared) {
         return prepared.expiryPartition() == ExpiryPartitions.PINNED && disk.tryReuse(prepared.chunk().size());
     }

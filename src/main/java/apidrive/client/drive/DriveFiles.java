@@ -138,7 +138,7 @@ final class DriveFiles {
         return transfer("copy", from, to);
     }
 
-    /** Copies a file to an unused path in its space. Throws {@link FileChanged} unless it is still {@code listed}. */
+    /** Copies a file to an unused path in its space. Throws {@link FileChanged} if it changed since the listing. */
     void copyIfUnchanged(DrivePath from, DriveFile listed, DrivePath to) throws InterruptedException {
         requireSuccess(from, send("POST", from, "?copy=" + ServerUrl.encoded(to.path()), listed.ifUnchanged()));
     }
@@ -147,7 +147,7 @@ final class DriveFiles {
         requireSuccess(path, send("POST", path, "?trash"));
     }
 
-    /** Moves a file to the trash; false if it is gone. Throws {@link FileChanged} unless it is {@code listed}. */
+    /** Moves a file to the trash; false if it is gone. Throws {@link FileChanged} if it has changed. */
     boolean moveToTrashIfUnchanged(DrivePath path, DriveFile listed) throws InterruptedException {
         return isRemoved(path, send("POST", path, "?trash", listed.ifUnchanged()));
     }

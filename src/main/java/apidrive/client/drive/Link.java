@@ -22,7 +22,7 @@ public record Link(ServerUrl server, URI url, boolean isShared) {
     private static final Pattern PARTS = Pattern.compile("(?<server>(?:\\w+://)?+[^?#]+?)/"
             + "(?<path>(?:view|drive)(?:/|/index\\.html)?|(?:s|api/drive/(?:object|files))/[^?#]+)"
             + "(?:\\?(?<query>[^#]*))?(?:#(?<fragment>.*))?");
-    /** The fragments of {@code webapp/drive/address.js}. Outside a folder, an item begins with its space. */
+    /** The URL fragments of {@code webapp/drive/address.js}. If there is no folder, the item is SPACE/PATH. */
     private static final Pattern DRIVE_FRAGMENT = Pattern.compile(
             "(?:files/(?<folder>[^?]+?)/?|[^?]*)(?:\\?(?:open|show)=(?<item>[^&]+))?");
 
@@ -50,7 +50,7 @@ public record Link(ServerUrl server, URI url, boolean isShared) {
     }
 
     private static String route(String path, String query, String fragment) {
-        if (path.startsWith("s/")) {  // the link does not tell a file from a folder; a file ignores "zip"
+        if (path.startsWith("s/")) {  // may be a file or a folder; for a file, the server ignores "zip"
             return (fragment.isEmpty() ? path : path + "/" + fragment) + "?download&zip";
         }
         if (path.startsWith("api/")) {

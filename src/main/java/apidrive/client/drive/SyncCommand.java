@@ -76,7 +76,7 @@ public final class SyncCommand implements Callable<Integer> {
     private SyncFromDrive fromDrive(Http http, Report report) throws InterruptedException {
         DriveFiles files = drive.files(http);
         if (drive.path(source).space().isEmpty() && !files.isPrivate(drive.path(source))) {
-            // After a logout, the files of strangers would replace the user's own.
+            // After a logout, drive:/ is the public space, whose files must not replace the user's own.
             throw new ParameterException(spec.commandLine(), "without an account, drive:/ is the public space; "
                     + "log in, or write drive:@public/ to sync from there");
         }

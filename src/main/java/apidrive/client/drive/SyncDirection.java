@@ -13,7 +13,7 @@ import apidrive.client.cli.Progress;
  * @param <T> a listed file or folder of the target
  */
 interface SyncDirection<S, T> {
-    /** Lists the source; throws if it is no folder. Reports a failure for each part that it cannot list. */
+    /** Lists the source; throws if it is not a folder. Reports a failure for each part that it cannot list. */
     NavigableMap<String, S> listSource() throws IOException, InterruptedException;
 
     /** Lists the target; empty if it does not exist. Reports a failure for each part that it cannot list. */
@@ -26,7 +26,7 @@ interface SyncDirection<S, T> {
     /** Returns the SHA-256 of a file of the source. */
     String sourceDigest(S file) throws IOException;
 
-    /** Returns the SHA-256 of a file of the target; empty if it is gone or no regular file. */
+    /** Returns the SHA-256 of a file of the target; empty if it is gone or not a regular file. */
     Optional<String> targetDigest(T existing) throws IOException;
 
     /**

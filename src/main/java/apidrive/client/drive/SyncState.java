@@ -13,7 +13,7 @@ import java.util.Set;
 import apidrive.client.cli.UserFolders;
 
 /**
- * The SHA-256 that each file had when a sync last left it equal in two folders. Both directions share this state.
+ * The SHA-256 of each file at its last successful sync between two folders. Both directions share this state.
  * Losing it loses no data: files that differ then count as conflicts. Thread-safe.
  */
 final class SyncState {

@@ -15,7 +15,7 @@ import apidrive.client.cli.Progress;
 import apidrive.client.cli.Report;
 import apidrive.client.transfer.FileDigest;
 
-/** Syncs a local folder to the drive. Each request that changes a file is conditional on its listed bytes. */
+/** Syncs a local folder to the drive. Conditional requests protect files that changed since the listing. */
 final class SyncToDrive implements SyncDirection<LocalFile, DriveFile> {
     private static final Map<String, String> IF_ABSENT = Map.of("If-None-Match", "*");
 
@@ -75,7 +75,7 @@ final class SyncToDrive implements SyncDirection<LocalFile, DriveFile> {
             return replace(file, to, replaceable, progress);
         } catch (FileChanged e) {
             Optional<DriveFile> current = files.find(to).filter(found -> !found.isFolder());
-            // Equal bytes are no conflict: they may be this upload, whose answer was lost.
+            // Equal bytes are not a conflict: this upload may have succeeded although its answer was lost.
             if (current.isPresent() && !current.get().hasBytesOf(file.regularFile())) {
                 DrivePath copy = target.child(ConflictCopy.pathFor(path));
                 files.copyIfUnchanged(to, current.get(), copy);

@@ -21,7 +21,7 @@ public record RequestFailure(Kind kind, String message, Optional<Duration> retry
     public enum Kind {
         /** The server does not have the chunk. */
         ABSENT,
-        /** The server is overloaded: 429, 503, or 408 for a transfer that had to give way. */
+        /** The server is overloaded: 429, 503, or 408 for a transfer that was too slow while others waited. */
         BUSY,
         /** The server lacks the chunk, and a peer that may have it is unreachable: 503 with CHUNK_UNAVAILABLE. */
         CHUNK_UNAVAILABLE,

@@ -152,7 +152,7 @@ final class UploadTable {
     }
 
     /**
-     * Deletes the upload that a request has locked, and its chunks if it is not complete. Throws like
+     * Deletes the upload that a request has claimed, and its chunks if it is not complete. Throws like
      * {@link #requireCurrent}.
      */
     void delete(Claim claim, Instant now) {
