@@ -102,9 +102,9 @@ public enum Setting {
     TRUSTED_PROXIES("", "Addresses or CIDR ranges of proxies, comma-separated; only their X-Forwarded-For is trusted"),
     TRANSFER_PAUSE("PT10M", "How long a client may pause in an upload or download, PT1S to P1D; "
             + "the timeouts of Tomcat, Jetty and a proxy must be longer"),
-    TRANSFER_RATE("8192", "Bytes per second below which a transfer gives way "
-            + "to requests that wait for its place"),
-    TRANSFER_WAIT("PT1M", "How long an upload or download waits for a free place "
+    TRANSFER_RATE("8192", "Bytes per second below which a transfer is ended "
+            + "if other transfers are waiting"),
+    TRANSFER_WAIT("PT1M", "How long an upload or download waits for its turn "
             + "before it gets 503, PT0S to PT1H"),
     NETWORK("default", "Name of the network: 1 to 64 letters, digits, . _ -; nodes of other networks "
             + "are refused"),

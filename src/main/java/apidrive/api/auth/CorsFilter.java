@@ -29,7 +29,7 @@ import jakarta.servlet.http.HttpServletResponse;
  * Decides what pages of other origins may do, for all routes and protocols (CORS). Any origin may read; only listed
  * origins may write. The filter refuses other writes itself, because browsers send some without a preflight request.
  *
- * <p>A page never gets the rights of its visitor. Answers allow the origin {@code *}, which browsers do not accept for
+ * <p>Scripts never get the rights of a visitor. Answers allow the origin {@code *}, which browsers do not accept for
  * requests with cookies, and {@link Authenticator} ignores the cookies and the address of a cross-origin request.
  */
 public final class CorsFilter implements Filter {
