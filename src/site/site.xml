@@ -39,6 +39,7 @@
     </menu>
     <menu name="Use an older client">
       <item name="Protocols" href="protocols.html"/>
+      <item name="S3" href="s3.html"/>
       <item name="SOS" href="sos.html"/>
       <item name="dtfc" href="dtfc.html"/>
       <item name="Hifadhi" href="hifadhi.html"/>

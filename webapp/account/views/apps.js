@@ -10,13 +10,15 @@ import { head, row } from '../../page/parts.js';
 import { date, until } from '../../page/format.js';
 
 const CREDENTIALS = drive('account/credentials');
+const S3_GUIDE = new URL('../../docs/s3.html', import.meta.url).href;
 const KINDS = [
   { id: 'app-password', title: 'App passwords', noun: 'app password',
     use: 'For apps that ask for a name and a password, such as Finder or Windows Explorer.',
     user: 'Name', secret: 'Password', address: ['WebDAV address', new URL('../../dav/', import.meta.url).href] },
   { id: 'token', title: 'Tokens', noun: 'token', use: 'For scripts and the command line.', secret: 'Token' },
   { id: 'access-key', title: 'Access keys', noun: 'access key',
-    use: 'For programs that ask for a key ID and a secret.', user: 'Key ID', secret: 'Secret' },
+    use: 'For S3 programs. Your top folders are the buckets.', user: 'Key ID', secret: 'Secret',
+    address: ['Endpoint', new URL('../../s3', import.meta.url).href] },
 ];
 
 export const apps = {
@@ -40,9 +42,9 @@ export const apps = {
   },
 };
 
-function credentialRow({ Id, Name, CreatedAt, UsedAt, EndsAt }, reload) {
-  const about = [`Created ${date(CreatedAt)}`, UsedAt ? `last used ${date(UsedAt)}` : 'never used', until(EndsAt)]
-    .filter(Boolean).join(' · ');
+function credentialRow({ Id, Kind, Name, CreatedAt, UsedAt, EndsAt }, reload) {
+  const about = [Kind === 'access-key' && `Key ID ${Id}`, `Created ${date(CreatedAt)}`,
+    UsedAt ? `last used ${date(UsedAt)}` : 'never used', until(EndsAt)].filter(Boolean).join(' · ');
   const remove = () => confirmAction(`Delete “${Name}”?`,
     'Programs that use it can no longer open your files. You cannot undo this.', 'Delete',
     () => send('DELETE', `${CREDENTIALS}/${Id}`).then(reload));
@@ -60,6 +62,8 @@ function create(kind, reload) {
       kind.address && copyField(...kind.address),
       kind.user && copyField(kind.user, credential.User),
       copyField(kind.secret, credential.Secret, 'primary'),
+      kind.id === 'access-key' && el('p', {}, 'Choose path-style addresses, and any region. ',
+        el('a', { href: S3_GUIDE, target: '_blank' }, 'How to set up S3 programs')),
       el('div', { class: 'buttons' }, button('Done', dialog.close)));
     await reload();
   }));

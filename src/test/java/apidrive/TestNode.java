@@ -100,7 +100,6 @@ public final class TestNode implements AutoCloseable {
 
     private void addConnector(int port) {
         HttpConfiguration http = new HttpConfiguration();
-        http.setHeaderCacheCaseSensitive(true);
         http.setRequestHeaderSize(32 * 1024);
         http.setMaxResponseHeaderSize(40 * 1024);
         http.setUriCompliance(UriCompliance.from(

@@ -91,7 +91,7 @@ public enum Setting {
     CORS_ORIGINS("", "Origins whose pages may write, such as https://app.example.org, comma-separated, "
             + "or * for all; any origin may read public files"),
     REGISTRATION("false", "Whether people can create their own accounts, without an invitation"),
-    MASTER_KEY_FILE("", "File with the key that encrypts shared links and signs JWTs, created if it is missing; "
+    MASTER_KEY_FILE("", "File with the key that encrypts stored secrets and signs JWTs, created if it is missing; "
             + "empty: the network's key, or else DATA/master.key"),
     SMTP_URL("", "Mail server for reset links and welcome e-mails: smtps://USER@HOST:465, or "
             + "smtp://USER@HOST:587, which needs STARTTLS except on localhost; USER@ is optional; empty: no e-mail"),

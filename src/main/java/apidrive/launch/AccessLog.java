@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class AccessLog extends ContainerLifeCycle implements RequestLog {
     private static final Logger LOG = LoggerFactory.getLogger(AccessLog.class);
     private static final Pattern ID = Pattern.compile("[0-9A-Fa-f-]{32,}");
-    private static final Pattern BLOB = Pattern.compile("^(/sos)?/+(blob|fetch|s|api/drive/files)/.*");
+    private static final Pattern BLOB = Pattern.compile("^(/sos)?/+(blob|fetch|s|s3|api/drive/files)/.*");
     private static final String HIDDEN = "...";
     private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
 

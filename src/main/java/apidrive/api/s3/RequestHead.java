@@ -85,6 +85,19 @@ record RequestHead(String method, S3Address address, Map<String, String> headers
         return all;
     }
 
+    /** Returns what the client may have sent instead: Jetty changes the case of the charset of common media types. */
+    Optional<RequestHead> withOtherCaseOfCharset() {
+        String[] type = header("content-type").orElse("").split("charset=", 2);
+        if (type.length < 2) {
+            return Optional.empty();
+        }
+        String lower = type[1].toLowerCase(Locale.ROOT);
+        Map<String, String> other = new HashMap<>(headers);
+        other.put("content-type",
+                type[0] + "charset=" + (type[1].equals(lower) ? lower.toUpperCase(Locale.ROOT) : lower));
+        return Optional.of(new RequestHead(method, address, other, parameters));
+    }
+
     private static String withoutNul(String value) {
         if (value.indexOf('\0') >= 0) {
             throw MALFORMED.because("the query contains U+0000");

@@ -44,6 +44,18 @@ final class Signatures {
     }
 
     Signer check(RequestHead head) {
+        try {
+            return checkExactly(head);
+        } catch (SignatureMismatch asReceived) {
+            try {
+                return checkExactly(head.withOtherCaseOfCharset().orElseThrow(() -> asReceived));
+            } catch (SignatureMismatch e) {
+                throw asReceived;
+            }
+        }
+    }
+
+    private Signer checkExactly(RequestHead head) {
         if (head.parameters().containsKey("X-Amz-Credential")) {
             return checkQueryV4(head);
         }
