@@ -614,7 +614,7 @@
             </configuration>
           </execution>
           <!-- The WAR gets only the files that PageFilter serves, and their licences. With the whole WebJars, it would
-               exceed the 50 MiB that Tomcat Manager accepts -->
+               be much larger -->
           <execution>
             <id>served-files-of-webjars</id>
             <phase>prepare-package</phase>

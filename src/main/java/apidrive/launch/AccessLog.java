@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class AccessLog extends ContainerLifeCycle implements RequestLog {
     private static final Logger LOG = LoggerFactory.getLogger(AccessLog.class);
     private static final Pattern ID = Pattern.compile("[0-9A-Fa-f-]{32,}");
-    private static final Pattern BLOB = Pattern.compile("^(/sos)?/+(blob|fetch|s|s3|api/drive/files)/.*");
+    private static final Pattern BLOB = Pattern.compile("^(/sos)?/+(blob|fetch|s|api/drive/files)/.*");
     private static final String HIDDEN = "...";
     private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -37,10 +37,11 @@ final class AccessLog extends ContainerLifeCycle implements RequestLog {
 
     @Override
     public void log(Request request, Response response) {
+        boolean isS3 = response.getHeaders().contains("x-amz-request-id");  // its port and hosts have no prefix
         try {
             writer.write(String.format(Locale.ROOT, "%s %s \"%s %s %s\" %d received=%d sent=%d took=%.3f",
                     Request.getRemoteAddr(request), Instant.now().truncatedTo(ChronoUnit.MILLIS),
-                    request.getMethod(), redact(request.getHttpURI().getPath()),
+                    request.getMethod(), isS3 ? "/s3/" + HIDDEN : redact(request.getHttpURI().getPath()),
                     request.getConnectionMetaData().getHttpVersion().asString(), response.getStatus(),
                     Request.getContentBytesRead(request), Response.getContentBytesWritten(response),
                     (System.nanoTime() - request.getBeginNanoTime()) / NANOS));

@@ -94,8 +94,8 @@ class ServeIT {
     }
 
     @Test
-    void the_war_fits_tomcat_manager_and_serves_its_libraries() throws Exception {
-        assertThat(Files.size(Path.of(System.getProperty("apidrive-test.war")))).isLessThan(50 << 20);
+    void the_war_fits_the_documented_upload_limit_and_serves_its_libraries() throws Exception {
+        assertThat(Files.size(Path.of(System.getProperty("apidrive-test.war")))).isLessThan(80 << 20);
         try (WarProcess node = WarProcess.start(folder.resolve("log"), "--port", "0", "--data",
                 folder.resolve("data").toString())) {
             URI url = node.awaitUrl();

@@ -22,6 +22,7 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 
 /** Turns every failure into S3's error document. */
 final class ErrorAnswers {
+    static final String REQUEST_ID = "x-amz-request-id";
     static final String XML = "application/xml";
 
     private ErrorAnswers() {
@@ -41,6 +42,7 @@ final class ErrorAnswers {
         String code = thrown instanceof ProblemException known ? code(known.problem()) : code(general.status());
         int status = switch (code) {
             case "EntityTooLarge" -> HttpServletResponse.SC_BAD_REQUEST;
+            case "OperationAborted" -> HttpServletResponse.SC_CONFLICT;
             case "InternalError" -> HttpServletResponse.SC_INTERNAL_SERVER_ERROR;
             default -> general.status();
         };
@@ -48,6 +50,10 @@ final class ErrorAnswers {
                 answer(status, code, thrown instanceof ProblemException known ? known.detail() : code, Map.of());
         general.header("Retry-After").ifPresent(seconds -> answer.with("Retry-After", seconds));
         return answer;
+    }
+
+    static String newRequestId() {
+        return HexFormat.of().withUpperCase().toHexDigits(ThreadLocalRandom.current().nextLong());
     }
 
     /** Returns an XML document whose root has only elements with text. */
@@ -61,21 +67,22 @@ final class ErrorAnswers {
     private static Answer ofS3(AwsServiceException failure) {
         int status = failure.statusCode();
         String code = Objects.requireNonNullElse(S3Exceptions.errorCode(failure), code(status));
-        Answer answer = status == HttpServletResponse.SC_NOT_MODIFIED ? Answer.of(status) : answer(status, code,
-                Objects.requireNonNullElse(failure.awsErrorDetails().errorMessage(), code), Map.of());
+        String message = Objects.requireNonNullElse(failure.awsErrorDetails().errorMessage(), code);
+        Answer answer = status == HttpServletResponse.SC_NOT_MODIFIED
+                ? Answer.of(status).with(REQUEST_ID, newRequestId()) : answer(status, code, message, Map.of());
         Optional.ofNullable(S3Exceptions.httpResponse(failure))
                 .ifPresent(http -> http.forEachHeader((name, values) -> answer.with(name, values.get(0))));
         return answer;
     }
 
     private static Answer answer(int status, String code, String message, Map<String, String> more) {
-        String id = HexFormat.of().withUpperCase().toHexDigits(ThreadLocalRandom.current().nextLong());
+        String id = newRequestId();
         Map<String, String> elements = new LinkedHashMap<>();
         elements.put("Code", code);
         elements.put("Message", message);
         elements.putAll(more);
         elements.put("RequestId", id);
-        return Answer.of(status).with("x-amz-request-id", id).body(XML, document("Error", elements).getBytes(UTF_8));
+        return Answer.of(status).with(REQUEST_ID, id).body(XML, document("Error", elements).getBytes(UTF_8));
     }
 
     private static String code(Problem problem) {

@@ -31,6 +31,7 @@ final class HandlerResponse extends HttpServletResponseWrapper {
     HandlerResponse(HttpServletResponse response) {
         super(response);
         this.response = response;
+        headers.put(ErrorAnswers.REQUEST_ID, ErrorAnswers.newRequestId());
     }
 
     /** Sends all that was held back. */

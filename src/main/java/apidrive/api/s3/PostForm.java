@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import apidrive.api.form.Form;
 import apidrive.directory.account.Identity;
@@ -100,12 +101,14 @@ record PostForm(Map<String, String> fields, S3Request request) {
     }
 
     private static Map<String, String> headers(Map<String, String> fields) {
-        if (fields.containsKey("tagging")) {
-            throw Features.notImplemented("The field tagging");
-        }
         Map<String, String> headers = new HashMap<>(Map.of("x-amz-acl", fields.getOrDefault("acl", "private")));
         fields.keySet().stream().filter(HEADERS.asMatchPredicate())
                 .forEach(name -> headers.put(name, RequestHead.headerValue(name, fields.get(name))));
+        if (fields.containsKey("tagging")) {
+            headers.put("x-amz-tagging", Tagging.ofXml(fields.get("tagging").getBytes(UTF_8)).entrySet().stream()
+                    .map(tag -> SdkHttpUtils.urlEncode(tag.getKey()) + "=" + SdkHttpUtils.urlEncode(tag.getValue()))
+                    .collect(Collectors.joining("&")));
+        }
         return headers;
     }
 

@@ -79,9 +79,12 @@ record RequestHead(String method, S3Address address, Map<String, String> headers
     /** Returns the headers, including the {@code x-amz-} headers that a presigned URL has in its query. */
     SortedMap<String, String> allHeaders() {
         SortedMap<String, String> all = new TreeMap<>(headers);
-        parameters.entrySet().stream().filter(one -> one.getKey().startsWith(AMZ) && !one.equals(EMPTY_CHECKSUM))
-                .forEach(one -> all.put(one.getKey().toLowerCase(Locale.ROOT),
-                        headerValue(one.getKey(), one.getValue())));
+        parameters.forEach((sentName, value) -> {
+            String name = sentName.toLowerCase(Locale.ROOT);
+            if (name.startsWith(AMZ) && !EMPTY_CHECKSUM.equals(Map.entry(name, value))) {
+                all.put(name, headerValue(name, value));
+            }
+        });
         return all;
     }
 

@@ -88,7 +88,9 @@ final class SignatureV4 {
         previous = signature;
     }
 
-    /** Without this check, adding {@code x-amz-copy-source} to a presigned PUT would copy any of the signer's files. */
+    /**
+     * Without this check, adding {@code x-amz-copy-source} to a presigned PUT would copy any of the signer's files.
+     */
     private static void requireSigned(RequestHead head, List<String> signed) {
         for (String name : head.headers().keySet()) {
             boolean isNeeded = name.equals("host") || name.startsWith(RequestHead.AMZ) && !name.equals(PAYLOAD_HEADER);

@@ -82,7 +82,7 @@ final class Signatures {
     }
 
     private Signer checkHeaderV4(RequestHead head, Matcher header) {
-        SignatureV4 signature = new SignatureV4(header.group(1), TIME.format(recentTime(head)), this::key);
+        SignatureV4 signature = new SignatureV4(header.group(1), TIME.format(requireRecentTime(head)), this::key);
         signature.checkRequest(head, header.group(2), required(head.headers(), SignatureV4.PAYLOAD_HEADER),
                 header.group(3));
         return new Signer(signature.identity(), Optional.of(signature));
@@ -97,14 +97,15 @@ final class Signatures {
         requireUnexpired(start, start.plusSeconds(seconds(required(query, "X-Amz-Expires"))));
         String signed = required(query, "X-Amz-SignedHeaders");
         String payload = head.header(SignatureV4.PAYLOAD_HEADER)
-                .filter(value -> signed.contains(SignatureV4.PAYLOAD_HEADER)).orElse(SignatureV4.UNSIGNED_PAYLOAD);
+                .filter(value -> signed.contains(SignatureV4.PAYLOAD_HEADER))
+                .orElse(query.getOrDefault("X-Amz-Content-Sha256", SignatureV4.UNSIGNED_PAYLOAD));
         SignatureV4 signature = new SignatureV4(query.get("X-Amz-Credential"), TIME.format(start), this::key);
         signature.checkRequest(head, signed, payload, required(query, "X-Amz-Signature"));
         return new Signer(signature.identity(), Optional.of(signature));
     }
 
     private Signer checkHeaderV2(RequestHead head, Matcher header) {
-        recentTime(head);
+        requireRecentTime(head);
         AccessKeys.Key key = key(header.group(1));
         String date = head.allHeaders().containsKey("x-amz-date") ? "" : head.headers().get("date");
         SignatureV2.checkRequest(key, head, date, header.group(2));
@@ -125,7 +126,7 @@ final class Signatures {
     }
 
     /** Returns the time of a request that is signed in its headers; throws if it is far from now. */
-    private Instant recentTime(RequestHead head) {
+    private Instant requireRecentTime(RequestHead head) {
         Instant time = time(head.allHeaders().getOrDefault("x-amz-date", head.header("date").orElse("")));
         if (Duration.between(time, clock.instant()).abs().compareTo(MAX_SKEW) > 0) {
             throw new S3ProxyException(S3ErrorCode.REQUEST_TIME_TOO_SKEWED, "The time of the request is more than "
