@@ -36,7 +36,7 @@ final class ConfigReader {
     private static final Pattern JDBC_HOSTS = Pattern.compile("jdbc:postgresql://([^/?]*)");
     private static final int MIN_READERS = 2;  // even on one core: one reads while the other waits
     private static final Pattern SIZE = Pattern.compile("(\\d{1,15}) *(KiB|MiB|GiB)?");
-    private static final Pattern PORT_PROTOCOL = Pattern.compile("(\\d{1,5}) *= *([a-z-]+)");
+    private static final Pattern PORT_PROTOCOL = Pattern.compile("(\\d{1,5}) *= *([a-z0-9-]+)");
     private static final Pattern COPY_RULE = Pattern.compile("([^=\\s]+) *= *([1-9])");
     private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9._-]{1,64}");
     private static final Pattern ROLE_NAME = Pattern.compile("[A-Za-z0-9._@-]{1,63}");
