@@ -142,7 +142,7 @@ class SignaturesIT {
         assertThat(post(form(600, "x"))).contains("EntityTooSmall");
         assertThat(post(form.replace("in/", "out/"))).contains("AccessDenied");
         assertThat(post(form.replace("\r\neyJ", "\r\neyK"))).contains("SignatureDoesNotMatch");
-        assertThat(post(form.replace("--border--", ""))).contains("incomplete");
+        assertThat(post(form(600, "text").replace("--border--", ""))).contains("incomplete");
         assertThat(post("preamble\r\n".repeat(7_000) + form)).contains("EntityTooLarge");
         assertMissing("in/a.txt");
         assertThat(post(form)).isEmpty();
