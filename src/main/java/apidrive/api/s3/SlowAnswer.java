@@ -32,6 +32,7 @@ final class SlowAnswer {
 
     void send(Work work) throws IOException {
         response.setContentType(ErrorAnswers.XML);
+        response.setHeader("X-Accel-Buffering", "no");  // nginx would hold the blanks back
         String root;
         try {
             root = work.run(this::keepAlive);
