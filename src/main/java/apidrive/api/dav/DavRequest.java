@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 
 import apidrive.api.http.Conditions;
-import apidrive.api.object.ObjectResponder;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Precondition;
@@ -92,7 +91,7 @@ final class DavRequest {
     void requireIfHeader() {
         for (FilePath named : ifHeader.paths()) {
             Optional<Resource> resource = tree.findVisible(named);
-            states.put(named, new IfHeader.State(entityTag(resource.flatMap(Resource::version)),
+            states.put(named, new IfHeader.State(resource.flatMap(Resource::version).map(EntityTags::of),
                     tree.lockTokens(resource.map(Resource::path).orElse(named))));
         }
         ifHeader.require(states);
@@ -101,7 +100,8 @@ final class DavRequest {
     /** Returns the header If as a condition, so that a transaction checks it again with a file's current tag. */
     Precondition ifCondition(FilePath file) {
         return current -> {
-            states.computeIfPresent(file, (named, old) -> new IfHeader.State(entityTag(current), old.tokens()));
+            states.computeIfPresent(file,
+                    (named, old) -> new IfHeader.State(current.map(EntityTags::of), old.tokens()));
             ifHeader.require(states);
         };
     }
@@ -112,12 +112,8 @@ final class DavRequest {
             return current -> Conditions.require(http, Optional.of(Conditions.FOLDER_TAG), Optional.empty());
         }
         return current -> {
-            ObjectResponder.precondition(http).require(current);
+            Conditions.require(http, current.map(EntityTags::of), current.map(FileVersion::modifiedAt));
             ifCondition(target).require(current);
         };
-    }
-
-    private static Optional<String> entityTag(Optional<FileVersion> version) {
-        return version.map(FileVersion::object).map(ObjectResponder::tag);
     }
 }

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.function.Function;
 
 import apidrive.api.http.Answer;
-import apidrive.api.object.ObjectResponder;
 import apidrive.api.object.StoreRequest;
 import apidrive.directory.FilePath;
 import apidrive.directory.Resource;
@@ -42,8 +41,8 @@ record FileMethods(DavProtocol.Parts parts) {
             return Answer.of(200).body("text/plain" + Answer.CHARSET, FOLDER_TEXT.getBytes(UTF_8));
         }
         Files.Open file = parts.files().open(path, request.caller(), Optional.empty());
-        return parts.responder().of(file.object(), file.version().object().label(), file.version().modifiedAt(),
-                Map.of(), request.http());
+        return parts.responder().of(file.object(), EntityTags.of(file.version()), file.version().object().label(),
+                file.version().modifiedAt(), Map.of(), request.http());
     }
 
     Answer put(DavRequest request) throws IOException {
@@ -61,7 +60,7 @@ record FileMethods(DavProtocol.Parts parts) {
                 new Files.Upload(body, body.length(), label(sent.label(), path), Map.of(),
                         StorePreconditions.ofSha256(sent.condition().expected()), parts.writeConcern(),
                         admission(request)));
-        return Answer.of(written.isNew() ? 201 : 204).with("ETag", ObjectResponder.tag(written.version().object()));
+        return Answer.of(written.isNew() ? 201 : 204).with("ETag", EntityTags.of(written.version()));
     }
 
     /** Stores an empty content for the request's path; {@code commit} then adds the file. */

@@ -18,9 +18,7 @@ import java.util.stream.Stream;
 import apidrive.api.http.AbortedResponseFilter;
 import apidrive.api.http.Answer;
 import apidrive.api.http.HttpDate;
-import apidrive.api.object.ObjectResponder;
 import apidrive.directory.FilePath;
-import apidrive.directory.FileVersion;
 import apidrive.directory.Resource;
 import apidrive.directory.Resources;
 import org.apache.jackrabbit.webdav.DavConstants;
@@ -110,10 +108,10 @@ final class Propfind {
                 xml.text("getlastmodified", HttpDate.of(resource.modifiedAt())),
                 xml.of(supportedLock),
                 LockMethods.discovery(resource.locks(), xml, request.urls())));
-        resource.version().map(FileVersion::object).ifPresent(object -> {
-            live.add(xml.text("getcontentlength", object.size()));
-            live.add(xml.text("getcontenttype", object.label().mediaType()));
-            live.add(xml.text("getetag", ObjectResponder.tag(object)));
+        resource.version().ifPresent(version -> {
+            live.add(xml.text("getcontentlength", version.object().size()));
+            live.add(xml.text("getcontenttype", version.object().label().mediaType()));
+            live.add(xml.text("getetag", EntityTags.of(version)));
         });
         // The quota is not a part of allprop (RFC 4331 §2). Without a limit, any number would be wrong.
         if (path.isFolder() && named.stream().anyMatch(Propfind::isQuota)) {

@@ -33,7 +33,12 @@ public final class ObjectResponder {
      */
     public Answer of(OpenObject object, Label label, Instant changed, Map<String, String> fields,
             HttpServletRequest request) {
-        String tag = tag(object.object());
+        return of(object, tag(object.object()), label, changed, fields, request);
+    }
+
+    /** Returns the answer to a GET or HEAD for a protocol with its own entity tags; {@code tag} has its quotes. */
+    public Answer of(OpenObject object, String tag, Label label, Instant changed, Map<String, String> fields,
+            HttpServletRequest request) {
         if (Conditions.isNotModified(request, tag, changed)) {
             return withValidators(Answer.of(304), tag, changed);
         }

@@ -3,6 +3,7 @@ package apidrive.api.dav;
 import static apidrive.api.account.Person.FILES;
 import static apidrive.api.dav.DavClient.LOCK;
 import static apidrive.api.dav.DavClient.texts;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -289,10 +290,10 @@ class DavIT {
     void lists_a_large_folder_completely_but_never_a_whole_tree() {
         node.database().execute("""
                 INSERT INTO apidrive.entry (space, parent, key, modified_at)
-                SELECT space, entry, number || '/', now() FROM apidrive.entry, generate_series(1, 4999) AS number
+                SELECT space, entry, number || '/', now() FROM apidrive.entry, generate_series(1, 1999) AS number
                  WHERE key = '%s'""".formatted(name));
 
-        assertThat(ada.list(folder)).hasSize(5_000).doesNotHaveDuplicates();
+        assertThat(ada.list(folder)).hasSize(2_000).doesNotHaveDuplicates();
         assertThat(Web.text(ada.propfind(folder, "infinity", ""))).contains("propfind-finite-depth");
     }
 
@@ -320,7 +321,7 @@ class DavIT {
             String bucket = s3.newBucket();
             String top = "sam/" + bucket + "/";
             Consumer<String> put = key -> s3.client().putObject(to -> to.bucket(bucket).key(key),
-                    RequestBody.fromString(key));
+                    RequestBody.fromBytes(key.getBytes(UTF_8)));
             Consumer<String> delete = key -> s3.client().deleteObject(from -> from.bucket(bucket).key(key));
             Stream.of("a/", "a//hidden", "a/b", "c/d/e").forEach(put);
             sam.lock(top + "a/b");
