@@ -63,7 +63,9 @@ final class SignatureV4 {
         String headers = names.stream().distinct()
                 .map(name -> name + ":" + SPACES.matcher(head.header(name).orElse("").trim()).replaceAll(" ") + "\n")
                 .collect(Collectors.joining());
-        String canonical = String.join("\n", head.method(), head.address().prefix() + head.address().path(),
+        // The AWS SDK for Java signs two slashes in a key as they are, but then encodes the second one.
+        String path = head.address().path().replace("/%2F", "//");
+        String canonical = String.join("\n", head.method(), head.address().prefix() + path,
                 canonicalQuery(head), headers, signedHeaders, payload);
         String text = String.join("\n", ALGORITHM, time, scope, sha256(canonical));
         // A script must not get a cookie, or a header that a proxy added, by naming it as signed.

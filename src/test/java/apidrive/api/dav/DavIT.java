@@ -3,7 +3,6 @@ package apidrive.api.dav;
 import static apidrive.api.account.Person.FILES;
 import static apidrive.api.dav.DavClient.LOCK;
 import static apidrive.api.dav.DavClient.texts;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -321,7 +320,7 @@ class DavIT {
             String bucket = s3.newBucket();
             String top = "sam/" + bucket + "/";
             Consumer<String> put = key -> s3.client().putObject(to -> to.bucket(bucket).key(key),
-                    RequestBody.fromBytes(key.getBytes(UTF_8)));
+                    RequestBody.fromString(key));
             Consumer<String> delete = key -> s3.client().deleteObject(from -> from.bucket(bucket).key(key));
             Stream.of("a/", "a//hidden", "a/b", "c/d/e").forEach(put);
             sam.lock(top + "a/b");
