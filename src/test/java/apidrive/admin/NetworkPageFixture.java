@@ -83,7 +83,7 @@ abstract class NetworkPageFixture {
     private static TestNode node(Map<String, String> settings) {
         Map<String, String> all = new HashMap<>(SETTINGS);
         all.putAll(settings);
-        TestNode node = TestNode.start(all);
+        TestNode node = TestNode.startDurable(all);
         NODES.add(node);
         return node;
     }

@@ -42,7 +42,7 @@ class NetworkPageIT extends NetworkPageFixture {
         assertThat(row(NODES.get(1))).contains("oslo").doesNotContain("this server");
         assertThat(browser.text()).contains("3 servers, all online");
         browser.show("overview");
-        browser.awaitText("of 21 GB · 0 files · 3 copies · ");
+        browser.awaitText("of 21 GB · 3 copies · ");
         browser.awaitText("porto");
         assertThat(browser.text()).contains("berlin", "oslo", "porto");
     }
