@@ -25,10 +25,7 @@
     <jetty.http.port>8080</jetty.http.port>
     <!-- Integration tests (*IT) start browsers, command-line clients and whole servers. "mvn verify -DskipITs=false" runs them too -->
     <skipITs>true</skipITs>
-    <!-- The optimizing compiler took a fifth of all time: these thresholds are four times the defaults -->
-    <java.of.tests>-XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:Tier4InvocationThreshold=20000
-      -XX:Tier4MinInvocationThreshold=2400 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=160000
-      -Duser.timezone=Pacific/Auckland
+    <java.of.tests>@src/test/resources/jvm.options -Duser.timezone=Pacific/Auckland
       -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</java.of.tests>
 
     <aws.version>2.59.7</aws.version>

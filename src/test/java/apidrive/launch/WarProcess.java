@@ -13,13 +13,14 @@ import java.util.regex.Pattern;
 
 /** Runs the packaged WAR in a separate process: {@code java -jar apidrive.war serve}. */
 public final class WarProcess implements AutoCloseable {
+    /** The argument of {@code java} for a process that hashes much data. */
+    public static final String OPTIMIZED = "@src/test/resources/jvm.options";
     private static final Pattern SERVES = Pattern.compile("API Drive serves at (http://[^ ]*)/\\s");
     private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration OUTPUT_TIMEOUT = Duration.ofSeconds(240);  // several nodes start on few cores
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(40);
     private static final long POLL_MILLIS = 20;
     private static final String QUICK = "-XX:TieredStopAtLevel=1";  // a short-lived process gains nothing from C2
-    private static final String OPTIMIZED = "-XX:+TieredCompilation";
 
     private final Process process;
     private final Path log;
@@ -59,7 +60,7 @@ public final class WarProcess implements AutoCloseable {
             List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>(wrapper);
         command.addAll(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
-                "-XX:+UseSerialGC", compilation,
+                "-XX:+UseSerialGC", "-XX:MetaspaceSize=256m", compilation,
                 "-Djava.io.tmpdir=" + log.toAbsolutePath().getParent(), "-jar", war.toString()));
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true)

@@ -21,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
+import apidrive.launch.WarProcess;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,7 @@ class MemoryIT {
     @Test
     void streams_two_300_mib_objects_through_a_small_heap() throws Exception {
         Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), HEAP,
-                "-XX:+ExitOnOutOfMemoryError", "-cp", System.getProperty("java.class.path"),
+                WarProcess.OPTIMIZED, "-XX:+ExitOnOutOfMemoryError", "-cp", System.getProperty("java.class.path"),
                 "-Djava.util.logging.config.file=src/test/resources/logging.properties", SmallHeap.class.getName())
                 .redirectError(ProcessBuilder.Redirect.INHERIT).start();
         ExecutorService both = Executors.newFixedThreadPool(2);
