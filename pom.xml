@@ -692,6 +692,7 @@
                 <groupId>org.apache.jackrabbit</groupId>
                 <artifactId>jackrabbit-webdav</artifactId>
                 <version>${jackrabbit.version}</version>
+                <type>jar</type>
               </artifact>
               <rules>
                 <jakartaDefaults>true</jakartaDefaults>
