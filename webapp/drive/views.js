@@ -107,7 +107,8 @@ async function trash(accountLoaded, [name]) {
     throw new HttpError(404, 'There is no such trash.');
   }
   const entries = await listTrash(space);
-  const about = 'Deleted files and folders can be restored for 30 days.';
+  const about = 'Deleted files and folders can be restored for 30 days.'
+    + (entries.some(({ EndsAt }) => EndsAt.startsWith('9999')) ? ' Versions of S3 objects stay until deleted.' : '');
   return { title: 'Trash', isTrash: true, space, column: { ...LOCATION, title: 'Was in' }, about,
     items: entries.map((entry) => ({ ...entry, key: `${entry.Space}/${entry.Number}`, Name: titleOf(entry),
       ModifiedAt: entry.DeletedAt })),

@@ -1,0 +1,370 @@
+package apidrive.api.s3;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.http.HttpResponse;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import apidrive.api.account.Person;
+import apidrive.api.object.Web;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.CommonPrefix;
+import software.amazon.awssdk.services.s3.model.CopyObjectRequest;
+import software.amazon.awssdk.services.s3.model.DeleteMarkerEntry;
+import software.amazon.awssdk.services.s3.model.DeleteObjectsResponse;
+import software.amazon.awssdk.services.s3.model.DeletedObject;
+import software.amazon.awssdk.services.s3.model.GetObjectRequest;
+import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
+import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
+import software.amazon.awssdk.services.s3.model.ObjectVersion;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
+import software.amazon.awssdk.services.s3.model.S3Error;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.services.s3.model.S3Object;
+import software.amazon.awssdk.services.s3.model.Tag;
+
+/** Buckets, objects, listings and versions, through the AWS SDK and the native API. */
+class ObjectsIT {
+
+    private static final String MD5_OF_ONE = "\"f97c5d29941bfb1b2fdab0874906ab82\"";
+    private static final Comparator<String> BY_BYTES =
+            Comparator.comparing(key -> HexFormat.of().formatHex(key.getBytes(UTF_8)));
+    private static TestS3 fixture;
+    private static S3Client s3;
+    private static Person alice;
+
+    private final String bucket = fixture.newBucket();
+    private final String folder = Person.FILES + "alice/" + bucket + "/";
+    private final long contentsBefore = contents();
+
+    @BeforeAll
+    static void start() {
+        fixture = TestS3.start();
+        s3 = fixture.client();
+        alice = fixture.person();
+    }
+
+    @AfterAll
+    static void stop() {
+        fixture.close();
+    }
+
+    @Test
+    void returns_headers_metadata_and_checksum_as_they_were_sent() {
+        put("page", "one", r -> r.contentType("text/html").cacheControl("public").contentDisposition("inline")
+                .metadata(Map.of("Colour", "red")));
+
+        HeadObjectResponse head = s3.headObject(r -> r.bucket(bucket).key("page").checksumMode("ENABLED"));
+        assertThat(List.of(head.eTag(), head.contentType(), head.cacheControl(), head.contentDisposition()))
+                .containsExactly(MD5_OF_ONE, "text/html", "public", "inline");
+        assertThat(head.checksumCRC32()).isEqualTo("emyG8Q==");
+        assertThat(head.contentEncoding()).isNull();
+        assertThat(head.metadata()).isEqualTo(Map.of("colour", "red"));
+        HttpResponse<byte[]> download = alice.call("GET", folder + "page", null);
+        assertThat(Web.text(download)).isEqualTo("one");
+        assertThat(Web.header(download, "Apidrive-Meta-Colour")).isEqualTo("red");
+        assertThat(Web.header(download, "Content-Disposition")).startsWith("attachment");
+    }
+
+    @Test
+    void reads_ranges_of_a_native_file_under_conditions() {
+        alice.write(folder + "a", "one");
+
+        assertThat(get("a", r -> r.range("bytes=1-").ifMatch(MD5_OF_ONE))).isEqualTo("ne");
+        assertThat(error(() -> get("a", r -> r.range("bytes=3-")))).isEqualTo("416 InvalidRange");
+        assertThat(error(() -> get("a", r -> r.ifMatch("other")))).isEqualTo("412 PreconditionFailed");
+        assertThat(error(() -> get("a", r -> r.ifNoneMatch(MD5_OF_ONE)))).startsWith("304");
+    }
+
+    @Test
+    void exactly_one_of_concurrent_conditional_writes_succeeds() {
+        assertThat(Person.concurrently(6, n -> status(() -> put("d/lock", "one", r -> r.ifNoneMatch("*")))))
+                .containsOnly(200, 412).containsOnlyOnce(200);
+        assertThat(Person.concurrently(6, n -> status(() -> put("d/lock", "" + n, r -> r.ifMatch(MD5_OF_ONE)))))
+                .containsOnly(200, 412).containsOnlyOnce(200);
+        assertThat(status(() -> s3.deleteObject(r -> r.bucket(bucket).key("d/lock").ifMatch(MD5_OF_ONE))))
+                .isEqualTo(412);
+    }
+
+    @Test
+    void without_versioning_overwritten_and_deleted_bytes_are_freed() {
+        put("a", "one");
+        put("a", "two");
+        assertThat(contents()).isEqualTo(contentsBefore + 1);
+
+        delete("a", null);
+        assertThat(contents()).isEqualTo(contentsBefore);
+    }
+
+    @Test
+    void a_copy_shares_the_bytes_and_outlives_its_source() {
+        put("a", "one", r -> r.tagging("k=v").metadata(Map.of("old", "1")));
+        s3.copyObject(r -> copy(r, "a", "b"));
+        s3.copyObject(r -> copy(r, "b", "b").metadataDirective("REPLACE").metadata(Map.of("new", "2")));
+        assertThat(status(() -> s3.copyObject(r -> copy(r, "a", "b").ifNoneMatch("*")))).isEqualTo(412);
+        assertThat(status(() -> s3.copyObject(r -> copy(r, "a", "c").copySourceIfMatch("other")))).isEqualTo(412);
+        assertThat(contents()).isEqualTo(contentsBefore + 1);
+        delete("a", null);
+
+        assertThat(get("b")).isEqualTo("one");
+        assertThat(s3.headObject(r -> r.bucket(bucket).key("b")).metadata()).isEqualTo(Map.of("new", "2"));
+        assertThat(tags("b", null)).containsExactly("k=v");
+    }
+
+    @Test
+    void each_version_has_its_own_tags() {
+        versioning("Enabled");
+        String first = put("a", "one", r -> r.tagging("k=a%20b&empty"));
+        put("a", "two");
+        s3.putObjectTagging(r -> r.bucket(bucket).key("a")
+                .tagging(all -> all.tagSet(Tag.builder().key("<é>").value("&").build())));
+
+        assertThat(tags("a", null)).containsExactly("<é>=&");
+        s3.deleteObjectTagging(r -> r.bucket(bucket).key("a"));
+        assertThat(tags("a", null)).isEmpty();
+        assertThat(tags("a", first)).containsExactly("empty=", "k=a b");
+        assertThat(error(() -> put("a", "", r -> r.tagging("k=1&k=2")))).isEqualTo("400 InvalidTag");
+        assertThat(error(() -> Tagging.ofXml("<!DOCTYPE a><Tagging><TagSet/></Tagging>".getBytes(UTF_8))))
+                .isEqualTo("400 MalformedXML");
+    }
+
+    @Test
+    void folders_of_keys_disappear_with_their_last_key() {
+        List.of("a/b/c", "shared/c", "native/c").forEach(key -> put(key, "one"));
+        alice.link("alice/" + bucket + "/shared/");
+        assertThat(error(() -> get("a/"))).isEqualTo("404 NoSuchKey");
+        assertThat(error(() -> s3.deleteBucket(r -> r.bucket(bucket)))).isEqualTo("409 BucketNotEmpty");
+
+        delete("a/b/c", null);
+        delete("shared/c", null);
+        alice.status("DELETE", folder + "native/c");
+
+        assertThat(alice.status("GET", folder + "a/")).isEqualTo(404);
+        assertThat(alice.status("GET", folder + "shared/")).isEqualTo(200);
+        assertThat(list("", "/", "", 10)).isEmpty();
+        s3.deleteBucket(r -> r.bucket(bucket));
+        assertThat(error(() -> put("a", "one"))).isEqualTo("404 NoSuchBucket");
+    }
+
+    @Test
+    void writers_are_not_disturbed_when_their_folder_disappears() {
+        assertThat(Person.concurrently(4, n -> status(() -> IntStream.range(0, 5).forEach(round -> {
+            put("a/locks/" + n, "");
+            delete("a/locks/" + n, null);
+        })))).containsOnly(200);
+        assertThat(alice.status("GET", folder + "a/")).isEqualTo(404);
+    }
+
+    @Test
+    void a_folder_from_the_browser_is_an_empty_object() {
+        alice.status("PUT", folder + "made/");
+        put("made/a", "one");
+        delete("made/a", null);
+        assertThat(get("made/")).isEmpty();
+        s3.copyObject(r -> copy(r, "made/", "copy/"));
+        put("made/b", "one");
+        assertThat(list("", "", "", 10)).containsExactly("copy/", "made/", "made/b");
+
+        delete("made/", null);
+        assertThat(list("", "", "", 10)).containsExactly("copy/", "made/b");
+    }
+
+    @Test
+    void a_key_that_ends_in_a_slash_is_an_empty_folder_elsewhere() {
+        put("dir/", "one", r -> r.metadata(Map.of("mode", "493")));
+
+        assertThat(get("dir/")).isEqualTo("one");
+        assertThat(s3.headObject(r -> r.bucket(bucket).key("dir/")).metadata()).containsEntry("mode", "493");
+        assertThat(alice.read(folder + "dir/")).contains("\"Entries\":[]");
+        assertThat(alice.status("DELETE", folder + "dir/")).isEqualTo(204);
+        assertThat(contents()).isEqualTo(contentsBefore);
+    }
+
+    @Test
+    void pages_equal_the_sorted_keys_with_any_prefix_and_delimiter() {
+        List<String> keys = List.of("a", "a-b", "a-b/c", "a/", "a//b", "a/b", "a/b-c", "a/b/", "a/b/c", "a0", "b/a/b",
+                "b/c d+%", "\uFF21", "😀/a");
+        keys.forEach(key -> put(key, ""));
+        alice.status("PUT", folder + "a/b/c/");
+        List<String> all = Stream.concat(keys.stream(), Stream.of("a/b/c/")).toList();
+
+        for (String prefix : List.of("", "a", "a/", "a/b/c/", "none/")) {
+            for (String delimiter : List.of("", "/", "-", "/b", "b/")) {
+                for (String after : List.of("", "a/a/../x")) {
+                    List<String> expected = all.stream().filter(key -> key.startsWith(prefix)).map(key -> {
+                        int at = delimiter.isEmpty() ? -1 : key.indexOf(delimiter, prefix.length());
+                        return at < 0 ? key : key.substring(0, at + delimiter.length());
+                    }).filter(name -> BY_BYTES.compare(name, after) > 0).distinct().sorted(BY_BYTES).toList();
+                    assertThat(list(prefix, delimiter, after, 3)).as("%s|%s|%s", prefix, delimiter, after)
+                            .isEqualTo(expected);
+                }
+            }
+        }
+        assertThat(s3.listObjects(r -> r.bucket(bucket).delimiter("/").marker("a-b/").maxKeys(1)).nextMarker())
+                .isEqualTo("a/");
+    }
+
+    @Test
+    void deleting_the_delete_markers_brings_the_object_back() {
+        versioning("Enabled");
+        String one = put("d/a", "one");
+        String firstMarker = delete("d/a", null);
+        String two = put("d/a", "two");
+        String secondMarker = delete("d/a", null);
+
+        assertThat(error(() -> get("d/a"))).isEqualTo("404 NoSuchKey");
+        assertThat(list("", "/", "", 10)).isEmpty();
+        assertThat(versions()).containsExactly(secondMarker, two, firstMarker, one);
+        assertThat(get("d/a", r -> r.versionId(one))).isEqualTo("one");
+        assertThat(status(() -> s3.deleteBucket(r -> r.bucket(bucket)))).isEqualTo(409);
+
+        delete("d/a", secondMarker);
+        assertThat(alice.read(folder + "d/a")).isEqualTo("two");
+        delete("d/a", firstMarker);
+        delete("d/a", two);
+        assertThat(get("d/a")).isEqualTo("one");
+        put("d/a", "three");
+        assertThat(error(() -> get("d/a", r -> r.versionId(two)))).isEqualTo("404 NoSuchVersion");
+    }
+
+    @Test
+    void a_deleted_object_stays_in_the_trash_until_it_is_restored() {
+        versioning("Enabled");
+        put("d/", "one");
+        delete("d/", null);
+        long number = fixture.node().database().number("""
+                SELECT entry FROM apidrive.trash WHERE path = '%s/d/' AND ends_at > now() + interval '100 years'"""
+                .formatted(bucket));
+
+        assertThat(alice.status("POST", Person.FILES + "alice/?restore=" + number)).isEqualTo(200);
+        assertThat(get("d/")).isEqualTo("one");
+    }
+
+    @Test
+    void versioning_keeps_more_versions_than_the_space_does() {
+        versioning("Enabled");
+        String first = put("a", "one");
+        IntStream.range(0, 10).forEach(number -> alice.write(folder + "a", "" + number));
+
+        assertThat(get("a", r -> r.versionId(first))).isEqualTo("one");
+    }
+
+    @Test
+    void suspended_versioning_replaces_only_the_null_version() {
+        put("a", "one");
+        versioning("Enabled");
+        String kept = put("a", "two");
+        assertThat(versions()).containsExactly(kept, "null");
+        versioning("Suspended");
+        delete("a", null);
+        put("a", "three");
+
+        assertThat(versions()).containsExactly("null", kept);
+        assertThat(contents()).isEqualTo(contentsBefore + 2);
+    }
+
+    @Test
+    void bulk_deletion_reports_each_key() {
+        List.of("a", "b", "kept").forEach(key -> put(key, ""));
+
+        DeleteObjectsResponse result = s3.deleteObjects(r -> r.bucket(bucket).delete(all -> all.objects(Stream
+                .of("a", "../x", "missing", "b").map(key -> ObjectIdentifier.builder().key(key).build()).toList())));
+
+        assertThat(result.deleted()).extracting(DeletedObject::key).containsExactly("a", "missing", "b");
+        assertThat(result.errors()).extracting(S3Error::key).containsExactly("../x");
+        assertThat(list("", "", "", 10)).containsExactly("kept");
+    }
+
+    @Test
+    void another_account_has_its_own_buckets_and_quota() {
+        put("a", "one");
+        try (TestS3 other = TestS3.on(fixture.node(), "bob")) {
+            S3Client bob = other.client();
+            String own = other.newBucket();
+            Person.administrator(fixture.node()).ok("PUT", "/api/admin/spaces/bob", "Quota", 2);
+
+            assertThat(bob.listBuckets().buckets()).extracting("name").containsExactly(own);
+            assertThat(error(() -> bob.copyObject(r -> copy(r, "a", "a").destinationBucket(own))))
+                    .isEqualTo("404 NoSuchBucket");
+            assertThat(status(() -> bob.putObject(r -> r.bucket(own).key("a"), RequestBody.fromString("one"))))
+                    .isEqualTo(507);
+        }
+    }
+
+    private String put(String key, String text) {
+        return put(key, text, request -> { });
+    }
+
+    /** Returns the version id. */
+    private String put(String key, String text, Consumer<PutObjectRequest.Builder> options) {
+        return s3.putObject(options.andThen(r -> r.bucket(bucket).key(key)), RequestBody.fromString(text)).versionId();
+    }
+
+    private String get(String key) {
+        return get(key, request -> { });
+    }
+
+    private String get(String key, Consumer<GetObjectRequest.Builder> options) {
+        return s3.getObjectAsBytes(options.andThen(r -> r.bucket(bucket).key(key))).asUtf8String();
+    }
+
+    private String delete(String key, String versionId) {
+        return s3.deleteObject(r -> r.bucket(bucket).key(key).versionId(versionId)).versionId();
+    }
+
+    private CopyObjectRequest.Builder copy(CopyObjectRequest.Builder request, String from, String to) {
+        return request.sourceBucket(bucket).sourceKey(from).destinationBucket(bucket).destinationKey(to);
+    }
+
+    private void versioning(String status) {
+        s3.putBucketVersioning(r -> r.bucket(bucket).versioningConfiguration(settings -> settings.status(status)));
+    }
+
+    private List<String> tags(String key, String versionId) {
+        return s3.getObjectTagging(r -> r.bucket(bucket).key(key).versionId(versionId)).tagSet().stream()
+                .map(tag -> tag.key() + "=" + tag.value()).toList();
+    }
+
+    /** Returns the keys and common prefixes of all pages. */
+    private List<String> list(String prefix, String delimiter, String after, int pageSize) {
+        return s3.listObjectsV2Paginator(r -> r.bucket(bucket).prefix(prefix).delimiter(delimiter).startAfter(after)
+                        .maxKeys(pageSize)).stream().limit(20)
+                .flatMap(page -> Stream.concat(page.contents().stream().map(S3Object::key),
+                        page.commonPrefixes().stream().map(CommonPrefix::prefix)).sorted(BY_BYTES)).toList();
+    }
+
+    /** Returns the ids of all versions and delete markers, which it reads in pages of one. */
+    private List<String> versions() {
+        return s3.listObjectVersionsPaginator(r -> r.bucket(bucket).maxKeys(1)).stream().limit(20)
+                .flatMap(page -> Stream.concat(page.versions().stream().map(ObjectVersion::versionId),
+                        page.deleteMarkers().stream().map(DeleteMarkerEntry::versionId))).toList();
+    }
+
+    private static long contents() {
+        return fixture.node().database().number("SELECT count(*) FROM apidrive.content");
+    }
+
+    private static int status(Runnable request) {
+        return Integer.parseInt(error(request).split(" ")[0]);
+    }
+
+    private static String error(Runnable request) {
+        try {
+            request.run();
+            return "200";
+        } catch (S3Exception e) {
+            return e.statusCode() + " " + e.awsErrorDetails().errorCode();
+        }
+    }
+}
