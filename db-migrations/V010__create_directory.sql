@@ -30,7 +30,7 @@ COMMENT ON COLUMN apidrive.space.used IS
 
 -- A folder has a key that ends in a slash, so a file "a" and a folder "a/" can exist side by side, as S3 clients
 -- expect. Two folders in each space have no parent: "/", the top folder, and "trash/", which contains deleted files
--- and folders. A file with an empty key is the S3 object that has the path of its folder, such as "a/"; other
+-- and folders. A file with an empty key stores an S3 object whose name ends in a slash, such as "a/"; other
 -- protocols do not list it.
 CREATE TABLE apidrive.entry (
     space       integer          NOT NULL REFERENCES apidrive.space,
@@ -66,7 +66,7 @@ COMMENT ON COLUMN apidrive.entry.created_at IS 'When the file or folder was crea
 COMMENT ON COLUMN apidrive.entry.attributes IS 'JSON object that a client saved, valid for all versions; null: none';
 COMMENT ON COLUMN apidrive.entry.is_explicit IS
     'Whether a client asked for this folder; false: a file, or a folder that was created as a part of a longer path';
-COMMENT ON COLUMN apidrive.entry.versioning IS 'S3 versioning of the bucket that this folder is; null: never set';
+COMMENT ON COLUMN apidrive.entry.versioning IS 'S3 versioning state, if this folder is a bucket; null: never set';
 COMMENT ON COLUMN apidrive.entry.lower_key IS 'The key with its ASCII letters in lower case; a search scans it';
 
 CREATE TABLE apidrive.tag (

@@ -1,7 +1,7 @@
 -- What WebDAV (RFC 4918) adds to the directory.
 
 -- A lock belongs to a path, not to an entry: it does not follow a file that is moved (RFC 4918 section 7.6).
--- A space has few locks, and a path can be too long for an index.
+-- The path has no index: it can be too long for one, and a space has few locks.
 CREATE TABLE apidrive.lock (
     space        integer          NOT NULL REFERENCES apidrive.space ON DELETE CASCADE,
     token        uuid             NOT NULL,
@@ -20,7 +20,7 @@ COMMENT ON COLUMN apidrive.lock.token IS 'Random id, which the creator sends wit
 COMMENT ON COLUMN apidrive.lock.path IS 'Path of the file or folder';
 COMMENT ON COLUMN apidrive.lock.is_recursive IS 'Whether the lock applies to everything in the folder';
 COMMENT ON COLUMN apidrive.lock.is_exclusive IS 'Whether the lock excludes all others; false: a shared lock';
-COMMENT ON COLUMN apidrive.lock.creator IS 'account ID, or token NAME for a token of a node';
+COMMENT ON COLUMN apidrive.lock.creator IS 'Client that created the lock: "account ID", or "token NAME"';
 COMMENT ON COLUMN apidrive.lock.owner IS 'XML element in which the client describes its user; null: none';
 COMMENT ON COLUMN apidrive.lock.ends_at IS 'When the lock ends; the next lock in the space then deletes the row';
 

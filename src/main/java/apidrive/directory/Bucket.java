@@ -12,13 +12,13 @@ import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.sql.Sql;
 
-/** An S3 bucket: a folder at the top of a space, by the numbers of both. */
+/** An S3 bucket: a folder at the top of a space. {@code entry} is the number of the folder. */
 public record Bucket(int space, long entry, Versioning versioning) {
 
     private static final String VERSIONING =
             "SELECT versioning FROM apidrive.entry WHERE space = ? AND entry = ? AND versioning IS NOT NULL";
 
-    /** The states of S3 versioning. The space's limit on versions applies only in the first. */
+    /** The states of S3 versioning. The space's limit on versions applies only with NEVER. */
     public enum Versioning { NEVER, ENABLED, SUSPENDED }
 
     /** Finds a bucket, and checks a right to everything in it. Throws BUCKET_NOT_FOUND and FORBIDDEN. */

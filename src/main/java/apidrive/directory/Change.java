@@ -201,7 +201,7 @@ final class Change {
         return folder(path.parent());
     }
 
-    /** Throws FILE_EXISTS if {@code path}, which is in {@code folder}, exists, and FILE_LOCKED. */
+    /** Throws FILE_EXISTS if {@code path}, which is in {@code folder}, exists. Also throws FILE_LOCKED. */
     void requireFree(Found folder, FilePath path) throws SQLException {
         requireUnlocked(folder.space(), folder.path());
         if (EntryRows.find(connection, folder.space(), folder.last(), path.key()).isPresent()) {

@@ -20,7 +20,7 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
 
     /**
      * Walks the tree in the order of the keys. {@code folders} and {@code paths} are a stack of height {@code depth}.
-     * Each step reads one index row: the first child of the top folder whose path is at least {@code lowest}. The step
+     * Each step reads one index row: the first child of the current folder whose path is at least {@code lowest}. It
      * then leaves the folder if there is no child, skips all keys with the child's common prefix, or enters the child.
      * PostgreSQL runs only as many steps as LIMIT needs. Keys contain characters from chr(1) to below chr(1114111).
      */

@@ -8,7 +8,7 @@ import apidrive.directory.right.Caller;
 import apidrive.directory.right.Subjects;
 
 /**
- * A WebDAV write lock (RFC 4918 §7). A lock on a folder also protects the list of its names.
+ * A WebDAV write lock (RFC 4918 §7). A lock on a folder also prevents adding and removing its children.
  *
  * @param creator identifies the only client that can use the token
  * @param owner   how that client describes its user, as XML

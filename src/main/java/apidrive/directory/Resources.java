@@ -19,7 +19,7 @@ import apidrive.sql.Sql;
 public final class Resources {
     private static final int PAGE = 500;  // entries in memory with their metadata and properties
 
-    /** The first placeholder selects entries. LATERAL with LIMIT has the same reason as in {@link FolderWalk}. */
+    /** The first placeholder selects entries. LATERAL with LIMIT is explained in {@link FolderWalk}. */
     private static final String SELECT = """
             SELECT page.key, page.created_at,
                    COALESCE((SELECT properties::text FROM apidrive.dead_properties

@@ -22,7 +22,7 @@ import apidrive.sql.Sql;
  */
 public final class Trash {
     static final Duration RETENTION = Duration.ofDays(30);
-    /** The end of an item that stays until a client deletes it. */
+    /** The expiry time of an item that stays until a client deletes it. */
     static final Instant NO_END = Instant.parse("9999-01-01T00:00:00Z");
 
     private static final String FOLDER =

@@ -37,7 +37,7 @@ final class AccessLog extends ContainerLifeCycle implements RequestLog {
 
     @Override
     public void log(Request request, Response response) {
-        boolean isS3 = response.getHeaders().contains("x-amz-request-id");  // its port and hosts have no prefix
+        boolean isS3 = response.getHeaders().contains("x-amz-request-id");  // the path may lack /s3
         try {
             writer.write(String.format(Locale.ROOT, "%s %s \"%s %s %s\" %d received=%d sent=%d took=%.3f",
                     Request.getRemoteAddr(request), Instant.now().truncatedTo(ChronoUnit.MILLIS),

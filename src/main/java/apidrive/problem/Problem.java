@@ -40,7 +40,7 @@ public enum Problem {
     FILE_EXISTS(409, "A file or folder of this name exists"),
     NAME_TAKEN(409, "The name is in use"),
     FOLDER_NOT_EMPTY(409, "The folder is not empty"),
-    /** Only WebDAV does not create missing folders. */
+    /** Only for WebDAV; the other protocols create missing folders. */
     PARENT_NOT_FOUND(409, "The parent folder does not exist"),
     /** The offset is not the number of bytes received. The client must ask for the offset, and resume there. */
     OFFSET_MISMATCH(409, "Wrong upload offset"),

@@ -72,7 +72,7 @@ public final class DavProtocol implements Protocol {
         return true;
     }
 
-    /** Windows asks for the prefix without its slash. A PUT of this name belongs to dtfc. */
+    /** Windows requests {@code /dav} without a slash. {@code PUT /dav} is a dtfc upload. */
     @Override
     public boolean claims(String method, String path) {
         return path.equals(DavUrls.PREFIX) && !method.equals("PUT");

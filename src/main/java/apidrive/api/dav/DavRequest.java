@@ -87,7 +87,7 @@ final class DavRequest {
                 .orElseThrow(() -> MALFORMED.because("Destination must be a URL below " + urls.base() + "/"));
     }
 
-    /** Reads the states that the header If names. Throws PRECONDITION_FAILED if it is false. */
+    /** Checks the If header against the current ETags and locks. Throws PRECONDITION_FAILED if it is false. */
     void requireIfHeader() {
         for (FilePath named : ifHeader.paths()) {
             Optional<Resource> resource = tree.findVisible(named);
@@ -97,7 +97,7 @@ final class DavRequest {
         ifHeader.require(states);
     }
 
-    /** Returns the header If as a condition, so that a transaction checks it again with a file's current tag. */
+    /** Returns the If header as a condition, so that a transaction checks it again with a file's current ETag. */
     Precondition ifCondition(FilePath file) {
         return current -> {
             states.computeIfPresent(file,

@@ -41,7 +41,7 @@ record DavTree(DavProtocol.Parts parts, Caller caller) {
                 ? Optional.of(virtual(folder)) : Optional.empty());
     }
 
-    /** Checks that a new name has a folder. Throws PARENT_NOT_FOUND, and FORBIDDEN for a name in the root. */
+    /** Checks that the parent folder exists. Throws PARENT_NOT_FOUND, and FORBIDDEN for a name in the root. */
     void requireParent(FilePath path) {
         if (path.isTop()) {
             throw FORBIDDEN.because("the top level contains only spaces; open one of them first");

@@ -4,7 +4,7 @@ import apidrive.directory.FileVersion;
 
 /** The entity tags of WebDAV: the first digits of a file's SHA-256. */
 final class EntityTags {
-    /** With all 64 digits, litmus cuts off its header If, for which it has 200 bytes. */
+    /** The test suite litmus limits its If header to 200 bytes, which is too short for all 64 digits. */
     private static final int DIGITS = 48;
 
     private EntityTags() {

@@ -44,7 +44,7 @@ final class Propfind {
     private final boolean wantsAll;
     private final boolean wantsNamesOnly;
 
-    /** Reads the body; none stands for {@code allprop}. Throws MALFORMED and TOO_LARGE. */
+    /** Reads the body; an empty body means {@code allprop}. Throws MALFORMED and TOO_LARGE. */
     Propfind(DavRequest request) throws IOException {
         Element body = xml.read(request.http(), "propfind").orElse(xml.element("propfind", xml.element("allprop")));
         if (Stream.of("prop", "allprop", "propname").filter(name -> Xml.child(body, name).isPresent()).count() != 1) {

@@ -212,7 +212,7 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
             for (int read = read(in, buffer); read >= 0; read = read(in, buffer)) {
                 out.write(buffer, 0, read);
                 if (body.getContentLength() < 0 && !AuthHeaders.isSafe(request)) {
-                    out.flush();  // a slow change sends blanks, so that the client does not time out
+                    out.flush();  // a slow S3 answer sends whitespace, so that the client does not time out
                 }
             }
         }));

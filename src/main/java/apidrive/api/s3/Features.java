@@ -13,7 +13,7 @@ import org.gaul.s3proxy.S3ProxyException;
 
 /**
  * Refuses requests for features that the node lacks. S3Proxy ignores subresources that it does not know, so that
- * {@code PUT key?renameObject} would empty the object; and it logs an error with the key for those that it knows.
+ * {@code PUT key?renameObject} would empty the object; for known but unsupported ones, it logs the object's key.
  */
 final class Features {
     private static final Set<String> READ = Set.of("acl", "attributes", "continuation-token", "delimiter",

@@ -18,7 +18,7 @@ import jakarta.servlet.http.HttpServletResponseWrapper;
 
 /**
  * The response that S3Proxy sees. It holds back headers and XML until {@link #finish}, or until the first byte of an
- * object, so that a failure can still become an error. S3Proxy itself would end half a document with status 200.
+ * object, so that a failure can still become an error. S3Proxy itself would send half a document with status 200.
  */
 final class HandlerResponse extends HttpServletResponseWrapper {
     private static final String CONTENT_TYPE = "Content-Type";

@@ -60,7 +60,7 @@ record ObjectWrites(S3Storage storage, S3Call call) {
                 replacesTags ? Optional.of(Tagging.ofHeader(request)) : Optional.empty());
     }
 
-    /** Writes an empty object if the source is a folder of another protocol, which has no content to share. */
+    /** Writes an empty object if the source is a folder, which has no content to share. */
     private Optional<Keys.Copied> copyFolder(Keys.Copy copy, ObjectKey to) {
         if (!copy.source().key().endsWith("/")) {
             return Optional.empty();

@@ -112,7 +112,7 @@ record PostForm(Map<String, String> fields, S3Request request) {
         return headers;
     }
 
-    /** Throws as soon as a stream is too long, and instead of ending if it is too short. */
+    /** Throws as soon as a stream is too long, or at its end if it is too short. */
     private static final class SizeLimit extends BulkInput {
         private final InputStream in;
         private final long min;

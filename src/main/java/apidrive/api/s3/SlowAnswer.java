@@ -9,7 +9,7 @@ import java.time.Duration;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
- * An XML answer that may take minutes. Like S3, it then sends status 200 and blanks, so that clients and proxies do
+ * An XML answer that may take minutes. Like S3, it sends status 200 and whitespace, so that clients and proxies do
  * not time out. A failure after that is an {@code Error} document in the body, for which S3 clients check.
  */
 final class SlowAnswer {
@@ -32,7 +32,7 @@ final class SlowAnswer {
 
     void send(Work work) throws IOException {
         response.setContentType(ErrorAnswers.XML);
-        response.setHeader("X-Accel-Buffering", "no");  // nginx would hold the blanks back
+        response.setHeader("X-Accel-Buffering", "no");  // nginx would hold the whitespace back
         String root;
         try {
             root = work.run(this::keepAlive);

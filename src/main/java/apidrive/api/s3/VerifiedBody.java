@@ -22,8 +22,8 @@ import software.amazon.awssdk.checksums.DefaultChecksumAlgorithm;
 import software.amazon.awssdk.checksums.SdkChecksum;
 
 /**
- * The body of a request, checked against its declared length, digests and signatures while it is read. A wrong body
- * never ends: it throws an unchecked exception instead, before its last bytes if its length is known. Not thread-safe.
+ * The body of a request, checked against its declared length, digests and signatures while it is read. If a check
+ * fails, reading throws an unchecked exception (before the last bytes, if the length is known). Not thread-safe.
  */
 final class VerifiedBody extends BulkInput {
     private static final Pattern CHUNKED =

@@ -18,8 +18,8 @@ import apidrive.sql.Instants;
 import apidrive.sql.Sql;
 
 /**
- * Tokens, app passwords, access keys, and links that work once. Only their hashes are stored, except by
- * {@link AccessKeys}. Thread-safe.
+ * Tokens, app passwords, access keys, and links that work once. Only their hashes are stored; only
+ * {@link AccessKeys} also stores encrypted secrets. Thread-safe.
  */
 public final class Credentials {
     private static final int MAX_PER_ACCOUNT = 200;
