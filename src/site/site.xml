@@ -17,6 +17,8 @@
     <menu name="Files and links">
       <item name="Web page" href="web-page.html"/>
       <item name="Command line" href="command-line.html"/>
+      <item name="WebDAV" href="webdav.html"/>
+      <item name="S3" href="s3.html"/>
       <item name="Sharing" href="sharing.html"/>
       <item name="Deleted files" href="deletion.html"/>
     </menu>
@@ -39,7 +41,6 @@
     </menu>
     <menu name="Use an older client">
       <item name="Protocols" href="protocols.html"/>
-      <item name="S3" href="s3.html"/>
       <item name="SOS" href="sos.html"/>
       <item name="dtfc" href="dtfc.html"/>
       <item name="Hifadhi" href="hifadhi.html"/>
