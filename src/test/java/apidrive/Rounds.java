@@ -1,8 +1,8 @@
 package apidrive;
 
 /**
- * How often tests with random input repeat. {@code mvn verify} repeats them a few times; {@code .ci/run} sets the
- * system property {@code apidrive-test.thorough=true} and repeats them many times.
+ * How often tests with random input repeat: a few times, or many times with the system property
+ * {@code apidrive-test.thorough=true}.
  */
 public final class Rounds {
     private static final boolean IS_THOROUGH = Boolean.getBoolean("apidrive-test.thorough");
