@@ -12,7 +12,7 @@
   <Service name="Catalina">
     <!-- For use behind nginx. Without a proxy, set the address to listen on.
          keepAliveTimeout: a proxy must close idle connections sooner than these 20 s; ops/nginx does after 15 s.
-         connectionTimeout: also ends a paused transfer, so keep it longer than APIDRIVE_TRANSFER_PAUSE.
+         connectionTimeout: limits a pause in the header; after the header, APIDRIVE_TRANSFER_PAUSE applies.
          bindOnInit: the port opens only when the WAR is ready; until then nginx uses another WAR.
          maxHttp...HeaderSize, maxHeaderCount: room for a long path and all metadata of a file, percent-encoded.
          encodedSolidusHandling: file paths may contain %2F for a slash.
@@ -20,7 +20,7 @@
     <Connector port="8080" address="127.0.0.1" protocol="org.apache.coyote.http11.Http11NioProtocol"
                maxHttpRequestHeaderSize="32768" maxHttpResponseHeaderSize="40960" maxHeaderCount="1100"
                maxThreads="200" minSpareThreads="8" bindOnInit="false" acceptCount="1024" maxConnections="8192"
-               connectionTimeout="660000" keepAliveTimeout="20000" maxKeepAliveRequests="-1" continueResponseTiming="onRead"
+               connectionTimeout="20000" keepAliveTimeout="20000" maxKeepAliveRequests="-1" continueResponseTiming="onRead"
                URIEncoding="UTF-8" rejectIllegalHeader="true" encodedSolidusHandling="passthrough"/>
     <Engine name="Catalina" defaultHost="localhost">
       <!-- The WAR is deployed once, at startup. -->

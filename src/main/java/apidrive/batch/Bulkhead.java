@@ -70,7 +70,7 @@ public final class Bulkhead {
     public Permit acquire() {
         Optional<Client> client = isForTransfers ? Client.current() : Optional.empty();
         FairQueue.Ticket ticket = queue.enter(client);
-        if (!await(ticket, client.map(Client::maxWait).orElse(MAX_WAIT))) {
+        if (!await(ticket, client)) {
             ticket.release();
             throw BUSY.because(busyDetail, retryAfter);
         }
@@ -95,9 +95,10 @@ public final class Bulkhead {
         return queue.waiting();
     }
 
-    private boolean await(FairQueue.Ticket ticket, Duration maxWait) {
+    private boolean await(FairQueue.Ticket ticket, Optional<Client> client) {
+        Duration maxWait = client.map(Client::maxWait).orElse(MAX_WAIT);
         long start = System.nanoTime();
-        while (System.nanoTime() - start < maxWait.toNanos()) {
+        while (System.nanoTime() - start < maxWait.toNanos() && client.filter(Client::isGone).isEmpty()) {
             try {
                 return ticket.admitted().get(FairQueue.CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
             } catch (TimeoutException | ExecutionException e) {

@@ -22,6 +22,9 @@ public interface Client {
     /** How far the client is behind the minimum data rate; zero exactly if the node is not waiting for it now. */
     Duration lag();
 
+    /** Whether the transfer was cancelled, or the connection is known to be closed. */
+    boolean isGone();
+
     /** Ends the transfer. The client gets {@code reason}, or loses its connection if the answer has begun. */
     void cancel(ProblemException reason);
 }

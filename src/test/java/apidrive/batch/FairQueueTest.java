@@ -17,6 +17,11 @@ class FairQueueTest {
 
     private record FixedClient(String address, Duration lag, Duration maxWait, Set<String> log) implements Client {
         @Override
+        public boolean isGone() {
+            return log.contains(address);
+        }
+
+        @Override
         public void cancel(ProblemException reason) {
             log.add(address);
         }

@@ -2,13 +2,18 @@ package apidrive.api.connection;
 
 import java.io.IOException;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.time.Duration;
 
 import jakarta.servlet.ServletResponse;
 import jakarta.servlet.ServletResponseWrapper;
 import jakarta.servlet.http.HttpServletResponse;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The two operations on an asynchronous request that the Servlet API lacks, for Jetty and Tomcat. */
+/** The operations on an asynchronous request that the Servlet API lacks, for Jetty and Tomcat. */
 final class Container {
+    private static final Logger LOG = LoggerFactory.getLogger(Container.class);
     private static final String TOMCAT_RESPONSE = "org.apache.catalina.connector.ResponseFacade";
     private static final int JETTY_ABORT = -1;
 
@@ -38,12 +43,38 @@ final class Container {
         }
     }
 
+    /** Replaces Tomcat's {@code connectionTimeout} for an HTTP/1 request. Tomcat restores it for the next header. */
+    static void setSocketTimeout(HttpServletResponse response, Duration timeout) {
+        if (!isTomcat(response)) {
+            return;
+        }
+        try {
+            Object socket = field(field(coyoteResponse(response), "hook"), "socketWrapper");
+            socket.getClass().getMethod("setReadTimeout", long.class).invoke(socket, timeout.toMillis());
+            socket.getClass().getMethod("setWriteTimeout", long.class).invoke(socket, timeout.toMillis());
+        } catch (ReflectiveOperationException e) {
+            LOG.debug("Tomcat keeps its connectionTimeout", e);
+        }
+    }
+
+    /** Whether the client has reset an HTTP/2 stream, which Tomcat reports like the regular end of the body. */
+    static boolean isStreamReset(HttpServletResponse response) throws IOException {
+        if (!isTomcat(response)) {
+            return false;
+        }
+        try {
+            Object stream = field(field(coyoteResponse(response), "hook"), "stream");
+            Method isActive = stream.getClass().getDeclaredMethod("isActive");
+            isActive.setAccessible(true);
+            return !(Boolean) isActive.invoke(stream);
+        } catch (ReflectiveOperationException e) {
+            throw new IOException("Tomcat does not show whether the body is complete", e);
+        }
+    }
+
     private static void runTomcatAction(ServletResponse response, String action) throws IOException {
         try {
-            ServletResponse facade = unwrap(response);
-            Field field = facade.getClass().getDeclaredField("response");
-            field.setAccessible(true);
-            Object coyote = field.getType().getMethod("getCoyoteResponse").invoke(field.get(facade));
+            Object coyote = coyoteResponse(response);
             ClassLoader tomcat = coyote.getClass().getClassLoader();
             Class<?> actions = tomcat.loadClass("org.apache.coyote.ActionCode");
             Object parameter = !action.equals("ACK") ? null
@@ -53,6 +84,22 @@ final class Container {
         } catch (ReflectiveOperationException e) {
             throw new IOException("Tomcat did not run the action " + action, e);
         }
+    }
+
+    private static Object coyoteResponse(ServletResponse response) throws ReflectiveOperationException {
+        Object catalina = field(unwrap(response), "response");
+        return catalina.getClass().getMethod("getCoyoteResponse").invoke(catalina);
+    }
+
+    private static Object field(Object owner, String name) throws ReflectiveOperationException {
+        for (Class<?> type = owner.getClass(); type != null; type = type.getSuperclass()) {
+            for (Field field : type.getDeclaredFields()) {
+                if (field.getName().equals(name) && field.trySetAccessible()) {
+                    return field.get(owner);
+                }
+            }
+        }
+        throw new NoSuchFieldException(name);
     }
 
     private static ServletResponse unwrap(ServletResponse response) {

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
 
 import apidrive.access.ClientAddresses;
 import apidrive.api.http.ClientAddressResolver;
@@ -36,6 +36,8 @@ final class Exchange implements Client, AsyncListener {
     private static final Duration LINGER_TIME = Duration.ofSeconds(30);  // nginx's lingering_time
     private static final Duration LINGER_PAUSE = Duration.ofSeconds(5);  // nginx's lingering_timeout
     private static final Duration ROUTE_END_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration CONTAINER_CALL_TIME = Duration.ofSeconds(1);  // a longer one waits for a lock
+    private static final Duration SOCKET_TIMEOUT_MARGIN = Duration.ofMinutes(1);  // the node's 408 comes first
     private static final Duration THREAD_START_TIME = Duration.ofSeconds(5);  // on an overloaded machine
     private static final Duration RETRY = Duration.ofSeconds(5);
     private static final int CONNECTION_BYTES = 16 * 1024;  // counted for the container's own buffers
@@ -44,8 +46,9 @@ final class Exchange implements Client, AsyncListener {
 
     private enum State { RECEIVING, QUEUED, RUNNING, SENDING, LINGERING, DONE }
 
-    /** The parts that all exchanges share. */
-    record Shared(NodeConfig.Transfers limits, ClientAddresses addresses, Workers workers, Set<Exchange> open) {
+    /** The parts that all exchanges share. {@code discarder} reads the unwanted bodies of cancelled requests. */
+    record Shared(NodeConfig.Transfers limits, ClientAddresses addresses, Workers workers, Executor discarder,
+            Set<Exchange> open) {
     }
 
     private final Shared shared;
@@ -85,6 +88,9 @@ final class Exchange implements Client, AsyncListener {
     /** Registers with the container, which reports the first event after the filter has returned. */
     void start(boolean shouldPrefetch) throws IOException {
         async.setTimeout(0);
+        if (request.getProtocol().startsWith("HTTP/1")) {
+            Container.setSocketTimeout(containerResponse, shared.limits().maxPause().plus(SOCKET_TIMEOUT_MARGIN));
+        }
         async.addListener(this);
         shared.open().add(this);
         if (shouldPrefetch) {
@@ -126,10 +132,6 @@ final class Exchange implements Client, AsyncListener {
 
     synchronized boolean isDone() {
         return state == State.DONE;
-    }
-
-    synchronized boolean isCancelled() {
-        return cancellation != null;
     }
 
     /** The memory that the exchange uses while it has no thread. */
@@ -179,6 +181,11 @@ final class Exchange implements Client, AsyncListener {
     @Override
     public Duration lag() {
         return pace.lag();
+    }
+
+    @Override
+    public synchronized boolean isGone() {
+        return cancellation != null || out.hasFailed();
     }
 
     @Override
@@ -253,7 +260,8 @@ final class Exchange implements Client, AsyncListener {
             return finish(isTruncated || in.isBroken());
         }
         enter(State.LINGERING);
-        return this::discardBody;
+        // The thread that cancels may be the timer, and a client that keeps sending must not occupy it.
+        return cancellation == null ? this::discardBody : () -> shared.discarder().execute(this::discardBody);
     }
 
     private Runnable advanceLingering() {
@@ -263,6 +271,9 @@ final class Exchange implements Client, AsyncListener {
 
     /** Closing a socket with unread bytes resets the connection, and the client may lose the answer. */
     private void discardBody() {
+        if (isDone()) {
+            return;
+        }
         in.listen();
         byte[] scratch = new byte[DISCARD_BYTES];
         boolean hasRead = true;
@@ -369,10 +380,15 @@ final class Exchange implements Client, AsyncListener {
         in.fail(closed);
         out.fail(closed);
         notifyAll();
-        long end = System.nanoTime() + ROUTE_END_TIMEOUT.toNanos();
+        long start = System.nanoTime();
         try {
-            while (routeThread != null && routeThread != Thread.currentThread() && end - System.nanoTime() > 0) {
-                TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+            while (routeThread != null && routeThread != Thread.currentThread()) {
+                // Tomcat holds the socket's lock here, so a route that needs this lock cannot end.
+                Duration limit = in.isCallingContainer() ? CONTAINER_CALL_TIME : ROUTE_END_TIMEOUT;
+                if (System.nanoTime() - start >= limit.toNanos()) {
+                    return;
+                }
+                wait(CONTAINER_CALL_TIME.toMillis());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

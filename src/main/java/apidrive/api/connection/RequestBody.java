@@ -31,6 +31,7 @@ final class RequestBody extends ServletInputStream implements ReadListener {
     private final long declared;
     private final AtomicBoolean isListening = new AtomicBoolean();
     private volatile ServletInputStream source;
+    private volatile boolean isRegistering;
     private byte[] buffer = new byte[0];
     private int position;
     private int limit;
@@ -57,6 +58,7 @@ final class RequestBody extends ServletInputStream implements ReadListener {
         if (isListening.getAndSet(true)) {
             return;
         }
+        isRegistering = true;
         try {
             if (request.getHeader("Expect") != null) {
                 Container.sendContinue(response);
@@ -65,6 +67,11 @@ final class RequestBody extends ServletInputStream implements ReadListener {
             source.setReadListener(this);
         } catch (IOException | IllegalStateException e) {
             onError(e);
+        } finally {
+            isRegistering = false;
+        }
+        synchronized (exchange) {
+            isReadable |= isPending() && !exchange.isDone() && source.isFinished();  // Tomcat sends no event then
         }
     }
 
@@ -73,7 +80,7 @@ final class RequestBody extends ServletInputStream implements ReadListener {
         int wanted = declared >= 0 && declared <= SMALL_BYTES ? (int) declared : START_BYTES;
         while (source != null && isPending() && limit < wanted) {
             if (limit == buffer.length) {  // a client that has sent little gets little memory
-                buffer = Arrays.copyOf(buffer, limit == 0 ? Math.min(wanted, MIN_BUFFER_BYTES) : wanted);
+                buffer = Arrays.copyOf(buffer, Math.min(wanted, Math.max(MIN_BUFFER_BYTES, 2 * limit)));
             }
             int count = receive(buffer, limit, buffer.length - limit);
             if (count == 0) {
@@ -101,6 +108,11 @@ final class RequestBody extends ServletInputStream implements ReadListener {
 
     boolean isBroken() {
         return isBroken;
+    }
+
+    /** Whether a thread is in a call for which Tomcat may lock the socket. */
+    boolean isCallingContainer() {
+        return isRegistering || isReading;
     }
 
     int bufferedBytes() {
@@ -198,6 +210,7 @@ final class RequestBody extends ServletInputStream implements ReadListener {
             }
         } catch (IOException | RuntimeException e) {
             synchronized (exchange) {
+                isReading = false;
                 markBroken(e);
             }
         }
@@ -205,7 +218,7 @@ final class RequestBody extends ServletInputStream implements ReadListener {
     }
 
     /** Returns whether this thread may read now. */
-    private boolean beginRead() throws EOFException {
+    private boolean beginRead() throws IOException {
         synchronized (exchange) {
             while (!isReading && isReadable && isPending() && !exchange.isDone()) {
                 if (source.isFinished()) {
@@ -222,7 +235,7 @@ final class RequestBody extends ServletInputStream implements ReadListener {
         }
     }
 
-    private void endRead(int count) throws EOFException {
+    private void endRead(int count) throws IOException {
         synchronized (exchange) {
             isReading = false;
             if (count < 0) {
@@ -242,9 +255,12 @@ final class RequestBody extends ServletInputStream implements ReadListener {
         return isReady;
     }
 
-    private void markEnd() throws EOFException {
+    private void markEnd() throws IOException {
         if (received < declared) {
             throw new EOFException("received " + received + " of " + declared + " bytes");
+        }
+        if (declared < 0 && request.getProtocol().startsWith("HTTP/2") && Container.isStreamReset(response)) {
+            throw new EOFException("the client reset the stream after " + received + " bytes");
         }
         isReceived = true;
         pace.stopWaiting();

@@ -134,7 +134,7 @@ final class ResponseBody extends ServletOutputStream implements WriteListener, B
     @Override
     public void flush() throws IOException {
         synchronized (exchange) {
-            if (!exchange.isCancelled() && failure == null) {  // a cancellation replaces the route's error
+            if (!exchange.isGone()) {  // a cancellation replaces the route's error
                 commit(true);
             }
             sendAndAwaitRoom();

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import apidrive.access.ClientAddresses;
 import apidrive.batch.FairQueue;
@@ -18,6 +19,7 @@ import apidrive.config.NodeConfig;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.FilterConfig;
+import jakarta.servlet.ServletException;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
@@ -43,11 +45,14 @@ public final class SlowClientFilter implements Filter {
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> thread(task, "apidrive-request"));
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(task -> thread(task, "apidrive-request-timer"));
+    private final ExecutorService discarder =
+            Executors.newSingleThreadExecutor(task -> thread(task, "apidrive-request-discarder"));
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
     private final Exchange.Shared shared;
 
     public SlowClientFilter(NodeConfig config, ClientAddresses addresses) {
         this.shared = new Exchange.Shared(config.clients().transfers(), addresses,
-                new Workers(threads, config.objects()), ConcurrentHashMap.newKeySet());
+                new Workers(threads, config.objects()), discarder, ConcurrentHashMap.newKeySet());
     }
 
     @Override
@@ -57,7 +62,15 @@ public final class SlowClientFilter implements Filter {
     }
 
     @Override
-    public void doFilter(ServletRequest received, ServletResponse response, FilterChain chain) throws IOException {
+    public void doFilter(ServletRequest received, ServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        if (!received.isAsyncSupported()) {
+            if (!hasWarned.getAndSet(true)) {
+                LOG.warn("slow clients are not limited: a valve or filter does not support asynchronous requests");
+            }
+            chain.doFilter(received, response);
+            return;
+        }
         HttpServletRequest request = (HttpServletRequest) received;
         boolean shouldPrefetch = request.getHeader("Expect") == null
                 && !request.getRequestURI().startsWith(RESUMABLE_UPLOAD, request.getContextPath().length());
@@ -74,6 +87,8 @@ public final class SlowClientFilter implements Filter {
             threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
             threads.shutdownNow();
             threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
+            discarder.shutdownNow();
+            discarder.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 
 import apidrive.api.http.RequestPath;
@@ -17,9 +18,11 @@ import apidrive.config.NodeConfig;
  * so that none of these groups can lock out another. Requests over a limit wait without a thread. Thread-safe.
  */
 final class Workers {
-    /** The busiest routes. They build their answer in memory, so they can stay on the container's thread. */
-    private static final Pattern IN_MEMORY =
-            Pattern.compile("/health/\\w+|/api/peer/[\\w/-]+|/api/drive/(store|retrieve|chunk(/[\\w-]+)?)");
+    /** These routes and those for chunks build their answer in memory, so they can stay on the container's thread. */
+    private static final Pattern INTERNAL = Pattern.compile("/health/\\w+|/api/peer/[\\w/-]+");
+    private static final Pattern CHUNKS = Pattern.compile("/api/drive/(store|retrieve|chunk(/[\\w-]+)?)");
+    /** Of usually 200. Chunk requests wait for peers, so two nodes without a free thread would wait for each other. */
+    private static final int CONTAINER_THREADS_FOR_CHUNKS = 64;
     private static final Set<String> ADMIN =
             Set.of("/api/admin", "/metrics", "/admin", "/page", "/style.css", "/lib/chart.js");
     private static final String PEER = "/api/peer/";
@@ -27,6 +30,7 @@ final class Workers {
     private static final int MAX_WAITING = 2_000;
 
     private final Executor threads;
+    private final Semaphore containerThreads = new Semaphore(CONTAINER_THREADS_FOR_CHUNKS);
     private final FairQueue admin = new FairQueue(THREADS, MAX_WAITING);
     private final FairQueue peers = new FairQueue(THREADS, MAX_WAITING);
     private final FairQueue uploads;
@@ -43,8 +47,14 @@ final class Workers {
     void run(Exchange exchange, String path, boolean isBodyPending) {
         if (isBodyPending) {
             enqueue(exchange, path.startsWith(PEER) ? peers : uploads);
-        } else if (IN_MEMORY.matcher(path).matches()) {
+        } else if (INTERNAL.matcher(path).matches()) {
             exchange.runRoute(false);
+        } else if (CHUNKS.matcher(path).matches() && containerThreads.tryAcquire()) {
+            try {
+                exchange.runRoute(false);
+            } finally {
+                containerThreads.release();
+            }
         } else {
             enqueue(exchange, RequestPath.isIn(path, ADMIN) && !path.contains("..") ? admin : others);
         }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +15,7 @@ import java.util.stream.Stream;
 
 import apidrive.TestNode;
 import apidrive.api.object.Web;
+import apidrive.sql.Sql;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -110,6 +113,28 @@ class SlowClientsIT {
         assertThat(header(send(node, "GET /health/live"))).startsWith("HTTP/1.1 200");
         assertThat(header(send(node, "GET /api/admin/session"))).startsWith("HTTP/1.1 401");
         assertThat(header(send(node, "PUT " + OBJECT, "Content-Length: 0"))).startsWith("HTTP/1.1 201");
+    }
+
+    @Test
+    void health_and_peers_get_answers_while_250_chunk_stores_wait() throws IOException, SQLException {
+        try (Connection blocker = node.database().superuser().getConnection()) {
+            blocker.setAutoCommit(false);
+            Sql.run(blocker, "LOCK TABLE apidrive.chunk");
+            for (int i = 0; i < 250; i++) {
+                send(node, "PUT /api/drive/chunk", "Content-Length: 1").getOutputStream().write(i);
+            }
+            List<Socket> stores = List.copyOf(sockets);
+
+            for (int i = 0; i < 20; i++) {  // meanwhile the stores reach their route
+                assertThat(header(send(node, "GET /health/live"))).startsWith("HTTP/1.1 200");
+                assertThat(header(send(node, "GET /api/peer/ping"))).startsWith("HTTP/1.1 405");
+            }
+
+            blocker.rollback();
+            for (Socket store : stores) {
+                assertThat(header(store)).startsWith("HTTP/1.1 200");
+            }
+        }
     }
 
     @Test
