@@ -71,7 +71,8 @@ public final class UploadAppend {
         this.savedBytes = claim.row().upload().received();
     }
 
-    Upload run(InputStream in, Optional<Checksum> checksum, Optional<ContentKey> key) throws IOException {
+    Upload run(InputStream in, Optional<Checksum> checksum, Optional<ContentKey> key, ProgressSaver saver)
+            throws IOException {
         UnaryOperator<InputStream> encrypt = plain ->
                 key.map(contentKey -> contentKey.encrypt(plain, claim.row().upload().received())).orElse(plain);
         ObjectHasher hash = restoreHash();
@@ -82,11 +83,14 @@ public final class UploadAppend {
             receive(chunker, hash, encrypt.apply(new DigestInputStream(in, digest)), false);
             checksum.get().require(digest);
         } else {
+            InputStream body = saver.open(encrypt.apply(in), () -> save(chunker, hash));
             try {
-                receive(chunker, hash, encrypt.apply(in), true);
+                receive(chunker, hash, body, true);
             } catch (IOException broken) {
                 save(chunker, hash);
                 throw broken;
+            } finally {
+                body.close();
             }
         }
         return length.isPresent() && chunker.bytes() == length.getAsLong() ? finish(chunker) : save(chunker, hash);

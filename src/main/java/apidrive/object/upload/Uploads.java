@@ -53,6 +53,9 @@ public final class Uploads {
     private static final Set<Problem> GONE = Set.of(OBJECT_DELETED, CHUNK_NOT_FOUND, OBJECT_NOT_FOUND);
     private static final SecureRandom RANDOM = new SecureRandom();
 
+    private record Writer(Optional<Client> client, ProgressSaver saver) {
+    }
+
     private final UploadTable table;
     private final ReplicatedChunks chunks;
     private final NodeId self;
@@ -61,8 +64,8 @@ public final class Uploads {
     private final Bulkhead bulkhead;
     private final long maxBytes;
     private final Duration lifetime;
-    /** The client that is writing to each upload through this process. */
-    private final Map<Digest, Client> writers = new ConcurrentHashMap<>();
+    /** The request that is writing to each upload through this process. */
+    private final Map<Digest, Writer> writers = new ConcurrentHashMap<>();
     private final Cache<Digest, ObjectHasher> hashes = Caffeine.newBuilder().maximumSize(MAX_HASHES)
             .expireAfterAccess(HASH_TTL).executor(Runnable::run).build();
 
@@ -112,8 +115,9 @@ public final class Uploads {
                 new ContentKey(Digest.of(("content key:" + secret).getBytes(StandardCharsets.UTF_8)).bytes()));
     }
 
-    /** Throws UPLOAD_NOT_FOUND. */
+    /** Returns the state, with the bytes that a running request has received. Throws UPLOAD_NOT_FOUND. */
     public Upload find(String secret) {
+        Optional.ofNullable(writers.get(key(secret))).ifPresent(writer -> writer.saver().save());
         return table.find(key(secret), clock.instant());
     }
 
@@ -132,9 +136,9 @@ public final class Uploads {
         requireSize(length.orElse(0));
         Digest id = key(secret);
         UploadTable.Claim claim = table.claim(id, offset, clock.instant());
-        Optional<Client> client = Client.current();
+        Writer writer = new Writer(Client.current(), new ProgressSaver());
         try {
-            client.ifPresent(newer -> cancel(writers.put(id, newer)));
+            cancel(writers.put(id, writer));
             Bulkhead.Permit permit = bulkhead.acquire();
             try (permit) {
                 Upload before = claim.row().upload();
@@ -146,7 +150,7 @@ public final class Uploads {
                 ChunkUploader uploader = new ChunkUploader(chunks, claim.row().writeConcern(), admission,
                         claim.row().pin().orElseThrow());
                 return new UploadAppend(table, claim, total, maxBytes, uploader, hashes, leafSource, clock,
-                        this::expiry).run(in, checksum, contentKey(secret, before));
+                        this::expiry).run(in, checksum, contentKey(secret, before), writer.saver());
             }
         } catch (ProblemException failure) {
             if (!GONE.contains(failure.problem())) {
@@ -156,7 +160,7 @@ public final class Uploads {
             hashes.invalidate(id);
             throw UPLOAD_NOT_FOUND.because("stored bytes were deleted meanwhile; begin a new upload", failure);
         } finally {
-            client.ifPresent(ended -> writers.remove(id, ended));
+            writers.remove(id, writer);
             table.release(claim);
         }
     }
@@ -178,9 +182,9 @@ public final class Uploads {
         return table.deleteExpired(now, limit);
     }
 
-    private static void cancel(Client older) {
+    private static void cancel(Writer older) {
         if (older != null) {
-            older.cancel(UploadTable.superseded());
+            older.client().ifPresent(client -> client.cancel(UploadTable.superseded()));
         }
     }
 

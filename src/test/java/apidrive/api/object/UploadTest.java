@@ -331,6 +331,21 @@ class UploadTest {
     }
 
     @Test
+    void head_reports_the_bytes_of_a_silent_request() throws Exception {
+        byte[] data = random(200_001);
+        String upload = header(create(data.length), "Location");
+        try (Socket socket = startPatch(upload, 0, data.length, "")) {
+            socket.getOutputStream().write(data, 0, 70_000);
+            Awaitility.await().until(() -> header(head(upload), "Upload-Offset"), "70000"::equals);
+            socket.getOutputStream().write(data, 70_000, 80_000);
+            Awaitility.await().until(() -> header(head(upload), "Upload-Offset"), "150000"::equals);
+
+            patch(upload, 150_000, Arrays.copyOfRange(data, 150_000, data.length));
+        }
+        assertThat(web.call("GET", header(head(upload), "Object-Location"), null).body()).isEqualTo(data);
+    }
+
+    @Test
     void deleting_an_upload_keeps_its_object() {
         String upload = header(create(10), "Location");
         assertThat(web.call("DELETE", upload, null, "Tus-Resumable", "1.0.0").statusCode()).isEqualTo(204);
