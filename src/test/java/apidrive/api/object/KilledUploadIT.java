@@ -50,7 +50,9 @@ class KilledUploadIT {
             CompletableFuture<HttpResponse<Void>> part =
                     http.sendAsync(part(url, upload, 0, new Stalling(new GeneratedBytes(STALL), killed)),
                     HttpResponse.BodyHandlers.discarding());
-            Awaitility.await().atMost(Duration.ofSeconds(120)).until(() -> offset(url, upload) > STALL - MAX_LOST);
+            Counts counts = new Counts(folder.resolve("data"));  // not HEAD, which would save the progress itself
+            Awaitility.await().atMost(Duration.ofSeconds(120)).pollInterval(Duration.ofMillis(500))
+                    .until(() -> counts.number("SELECT received FROM apidrive.upload") > STALL - MAX_LOST);
             assertThat(part).as("still uploading").isNotDone();
             node.kill();
             killed.countDown();
