@@ -72,6 +72,15 @@ final class Container {
         }
     }
 
+    /** Whether Tomcat has ended the request. After an I/O error it may do that without calling any listener. */
+    static boolean isRecycled(HttpServletResponse response) {
+        try {
+            return isTomcat(response) && field(unwrap(response), "response") == null;
+        } catch (ReflectiveOperationException e) {
+            return false;
+        }
+    }
+
     private static void runTomcatAction(ServletResponse response, String action) throws IOException {
         try {
             Object coyote = coyoteResponse(response);

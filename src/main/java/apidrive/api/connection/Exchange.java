@@ -302,6 +302,9 @@ final class Exchange implements Client, AsyncListener {
     }
 
     private synchronized void handleRouteFailure(Throwable failure) {
+        if (Container.isRecycled(containerResponse)) {
+            out.fail(failure);
+        }
         if (failure instanceof IOException || out.hasFailed()) {
             LOG.debug("request interrupted", failure);
         } else {
@@ -353,7 +356,7 @@ final class Exchange implements Client, AsyncListener {
     private Runnable finish(boolean shouldAbort) {
         enter(State.DONE);
         shared.open().remove(this);
-        if (shouldAbort) {
+        if (shouldAbort && !Container.isRecycled(containerResponse)) {
             try {
                 Container.abort(containerResponse);
             } catch (IOException | RuntimeException e) {
