@@ -32,8 +32,8 @@ import org.openqa.selenium.support.ui.WebDriverWait;
 
 /** A headless Chromium. Tests that use it are skipped if Chromium is not installed. */
 public class Browser implements AutoCloseable {
-    /** The browser without its user interface, which would cost much processor time. */
-    private static final File CHROMIUM = new File("/usr/bin/chromium-headless-shell");
+    /** Not the script in /usr/bin: the driver would end only that script, and the browser would keep running. */
+    private static final File CHROMIUM = new File("/usr/lib/chromium/chromium-headless-shell");
     private static final File DRIVER = new File("/usr/bin/chromedriver");
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);  // each poll costs milliseconds of CPU time
