@@ -13,6 +13,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
@@ -29,6 +31,8 @@ import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
  * notices a failed start only by a timeout, does not report the cause, and then never releases its file lock.
  */
 final class PostgresPrograms {
+    /** Logs each lookup of the programs. Without a strong reference it would lose its level. */
+    private static final Logger LIBRARY_LOG = Logger.getLogger("io.zonky");
     private static final long POLL_MILLIS = 50;
     private static final Pattern ERROR =
             Pattern.compile("(?:FATAL|PANIC|error): ++(?!the database system is)(.+)");  // skips refused connections
@@ -41,6 +45,7 @@ final class PostgresPrograms {
 
     /** Unpacks the programs below {@code parent}, unless this version is there already. */
     static PostgresPrograms unpack(Path parent) throws IOException {
+        LIBRARY_LOG.setLevel(Level.WARNING);
         Path folder = parent.toAbsolutePath().resolve("PG-" + checksum());
         Path complete = folder.resolve(".complete");
         if (!Files.exists(complete)) {
