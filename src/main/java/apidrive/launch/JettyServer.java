@@ -54,6 +54,7 @@ final class JettyServer {
         this.host = host;
         HttpConfiguration http = new HttpConfiguration();
         http.setSendServerVersion(false);
+        http.setHeaderCacheCaseSensitive(true);  // otherwise Jetty changes the case of values that S3 clients sign
         http.setIdleTimeout(REQUEST_IDLE_MILLIS);
         http.setOutputBufferSize(OUTPUT_BYTES);
         http.setRequestHeaderSize(REQUEST_HEADER_BYTES);

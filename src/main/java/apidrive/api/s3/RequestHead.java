@@ -54,10 +54,11 @@ record RequestHead(String method, S3Address address, Map<String, String> headers
         return new String(text.getBytes(UTF_8), ISO_8859_1);
     }
 
-    /** Parses an HTTP date. Some clients write UTC for GMT. */
+    /** Parses an HTTP date. Some clients write UTC for GMT; the name of the day is ignored. */
     static Optional<Instant> date(String text) {
         try {
-            return Optional.of(DateTimeFormatter.RFC_1123_DATE_TIME.parse(text.replace("UTC", "GMT"), Instant::from));
+            String date = text.substring(text.indexOf(',') + 1).strip().replace("UTC", "GMT");
+            return Optional.of(DateTimeFormatter.RFC_1123_DATE_TIME.parse(date, Instant::from));
         } catch (DateTimeException e) {
             return Optional.empty();
         }
