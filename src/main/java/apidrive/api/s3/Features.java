@@ -50,6 +50,9 @@ final class Features {
                 throw notImplemented("The header " + name);
             }
         });
+        if (request.isUpload() && request.header("content-range").isPresent()) {  // RFC 9110 §14.5
+            throw MALFORMED.because("a PUT replaces the whole object, so it cannot have a Content-Range");
+        }
         if (request.method().equals("POST") && Collections.disjoint(known, request.parameters().keySet())) {
             throw new S3ProxyException(S3ErrorCode.METHOD_NOT_ALLOWED);
         }

@@ -116,8 +116,8 @@ final class VerifiedBody extends BulkInput {
     }
 
     private static VerifiedBody plain(InputStream in, Map<String, String> headers, String payload) {
-        if (headers.containsKey("x-amz-trailer")) {
-            throw MALFORMED.because("a trailer needs a STREAMING value of " + SignatureV4.PAYLOAD_HEADER);
+        if (headers.containsKey("x-amz-trailer") || headers.containsKey("x-amz-decoded-content-length")) {
+            throw MALFORMED.because("an aws-chunked body needs a STREAMING value of " + SignatureV4.PAYLOAD_HEADER);
         }
         VerifiedBody body = new VerifiedBody(in, headers.get("content-length"));
         if (!payload.equals(SignatureV4.UNSIGNED_PAYLOAD)) {

@@ -103,6 +103,15 @@ class SignaturesIT {
     }
 
     @Test
+    void a_range_or_undeclared_chunks_never_become_an_object() throws IOException {
+        assertThat(new Call("PUT", "/s3/box/tail").with("Content-Range", "bytes 1-1/2").body("x", "").send())
+                .contains("InvalidArgument");
+        assertThat(new Call("PUT", "/s3/box/tail").with("x-amz-decoded-content-length", "0").send())
+                .contains("InvalidArgument");
+        assertMissing("tail");
+    }
+
+    @Test
     void a_wrong_signature_is_explained_before_the_body_is_read() throws IOException {
         String request = new Call("PUT", "/s3/box/a").with("Expect", "100-continue").sign();
 
