@@ -216,7 +216,7 @@ final class Change {
                 caller.account());
         EntryRows.setVersion(connection, folder.space(), file.entry(), version);
         if (Bucket.versioning(connection, folder) == Bucket.Versioning.NEVER) {
-            addedBytes -= FileRows.deleteOld(connection, folder.space(), file.entry(), version.number(), releaseAt);
+            addedBytes -= FileRows.deleteOld(connection, folder.space(), file.entry(), releaseAt);
         }
         return version;
     }

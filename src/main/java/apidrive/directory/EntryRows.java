@@ -45,8 +45,13 @@ final class EntryRows {
     private static final String DELETE = "DELETE FROM apidrive.entry WHERE space = ? AND entry = ANY (?)";
     private static final String SET_EXPLICIT =
             "UPDATE apidrive.entry SET is_explicit = ? WHERE space = ? AND entry = ?";
-    private static final String CHILD =
-            "SELECT entry FROM apidrive.entry WHERE space = ? AND parent = ? AND key <> '' LIMIT 1";
+    private static final String CHILD = """
+            SELECT entry FROM apidrive.entry AS child
+             WHERE space = ? AND parent = ?
+               AND (key <> ''
+                    OR (SELECT max(size) > 0 FROM apidrive.version JOIN apidrive.content USING (space, content)
+                         WHERE space = child.space AND entry = child.entry))
+             LIMIT 1""";
 
     /**
      * A row that is locked until the transaction ends.
@@ -111,7 +116,7 @@ final class EntryRows {
         Sql.run(connection, DELETE, space, connection.createArrayOf("bigint", entries.toArray()));
     }
 
-    /** Whether a folder contains nothing but, possibly, its {@linkplain FilePath#asFile nameless file}. */
+    /** Whether a folder contains nothing but, possibly, an empty {@linkplain FilePath#asFile nameless file}. */
     static boolean isEmpty(Connection connection, int space, long folder) throws SQLException {
         return Sql.first(connection, CHILD, row -> row.getLong(1), space, folder).isEmpty();
     }

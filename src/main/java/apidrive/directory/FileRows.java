@@ -52,10 +52,13 @@ final class FileRows {
             INSERT INTO apidrive.version (space, entry, version, content, media_type, headers, metadata, modified_at,
                                           modified_by)
             VALUES (?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?::uuid)""";
+    /** Counts rows, because S3 leaves gaps in the numbers. The version that an S3 write replaces does not count. */
     private static final String DELETE_OLD = """
             DELETE FROM apidrive.version
              WHERE space = ? AND entry = ?
-               AND version <= ? - (SELECT max_versions FROM apidrive.space WHERE space.space = ?)
+               AND version < (SELECT version FROM apidrive.version WHERE space = ? AND entry = ? AND s3_id IS NOT NULL
+                               ORDER BY version DESC
+                              OFFSET (SELECT max_versions - 1 FROM apidrive.space WHERE space.space = ?) LIMIT 1)
             RETURNING content""";
     private static final String DELETE_ONE =
             "DELETE FROM apidrive.version WHERE space = ? AND entry = ? AND version = ? RETURNING content";
@@ -165,14 +168,10 @@ final class FileRows {
         return new String(Format.JSON.write(document), StandardCharsets.UTF_8);
     }
 
-    /**
-     * Deletes the oldest versions of a file that exceed the space's version limit. {@code newest} is the number of the
-     * current version. Returns the number of bytes freed.
-     */
-    static long deleteOld(Connection connection, int space, long entry, int newest, Instant releaseAt)
-            throws SQLException {
+    /** Deletes the oldest versions of a file that exceed the space's limit; returns the bytes that this frees. */
+    static long deleteOld(Connection connection, int space, long entry, Instant releaseAt) throws SQLException {
         return release(connection, space,
-                Sql.rows(connection, DELETE_OLD, FileRows::content, space, entry, newest, space), releaseAt);
+                Sql.rows(connection, DELETE_OLD, FileRows::content, space, entry, space, entry, space), releaseAt);
     }
 
     /** Deletes one version of a file; returns the bytes that this frees. */

@@ -54,15 +54,20 @@ public final class Keys {
                 KeyHistory.of(connection, key, caller, Right.READ).find(versionId).map(KeyHistory.Item::version));
     }
 
-    /** Runs the checks of {@link #put} before the client sends the bytes; returns the remaining quota in bytes. */
+    /** Runs the checks of {@link #put} before the client sends the bytes; returns how many bytes may fit. */
     public long requirePut(ObjectKey key, Caller caller, Precondition condition) {
         key.requireLength();
         return database.inSnapshot(connection -> {
             Found found = PathLookup.find(connection, key.path(), caller);
-            Bucket.require(connection, found, found.exists() ? Right.CHANGE : Right.ADD);
-            condition.require(found.exists() ? Optional.of(FileLookup.current(connection, found).version())
-                    : Optional.empty());
-            return Spaces.remainingQuota(connection, key.space());
+            Bucket bucket = Bucket.require(connection, found, found.exists() ? Right.CHANGE : Right.ADD);
+            Optional<FileVersion> current =
+                    found.exists() ? Optional.of(FileLookup.current(connection, found).version()) : Optional.empty();
+            condition.require(current);
+            LockRows.requireWritable(connection, found.space(), found.exists() ? found.path() : found.path().parent(),
+                    caller);
+            long freed = bucket.versioning() == Bucket.Versioning.ENABLED ? 0
+                    : current.map(file -> file.object().size()).orElse(0L);
+            return Math.min(Spaces.remainingQuota(connection, key.space()), Long.MAX_VALUE - freed) + freed;
         });
     }
 

@@ -108,6 +108,14 @@ class ObjectsIT {
     }
 
     @Test
+    void overwriting_keeps_the_versions_of_other_protocols() {
+        alice.write(folder + "a", "one");
+        IntStream.range(0, 11).forEach(number -> put("a", ""));
+
+        assertThat(alice.read(folder + "a?version=1")).isEqualTo("one");
+    }
+
+    @Test
     void a_copy_shares_the_bytes_and_outlives_its_source() {
         put("a", "one", r -> r.tagging("k=v").metadata(Map.of("old", "1")));
         s3.copyObject(r -> copy(r, "a", "b"));
@@ -187,6 +195,8 @@ class ObjectsIT {
         assertThat(get("dir/")).isEqualTo("one");
         assertThat(s3.headObject(r -> r.bucket(bucket).key("dir/")).metadata()).containsEntry("mode", "493");
         assertThat(alice.read(folder + "dir/")).contains("\"Entries\":[]");
+        assertThat(alice.status("DELETE", folder + "dir/")).isEqualTo(409);
+        put("dir/", "");
         assertThat(alice.status("DELETE", folder + "dir/")).isEqualTo(204);
         assertThat(contents()).isEqualTo(contentsBefore);
     }
@@ -299,6 +309,9 @@ class ObjectsIT {
                     .isEqualTo("404 NoSuchBucket");
             assertThat(status(() -> bob.putObject(r -> r.bucket(own).key("a"), RequestBody.fromString("one"))))
                     .isEqualTo(507);
+            for (String text : List.of("12", "34")) {  // the second write frees the first
+                bob.putObject(r -> r.bucket(own).key("a"), RequestBody.fromString(text));
+            }
         }
     }
 
