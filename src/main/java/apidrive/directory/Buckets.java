@@ -67,6 +67,7 @@ public final class Buckets {
                 throw FOLDER_NOT_EMPTY.because("the bucket still has objects, versions or delete markers");
             }
             Trash.add(change, change.target(path), change.now());  // TrashCleanupJob also deletes empty subfolders
+            MultipartRows.expire(change, bucket.space(), name);
             change.log(bucket.space(), "delete", path.toString());
             return null;
         });

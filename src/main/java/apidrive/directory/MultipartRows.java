@@ -29,6 +29,8 @@ final class MultipartRows {
              WHERE space = ? AND upload = ? AND ends_at > ?""";
     private static final String RENEW =
             "UPDATE apidrive.multipart_upload SET ends_at = ? WHERE space = ? AND upload = ? AND ends_at > ?";
+    private static final String EXPIRE =
+            "UPDATE apidrive.multipart_upload SET ends_at = ? WHERE space = ? AND bucket = ?";
     private static final String SET_RESULT = """
             UPDATE apidrive.multipart_upload SET entity_tag = ?, version_id = ?, checksum = ?::jsonb
              WHERE space = ? AND upload = ?""";
@@ -69,6 +71,11 @@ final class MultipartRows {
             throw Multipart.notFound();
         }
         return get(change.connection(), space, id, change.now());
+    }
+
+    /** Ends the uploads of a bucket now; {@link MultipartCleanupJob} then deletes them. */
+    static void expire(Change change, int space, String bucket) throws SQLException {
+        Sql.run(change.connection(), EXPIRE, change.now(), space, bucket);
     }
 
     static void setResult(Connection connection, Multipart upload, Multipart.Result result) throws SQLException {

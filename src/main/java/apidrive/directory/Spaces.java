@@ -89,7 +89,6 @@ public final class Spaces {
             SELECT is_group, quota, sums.*
               FROM chosen, (SELECT sum(size) FILTER (WHERE use = 1), sum(size) FILTER (WHERE use = 2),
                                    sum(size) FILTER (WHERE use = 3), sum(size) FILTER (WHERE use = 4),
-                                  
                                    sum(ceil(size::numeric / ?)) FROM sizes) AS sums""";
 
     /** The quota of a space; the bytes of its files, older versions, trash and unfinished uploads; their chunks. */

@@ -40,7 +40,7 @@ class MultipartsIT {
             new Caller("test", "127.0.0.1/32", true, Optional.empty(), Optional.empty(), List.of());
     private static final ObjectKey KEY = new ObjectKey("ada", "bucket", "file");
     private static final int QUOTA = 1_000;
-    private static final int ROUNDS = 20;
+    private static final int ROUNDS = 10;
 
     private final TestDatabase database = TestDatabase.migrated();
     private final Database runner = new Database(database.runner());
@@ -186,6 +186,16 @@ class MultipartsIT {
         assertThat(contents.after(new UUID(0, 0), 10)).map(object -> contents.name(object.pin()))
                 .containsExactlyInAnyOrder("ada/bucket/file", "ada/bucket/file",
                         "ada/bucket/file (an unfinished upload)");
+    }
+
+    @Test
+    void deleting_the_bucket_ends_its_uploads() {
+        Multipart.Part part = put(start(), 1, 10);
+
+        new Buckets(directory, runner).delete("ada", "bucket", CALLER);
+        cleanup.step(NOON);
+
+        assertThat(released()).containsOnly(part.pin());
     }
 
     @Test

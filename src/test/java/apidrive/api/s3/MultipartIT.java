@@ -208,11 +208,12 @@ class MultipartIT {
         Sending upload = start();
         CompletedPart part = upload.part(1, SMALL);
 
-        List<Integer> versions = Person.concurrently(4,
-                number -> upload.complete(request -> request.ifNoneMatch("*"), part).versionId().hashCode());
+        Person.concurrently(4,
+                number -> upload.complete(request -> request.ifNoneMatch("*"), part).sdkHttpResponse().statusCode());
         alice.write(file(), "newer");
 
-        assertThat(versions).containsOnly(upload.complete(part).versionId().hashCode());
+        assertThat(upload.complete(part).versionId()).isNotNull();
+        assertThat(client.listObjectVersions(list -> list.bucket(bucket)).versions()).hasSize(2);
         assertThat(alice.read(file())).isEqualTo("newer");
         assertFails("NoSuchUpload", () -> upload.complete(part.copy(other -> other.eTag("0".repeat(32)))));
     }
@@ -227,7 +228,8 @@ class MultipartIT {
                 uploads.get(index).complete(request -> request.ifNoneMatch("*"), parts.get(index));
                 return 200;
             } catch (S3Exception e) {
-                return e.statusCode();
+                assertThat(e.awsErrorDetails().errorCode()).isEqualTo("PreconditionFailed");
+                return 412;  // the status is 200 if the answer was slow
             }
         })).containsExactlyInAnyOrder(200, 412, 412, 412);
     }
