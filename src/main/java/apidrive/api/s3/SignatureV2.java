@@ -37,9 +37,11 @@ final class SignatureV2 {
                 .collect(Collectors.joining("&"));
         String start = String.join("\n", head.method(), head.header("content-md5").orElse(""),
                 head.header("content-type").orElse(""), time, headers);
-        String resource = head.address().resource();
+        S3Address address = head.address();
+        String resource = address.resource();
+        String whole = address.prefix() + (address.bucket().isPresent() ? resource : address.path());
         // Clients differ in whether they sign the path of the endpoint, and a slash after a bucket.
-        List<String> texts = Stream.of(head.address().prefix() + resource, resource,
+        List<String> texts = Stream.of(whole, resource,
                         head.key().isEmpty() ? "/" + SdkHttpUtils.urlEncode(head.bucket()) + "/" : resource)
                 .map(path -> start + path + (query.isEmpty() ? "" : "?" + query)).toList();
         checkText(key, texts.stream().filter(text -> Secret.areEqual(sign(key, text), signature)).findFirst()
