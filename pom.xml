@@ -529,6 +529,7 @@
         <version>3.16.0</version>
         <configuration>
           <fork>true</fork>
+          <executable>${java.home}/bin/javac</executable>
           <compilerArgs>
             <arg>-J-XX:TieredStopAtLevel=1</arg>  <!-- javac ends before optimizing it would pay -->
             <arg>-J-XX:+UseSerialGC</arg>
