@@ -42,6 +42,7 @@ final class Exchange implements Client, AsyncListener {
     private static final Duration RETRY = Duration.ofSeconds(5);
     private static final int CONNECTION_BYTES = 16 * 1024;  // counted for the container's own buffers
     private static final int DISCARD_BYTES = 16 * 1024;
+    private static final int LARGE_PART_BYTES = 1 << 20;
     private static final Runnable NOTHING = () -> { };
 
     private enum State { RECEIVING, QUEUED, RUNNING, SENDING, LINGERING, DONE }
@@ -259,9 +260,21 @@ final class Exchange implements Client, AsyncListener {
         if (isTruncated || !in.isPending()) {
             return finish(isTruncated || in.isBroken());
         }
+        if (isLargePartAtWrongOffset()) {
+            return finish(true);
+        }
         enter(State.LINGERING);
         // The thread that cancels may be the timer, and a client that keeps sending must not occupy it.
         return cancellation == null ? this::discardBody : () -> shared.discarder().execute(this::discardBody);
+    }
+
+    /**
+     * After a broken connection, browsers repeat a part of a resumable upload by themselves. If the node lingered,
+     * they would send all of it in vain. A client that misses this refusal asks for the offset anyway.
+     */
+    private boolean isLargePartAtWrongOffset() {
+        return response.getStatus() == HttpServletResponse.SC_CONFLICT && response.containsHeader("Upload-Offset")
+                && request.getContentLengthLong() > LARGE_PART_BYTES;
     }
 
     private Runnable advanceLingering() {

@@ -125,7 +125,7 @@ public final class Uploads {
      * Appends the bytes that the client sends, and returns the state of the upload. If the connection breaks, the
      * bytes so far are kept, unless the request has a checksum. Throws UPLOAD_NOT_FOUND (also if the upload's chunks
      * have been deleted), UPLOAD_LOCKED, OFFSET_MISMATCH, CHECKSUM_MISMATCH, TOO_LARGE, or any chunk write error.
-     * An older request that is still appending ends with UPLOAD_LOCKED.
+     * An older request that is still appending ends with UPLOAD_LOCKED, and its bytes so far are kept.
      *
      * @param offset   must equal the number of bytes received so far
      * @param length   size of the object in bytes, if no earlier request had it
@@ -135,6 +135,10 @@ public final class Uploads {
             Optional<Checksum> checksum, Runnable admission) throws IOException {
         requireSize(length.orElse(0));
         Digest id = key(secret);
+        Optional.ofNullable(writers.get(id)).ifPresent(older -> {
+            older.saver().save();
+            cancel(older);
+        });
         UploadTable.Claim claim = table.claim(id, offset, clock.instant());
         Writer writer = new Writer(Client.current(), new ProgressSaver());
         try {

@@ -319,8 +319,8 @@ class UploadTest {
         try (Socket socket = startPatch(upload, 0, 200_000, "")) {
             socket.getOutputStream().write(data, 0, 100_000);
             socket.getOutputStream().flush();
-            awaitWriter();
-            assertThat(patch(upload, 0, Arrays.copyOf(data, 150_000)).statusCode()).isEqualTo(204);
+            Awaitility.await().until(() -> header(head(upload), "Upload-Offset"), "100000"::equals);
+            assertThat(patch(upload, 100_000, Arrays.copyOfRange(data, 100_000, 150_000)).statusCode()).isEqualTo(204);
             socket.setSoTimeout(20_000);
             assertThat(new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII))
                     .isEqualTo("HTTP/1.1 423");
