@@ -37,8 +37,12 @@ public record Lock(UUID token, FilePath path, boolean isRecursive, boolean isExc
         return isRecursive ? path.contains(other) : path.equals(other);
     }
 
+    boolean overlaps(Lock other) {
+        return covers(other.path) || other.covers(path);
+    }
+
     boolean conflictsWith(Lock other) {
-        return (isExclusive || other.isExclusive) && (covers(other.path) || other.covers(path));
+        return (isExclusive || other.isExclusive) && overlaps(other);
     }
 
     /** Whether the caller has created this lock, and has sent its token. */

@@ -109,8 +109,8 @@ public final class Locks {
         if (conflict.isPresent()) {
             throw LockRows.locked(conflict.get());
         }
-        if (LockRows.covering(others, lock.path()).size() >= MAX_SHARED) {
-            throw FILE_LOCKED.because("the file or folder already has " + MAX_SHARED + " shared locks");
+        if (others.stream().filter(lock::overlaps).count() >= MAX_SHARED) {
+            throw FILE_LOCKED.because("the lock would overlap " + MAX_SHARED + " other shared locks");
         }
         if (Sql.run(connection, INSERT, space, lock.token(), lock.path().toString(), lock.isRecursive(),
                 lock.isExclusive(), lock.creator(), lock.owner().orElse(null), lock.timeout().toSeconds(), space,

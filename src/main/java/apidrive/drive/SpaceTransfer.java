@@ -71,13 +71,18 @@ public record SpaceTransfer(Files files, Directory directory, Listing listing, C
     }
 
     private void copyFile(FilePath from, Optional<Integer> version, FilePath to) throws IOException {
+        copyFile(from, version, to, existing -> existing.ifPresent(file -> requireOverwrite(to)));
+    }
+
+    /** Copies a version of a file. {@code toCondition} alone decides whether an existing file gets a new version. */
+    public void copyFile(FilePath from, Optional<Integer> version, FilePath to, Precondition toCondition)
+            throws IOException {
         Files.Open source = files.open(from, caller, version);
         StoredObject object = source.version().object();
         Label label = object.label().withFileName(to.name());
         try (OpenObject.RangeReader all = source.object().openRange(0, object.size())) {
-            Precondition isFree = existing -> existing.ifPresent(file -> requireOverwrite(to));
-            directory.requirePut(to, caller, isFree);  // put stores small public files before it checks rights
-            files.put(to, caller, isFree, new Files.Upload(all.stream(), object.size(), label,
+            directory.requirePut(to, caller, toCondition);  // put stores small public files before it checks rights
+            files.put(to, caller, toCondition, new Files.Upload(all.stream(), object.size(), label,
                     source.version().metadata(), StorePreconditions.NONE, writeConcern, admission));
         }
     }

@@ -128,9 +128,13 @@ record FileMethods(DavProtocol.Parts parts) {
 
     private void transferToOtherSpace(DavRequest request, Transfer transfer, boolean isMove) throws IOException {
         transfer.prepareOtherSpace(isMove);
-        new SpaceTransfer(parts.files(), parts.directory(), parts.listing(), request.caller(), transfer.isNewVersion(),
-                parts.writeConcern(), admission(request))
-                .copy(transfer.from(), Optional.empty(), transfer.to(), transfer.condition());
+        SpaceTransfer bytes = new SpaceTransfer(parts.files(), parts.directory(), parts.listing(), request.caller(),
+                false, parts.writeConcern(), admission(request));
+        if (transfer.isNewVersion()) {
+            bytes.copyFile(transfer.from(), Optional.empty(), transfer.to(), transfer.toCondition());
+        } else {
+            bytes.copy(transfer.from(), Optional.empty(), transfer.to(), transfer.condition());
+        }
         transfer.finishOtherSpace();
         if (isMove) {
             parts.trash().add(transfer.from(), request.caller(), transfer.condition());

@@ -361,6 +361,25 @@ class DavIT {
     }
 
     @Test
+    void limits_the_shared_locks_that_overlap() {
+        String shared = LOCK.replace("exclusive", "shared");
+        for (int i = 0; i < 32; i++) {
+            assertThat(ada.status("LOCK", file, shared)).isEqualTo(200);
+        }
+
+        assertThat(ada.status("LOCK", folder, shared)).isEqualTo(423);
+    }
+
+    @Test
+    void one_of_several_conditional_copies_from_another_space_wins() {
+        ada.status("PUT", "public/source", "second");
+        DavClient editor = ada.with("If", "</dav/" + file + "> ([" + ada.property(file, "getetag").get(0) + "])");
+
+        assertThat(Person.concurrently(6, number -> editor.transfer("COPY", "public/source", file)))
+                .containsOnly(204, 412).containsOnlyOnce(204);
+    }
+
+    @Test
     void an_ended_lock_neither_blocks_others_nor_lets_its_creator_write() {
         DavClient editor = ada.with("If", "(" + ada.lock(file) + ")");
         node.database().execute("UPDATE apidrive.lock SET ends_at = now()");
