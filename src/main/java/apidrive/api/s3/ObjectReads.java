@@ -1,6 +1,7 @@
 package apidrive.api.s3;
 
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +73,8 @@ final class ObjectReads implements AutoCloseable {
             response.contentLength(span.length()).contentRange(span.of(version.size()));
         }
         return new ResponseInputStream<>(response.build(),
-                span.length() == 0 ? InputStream.nullInputStream() : open(version.file().orElseThrow(), span));
+                span.length() == 0 ? InputStream.nullInputStream() : open(version.file().orElseThrow(), span),
+                Duration.ZERO);  // with a timeout, the SDK starts a thread that outlives the web application
     }
 
     @Override
