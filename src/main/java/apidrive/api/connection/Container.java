@@ -1,5 +1,7 @@
 package apidrive.api.connection;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -16,6 +18,7 @@ final class Container {
     private static final Logger LOG = LoggerFactory.getLogger(Container.class);
     private static final String TOMCAT_RESPONSE = "org.apache.catalina.connector.ResponseFacade";
     private static final int JETTY_ABORT = -1;
+    private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(UTF_8);
 
     private Container() {
     }
@@ -27,7 +30,8 @@ final class Container {
     /** Sends 100 Continue if it is due. Tomcat's {@code continueResponseTiming="onRead"} needs a blocking read. */
     static void sendContinue(HttpServletResponse response) throws IOException {
         if (isTomcat(response)) {
-            runTomcatAction(response, "ACK");
+            sendContinueWithReason(response);
+            runTomcatAction(response, "ACK");  // does nothing if it has been sent
         }
     }
 
@@ -78,6 +82,26 @@ final class Container {
             return isTomcat(response) && field(unwrap(response), "response") == null;
         } catch (ReflectiveOperationException e) {
             return false;
+        }
+    }
+
+    /** Tomcat omits the word Continue. Without it, Debian 12's boto3 never sends its body. */
+    private static void sendContinueWithReason(HttpServletResponse response) {
+        try {
+            Object processor = field(coyoteResponse(response), "hook");
+            Object output = field(processor, "outputBuffer");
+            Field isSent = output.getClass().getDeclaredField("ackSent");
+            isSent.setAccessible(true);
+            boolean isExpected = (Boolean) field(field(processor, "request"), "expectation");
+            if (isExpected && !response.isCommitted() && !isSent.getBoolean(output)) {
+                Object socket = field(processor, "socketWrapper");
+                socket.getClass().getMethod("write", boolean.class, byte[].class, int.class, int.class)
+                        .invoke(socket, false, CONTINUE, 0, CONTINUE.length);
+                socket.getClass().getMethod("flush", boolean.class).invoke(socket, true);
+                isSent.setBoolean(output, true);
+            }
+        } catch (ReflectiveOperationException e) {  // also with HTTP/2, which has no reason phrases
+            LOG.debug("Tomcat sends its own 100 Continue", e);
         }
     }
 
