@@ -37,7 +37,7 @@ class DocumentedCommandsIT {
             entry("README.md", 5), entry("administration.md", 1), entry("api.md", 1), entry("command-line.md", 1),
             entry("dtfc.md", 2), entry("files.md", 1), entry("install.md", 3), entry("network.md", 3),
             entry("objects.md", 2), entry("sos.md", 1), entry("write-access.md", 1), entry("accounts.md", 1),
-            entry("sharing.md", 1));
+            entry("sharing.md", 1), entry("s3.md", 2));
 
     @TempDir
     private Path folder;

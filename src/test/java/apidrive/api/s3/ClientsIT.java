@@ -1,0 +1,162 @@
+package apidrive.api.s3;
+
+import static apidrive.api.account.Person.FILES;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import apidrive.DocumentedCommands;
+import apidrive.Ports;
+import apidrive.TestNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs Debian's S3 clients against a node, and rclone also over WebDAV. {@code ops/clients/try} runs the others. */
+@Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class ClientsIT {
+    private static final int S3_PORT = Ports.next();
+    private static final int LARGE_BYTES = 8_400_000;  // awscli uploads in parts from 8 MiB
+
+    private static TestNode node;
+    private static TestS3 s3;
+
+    @TempDir
+    private Path folder;
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start(Map.of("port-protocols", S3_PORT + "=s3"));
+        s3 = TestS3.on(node, "ada");
+    }
+
+    @AfterAll
+    static void stop() {
+        s3.close();
+        node.close();
+    }
+
+    @BeforeEach
+    void createFiles() throws IOException {
+        Path files = folder.resolve("files");
+        Files.writeString(Files.createDirectories(files.resolve("a b")).resolve("c+d 100%;e=f&g?#.txt"), "special");
+        Files.writeString(files.resolve("note.txt"), "a note");
+        Files.createFile(files.resolve("empty"));
+        byte[] large = new byte[LARGE_BYTES];
+        new Random(1).nextBytes(large);
+        Files.write(files.resolve("large"), large);
+    }
+
+    @Test
+    void awscli_syncs_a_folder_in_both_directions() throws Exception {
+        run("/usr/bin/aws", """
+                aws() { command aws --endpoint-url $node/s3 "$@"; }
+                aws s3 mb s3://awscli
+                aws s3 sync files s3://awscli
+                aws s3 sync s3://awscli back
+                diff -r files back""");
+
+        assertThat(s3.person().call("GET", FILES + "ada/awscli/large", null).body())
+                .isEqualTo(Files.readAllBytes(folder.resolve("files/large")));
+    }
+
+    @Test
+    void boto3_uses_versions_tags_and_presigned_urls() throws Exception {
+        String out = run("/usr/lib/python3/dist-packages/boto3", """
+                python3 - $node/s3 <<'PY'
+                import boto3, sys, urllib.request
+                s3 = boto3.resource('s3', endpoint_url=sys.argv[1])
+                bucket = s3.create_bucket(Bucket='boto')
+                bucket.Versioning().enable()
+                note = bucket.Object('a b+c')
+                first = note.put(Body=b'first')['VersionId']
+                note.put(Body=b'second', Metadata={'colour': 'red'}, Tagging='kind=note')
+                print(note.get(VersionId=first, Range='bytes=1-2')['Body'].read(), note.metadata)
+                where = {'Bucket': 'boto', 'Key': note.key}
+                print(s3.meta.client.get_object_tagging(**where)['TagSet'])
+                print(urllib.request.urlopen(s3.meta.client.generate_presigned_url('get_object', where)).read())
+                note.delete()
+                print(len(bucket.object_versions.delete()[0]['Deleted']))
+                bucket.delete()
+                PY""");
+
+        assertThat(out.lines())
+                .containsExactly("b'ir' {'colour': 'red'}", "[{'Key': 'kind', 'Value': 'note'}]", "b'second'", "3");
+    }
+
+    @Test
+    void s3cmd_syncs_moves_and_removes_a_bucket() throws Exception {
+        String out = run("/usr/bin/s3cmd", """
+                s3cmd() { command s3cmd --no-ssl --host $s3_host --host-bucket $s3_host --config /dev/null "$@"; }
+                s3cmd mb s3://s3cmd
+                s3cmd sync --multipart-chunk-size-mb 5 files/ s3://s3cmd
+                s3cmd mv s3://s3cmd/note.txt s3://s3cmd/moved.txt
+                mv files/note.txt files/moved.txt
+                s3cmd info s3://s3cmd/moved.txt
+                s3cmd sync s3://s3cmd back/
+                diff -r files back
+                s3cmd del --recursive --force s3://s3cmd
+                s3cmd rb s3://s3cmd""");
+
+        assertThat(out).contains("text/plain", "Bucket 's3://s3cmd/' removed").doesNotContain("WARNING", "ERROR");
+    }
+
+    @Test
+    void rclone_checks_through_each_protocol_what_the_other_wrote() throws Exception {
+        String password = s3.person().ok("POST", "/api/drive/account/credentials", "Kind", "app-password",
+                "Name", "rclone").text("Secret").orElseThrow();
+
+        String out = run("/usr/bin/rclone", """
+                export RCLONE_RETRIES=1 RCLONE_LOW_LEVEL_RETRIES=1
+                rclone config create s3 s3 provider=Other env_auth=true endpoint=$node/s3 upload_cutoff=5M
+                rclone config create dav webdav url=$node/dav/ada/ user=ada pass=%s --obscure
+                rclone copy files s3:rclone
+                rclone check files dav:rclone --download
+                mv 'files/a b' files/second
+                rclone sync files dav:rclone
+                rclone copy files/second dav:rclone/copied
+                cp -r files/second files/copied
+                rclone check files s3:rclone
+                mv files/second files/third
+                rclone sync files s3:rclone --track-renames
+                rclone check files dav:rclone --download""".formatted(password));
+
+        assertThat(out).contains("5 matching files").doesNotContain("could not be checked", "ERROR");
+    }
+
+    @Test
+    void restic_backs_up_restores_and_prunes_as_documented() throws Exception {
+        String out = run("/usr/bin/restic", """
+                export RESTIC_REPOSITORY=s3:http://$s3_host/backup RESTIC_PASSWORD=secret HOME=$PWD/files
+                %s
+                diff -r ~ restored$HOME
+                rm ~/large
+                restic backup ~
+                restic forget --keep-last 1 --prune
+                restic check --read-data""".formatted(String.join("", DocumentedCommands.blocks("s3.md"))));
+
+        assertThat(out).doesNotContain("retrying");
+        assertThat(s3.client().listObjectsV2(request -> request.bucket("backup")).contents()).isNotEmpty()
+                .allMatch(object -> object.size() < 10_000);
+    }
+
+    /** Runs commands without the user's settings, and returns their output and errors. */
+    private String run(String program, String commands) throws Exception {
+        assumeTrue(Files.exists(Path.of(program)), program + " is not installed");
+        return DocumentedCommands.run(folder, """
+                exec 2>&1
+                unset "${!AWS_@}" "${!RESTIC_@}" "${!RCLONE_@}"
+                export PATH=/usr/bin:/bin HOME=$PWD XDG_CONFIG_HOME=$PWD XDG_CACHE_HOME=$PWD
+                export AWS_EC2_METADATA_DISABLED=true AWS_MAX_ATTEMPTS=1 AWS_DEFAULT_REGION=us-east-1
+                export AWS_ACCESS_KEY_ID=%s AWS_SECRET_ACCESS_KEY=%s
+                node=%s s3_host=127.0.0.1:%d"""
+                .formatted(s3.key().accessKeyId(), s3.key().secretAccessKey(), node.uri(""), S3_PORT), commands);
+    }
+}
