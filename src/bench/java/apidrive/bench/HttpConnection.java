@@ -57,6 +57,11 @@ final class HttpConnection implements AutoCloseable {
         return request;
     }
 
+    /** Sends the first bytes of a request; {@link #exchange} sends the last ones. */
+    void send(byte[] part) throws IOException {
+        out.write(part);
+    }
+
     /** Sends a request and reads its answer, which {@link #body()} then shows; throws for any status but 2xx. */
     void exchange(byte[] request) throws IOException {
         out.write(request);

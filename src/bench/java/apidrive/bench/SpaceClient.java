@@ -1,0 +1,111 @@
+package apidrive.bench;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import apidrive.wire.Document;
+import apidrive.wire.Format;
+import com.google.common.hash.Hashing;
+import java.io.IOException;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.Base64;
+import java.util.Map;
+
+/** Makes requests for a private space. It signs them itself: an SDK would take much CPU time from the node. */
+final class SpaceClient {
+    static final String NO_BODY = sha256("");
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'");
+    private static final String SIGNED_HEADERS = "host;x-amz-content-sha256;x-amz-date";
+
+    enum Protocol {
+        NATIVE("native API", "/api/drive/files/ada/"), S3("S3", "/s3/"), DAV("WebDAV", "/dav/ada/");
+
+        final String label;
+        final String root;
+
+        Protocol(String label, String root) {
+            this.label = label;
+            this.root = root;
+        }
+    }
+
+    private final Server node;
+    private final String basic;
+    private final Document accessKey;
+
+    /** Registers an account at a node that allows registration. */
+    SpaceClient(Server node) throws IOException {
+        this.node = node;
+        Document account = new Document().with("Name", "ada").with("Password", "correct horse battery");
+        post("registration", Map.of(), account);
+        String jwt = post("jwt", Map.of(), account).text("AccessToken").orElseThrow();
+        String password = credential(jwt, "app-password").text("Secret").orElseThrow();
+        basic = "Basic " + Base64.getEncoder().encodeToString(("ada:" + password).getBytes(US_ASCII));
+        accessKey = credential(jwt, "access-key");
+    }
+
+    Server node() {
+        return node;
+    }
+
+    /** Returns a request without a body. */
+    byte[] request(Protocol protocol, String method, String path) {
+        return head(protocol, method, path, 0, NO_BODY);
+    }
+
+    /** Returns the start of a request whose body has this length and SHA-256. */
+    byte[] head(Protocol protocol, String method, String path, long length, String sha256) {
+        return head(method, protocol.root + path, authorization(protocol, method, path, sha256), FileStore.TYPE,
+                length);
+    }
+
+    /** Returns the headers that authenticate a request. A query in {@code path} must be sorted and encoded. */
+    Map<String, String> authorization(Protocol protocol, String method, String path, String sha256) {
+        if (protocol != Protocol.S3) {
+            return Map.of("Authorization", basic);
+        }
+        String time = TIME.format(ZonedDateTime.now(ZoneOffset.UTC));
+        String scope = time.split("T")[0] + "/us-east-1/s3/aws4_request";
+        String pathAndQuery = protocol.root + (path.contains("?") ? path.replace('?', '\n') : path + "\n");
+        String canonical = String.join("\n", method, pathAndQuery, "host:" + host(), "x-amz-content-sha256:" + sha256,
+                "x-amz-date:" + time, "", SIGNED_HEADERS, sha256);
+        byte[] key = ("AWS4" + accessKey.text("Secret").orElseThrow()).getBytes(US_ASCII);
+        for (String part : scope.split("/")) {
+            key = Hashing.hmacSha256(key).hashString(part, US_ASCII).asBytes();
+        }
+        String toSign = String.join("\n", "AWS4-HMAC-SHA256", time, scope, sha256(canonical));
+        return Map.of("x-amz-date", time, "x-amz-content-sha256", sha256, "Authorization",
+                "AWS4-HMAC-SHA256 Credential=" + accessKey.text("User").orElseThrow() + "/" + scope
+                        + ", SignedHeaders=" + SIGNED_HEADERS
+                        + ", Signature=" + Hashing.hmacSha256(key).hashString(toSign, US_ASCII));
+    }
+
+    String host() {
+        return "127.0.0.1:" + node.port();
+    }
+
+    private Document credential(String jwt, String kind) throws IOException {
+        return post("account/credentials", Map.of("Authorization", "Bearer " + jwt),
+                new Document().with("Kind", kind).with("Name", kind));
+    }
+
+    private Document post(String route, Map<String, String> headers, Document document) throws IOException {
+        byte[] body = Format.JSON.write(document);
+        try (HttpConnection connection = new HttpConnection(node.port())) {
+            connection.send(head("POST", "/api/drive/" + route, headers, Format.JSON_TYPE, body.length));
+            connection.exchange(body);
+            return Format.JSON.readDocument(connection.body());
+        }
+    }
+
+    private byte[] head(String method, String target, Map<String, String> headers, String type, long length) {
+        StringBuilder head = new StringBuilder(method + " " + target + " HTTP/1.1\r\nHost: " + host() + "\r\n");
+        headers.forEach((name, value) -> head.append(name + ": " + value + "\r\n"));
+        return (head + "Content-Type: " + type + "\r\nContent-Length: " + length + "\r\n\r\n").getBytes(US_ASCII);
+    }
+
+    private static String sha256(String text) {
+        return Hashing.sha256().hashString(text, US_ASCII).toString();
+    }
+}
