@@ -70,7 +70,7 @@ class WriteTokensTest {
         "DELETE,/api/drive/object/abc,-",
         "PUT,/api/drive/files/public/a,-", "DELETE,/api/drive/files/public/a,-",
         "POST,/api/drive/upload,-", "PATCH,/api/drive/upload/x,-", "DELETE,/api/drive/upload/x,-",
-        "PUT,/API/Drive/Chunk/,-", "PROPFIND,/api/drive/slots,-",
+        "PUT,/API/Drive/Chunk/,-", "PROPPATCH,/api/drive/slots,-",
         "POST,/upload,{\"error\":\"upload failed\"}", "POST,/sos/upload,{\"error\":\"upload failed\"}",
         "POST,/blob/abc,sign in", "POST,/sos/blob/abc,sign in", "PUT,/a.txt,401 Unauthorized.",
         "PUT,/dtfc/a.txt,401 Unauthorized.", "DELETE,/dtfc/a.txt,401 Unauthorized.",
