@@ -1,6 +1,7 @@
 package apidrive.api.dav;
 
 import static apidrive.problem.Problem.FILE_EXISTS;
+import static apidrive.problem.Problem.FILE_NOT_FOUND;
 import static apidrive.problem.Problem.FORBIDDEN;
 import static apidrive.problem.Problem.MALFORMED;
 import static apidrive.problem.Problem.PRECONDITION_FAILED;
@@ -16,6 +17,7 @@ import java.util.function.Function;
 import apidrive.api.http.Answer;
 import apidrive.api.object.StoreRequest;
 import apidrive.directory.FilePath;
+import apidrive.directory.FileVersion;
 import apidrive.directory.Resource;
 import apidrive.directory.Transfer;
 import apidrive.directory.VersionDraft;
@@ -36,13 +38,14 @@ record FileMethods(DavProtocol.Parts parts) {
             "This is a WebDAV folder. Open its address in a file manager, and sign in with an app password.\n";
 
     Answer get(DavRequest request) {
-        FilePath path = request.resource().path();
-        if (path.isFolder()) {
+        FilePath path = request.path();
+        Optional<FileVersion> found = path.isFolder() ? Optional.empty() : parts.files().find(path, request.caller());
+        if (found.isEmpty() && request.resource().path().isFolder()) {
             return Answer.of(200).body("text/plain" + Answer.CHARSET, FOLDER_TEXT.getBytes(UTF_8));
         }
-        Files.Open file = parts.files().open(path, request.caller(), Optional.empty());
-        return parts.responder().of(file.object(), EntityTags.of(file.version()), file.version().object().label(),
-                file.version().modifiedAt(), Map.of(), request.http());
+        FileVersion file = found.orElseThrow(() -> FILE_NOT_FOUND.because("there is no file '" + path + "'"));
+        return parts.responder().of(parts.files().open(file), EntityTags.of(file), file.object().label(),
+                file.modifiedAt(), Map.of(), request.http());
     }
 
     Answer put(DavRequest request) throws IOException {
