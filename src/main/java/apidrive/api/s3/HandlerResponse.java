@@ -2,6 +2,7 @@ package apidrive.api.s3;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -11,6 +12,7 @@ import java.util.TreeMap;
 
 import apidrive.api.http.HttpDate;
 import apidrive.api.object.ContentHeaders;
+import apidrive.wire.Chunk;
 import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.WriteListener;
 import jakarta.servlet.http.HttpServletResponse;
@@ -26,6 +28,8 @@ final class HandlerResponse extends HttpServletResponseWrapper {
     private final HttpServletResponse response;
     private final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final StringWriter xml = new StringWriter();
+    /** Joins S3Proxy's writes of 8 KiB, each of which would be a write to the socket. */
+    private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
     private boolean isCommitted;
 
     HandlerResponse(HttpServletResponse response) {
@@ -37,6 +41,7 @@ final class HandlerResponse extends HttpServletResponseWrapper {
     /** Sends all that was held back. */
     void finish() throws IOException {
         commit();
+        sendPending();
         if (!xml.getBuffer().isEmpty()) {
             byte[] bytes = xml.toString().getBytes(UTF_8);
             response.setContentLength(bytes.length);
@@ -47,6 +52,7 @@ final class HandlerResponse extends HttpServletResponseWrapper {
     @Override
     public void flushBuffer() throws IOException {
         commit();
+        sendPending();
         response.flushBuffer();
     }
 
@@ -90,6 +96,11 @@ final class HandlerResponse extends HttpServletResponseWrapper {
         return new Body();
     }
 
+    private void sendPending() throws IOException {
+        pending.writeTo(response.getOutputStream());
+        pending.reset();
+    }
+
     private void commit() {
         if (!isCommitted) {
             isCommitted = true;
@@ -103,7 +114,10 @@ final class HandlerResponse extends HttpServletResponseWrapper {
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
             commit();
-            response.getOutputStream().write(bytes, offset, length);
+            pending.write(bytes, offset, length);
+            if (pending.size() >= Chunk.MAX_BYTES) {
+                sendPending();
+            }
         }
 
         @Override
