@@ -27,6 +27,8 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.entry, apidrive.version, apidri
 GRANT SELECT, INSERT, DELETE ON apidrive.change, apidrive.directory_dump, apidrive.deleted_key TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.lock, apidrive.dead_properties TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.multipart_upload, apidrive.part TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.store, apidrive.storage_policy, apidrive.piece_set, apidrive.piece,
+      apidrive.piece_deletion TO "${runner}";
 GRANT USAGE ON SEQUENCE apidrive.entry_entry_seq TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.peer TO "${runner}";
 GRANT UPDATE (sequence, declared, started_at, directory) ON apidrive.node TO "${runner}";

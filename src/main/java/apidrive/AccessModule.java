@@ -55,6 +55,7 @@ import apidrive.directory.account.Credentials;
 import apidrive.directory.account.Grants;
 import apidrive.directory.account.Passwords;
 import apidrive.directory.account.Sessions;
+import apidrive.directory.store.Stores;
 import apidrive.replication.replica.MemberClusterView;
 import apidrive.sql.Database;
 import jakarta.servlet.Filter;
@@ -108,6 +109,10 @@ final class AccessModule implements AutoCloseable {
 
     AccessKeys accessKeys(Database database) {
         return new AccessKeys(database, masterKey);
+    }
+
+    Stores stores(Database database) {
+        return new Stores(database, masterKey);
     }
 
     Authenticator authenticator() {

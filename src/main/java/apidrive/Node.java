@@ -63,6 +63,7 @@ public final class Node implements AutoCloseable {
     private final AccessModule access;
     private final ReplicationModule replication;
     private final ObjectModule objects;
+    private final StoreModule stores;
     private final DriveModule drive;
     private final AdminModule admin;
     private final NodeMetrics metrics;
@@ -103,6 +104,7 @@ public final class Node implements AutoCloseable {
         this.replication = new ReplicationModule(context, chunks, network);
         this.objects = new ObjectModule(context, replication.chunks(), network, traffic, access.authenticator());
         StorageModules storage = new StorageModules(chunks, network, replication, objects);
+        this.stores = new StoreModule(context, access);
         this.drive = new DriveModule(context, storage, access, traffic, readiness::isReady);
         this.admin = new AdminModule(context, storage, jobs, version);
         this.metrics = new NodeMetrics(context.metrics(), readiness);

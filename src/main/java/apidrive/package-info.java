@@ -15,6 +15,7 @@
  * <li>{@code apidrive.api}: HTTP, with one package per protocol
  * <li>{@link apidrive.drive}: file operations, which combine names and bytes
  * <li>{@link apidrive.directory}: accounts, folders, versions, rights and quotas
+ * <li>{@link apidrive.store}: places for bytes besides chunks, such as desktop members and clouds
  * <li>{@link apidrive.object}: splits streams into trees of chunks, and reads them back
  * <li>{@link apidrive.replication}: quorum writes, reads from peers, and repair
  * <li>{@link apidrive.peer}: membership, failure detection, and calls between nodes

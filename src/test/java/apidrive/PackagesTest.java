@@ -27,6 +27,7 @@ class PackagesTest {
             .layer("api").definedBy("apidrive.api..")
             .layer("drive").definedBy("apidrive.drive..")
             .layer("directory").definedBy("apidrive.directory..")
+            .layer("store").definedBy("apidrive.store..")
             .layer("object").definedBy("apidrive.object..")
             .layer("replication").definedBy("apidrive.replication..")
             .layer("peer").definedBy("apidrive.peer..")
@@ -49,19 +50,21 @@ class PackagesTest {
             .whereLayer("api").mayOnlyBeAccessedByLayers("node", "admin")
             .whereLayer("drive").mayOnlyBeAccessedByLayers("node", "api")
             .whereLayer("directory").mayOnlyBeAccessedByLayers("node", "admin", "api", "drive")
+            .whereLayer("store").mayOnlyBeAccessedByLayers("node", "admin", "api", "drive", "directory")
             .whereLayer("object").mayOnlyBeAccessedByLayers("node", "admin", "api", "drive", "directory")
             .whereLayer("replication")
-            .mayOnlyBeAccessedByLayers("node", "admin", "api", "drive", "directory", "object")
-            .whereLayer("peer").mayOnlyBeAccessedByLayers("node", "admin", "api", "directory", "object", "replication")
+            .mayOnlyBeAccessedByLayers("node", "admin", "api", "drive", "directory", "store", "object")
+            .whereLayer("peer")
+            .mayOnlyBeAccessedByLayers("node", "admin", "api", "directory", "store", "object", "replication")
             .whereLayer("chunk")
-            .mayOnlyBeAccessedByLayers("node", "admin", "api", "directory", "object", "replication")
+            .mayOnlyBeAccessedByLayers("node", "admin", "api", "directory", "store", "object", "replication")
             .whereLayer("access").mayOnlyBeAccessedByLayers("node", "admin", "api", "directory", "chunk")
             .whereLayer("client").mayOnlyBeAccessedByLayers("launch")
             .whereLayer("manifest").mayOnlyBeAccessedByLayers("admin", "api", "client", "drive", "directory", "object",
                     "replication", "chunk")
             .whereLayer("placement")
             .mayOnlyBeAccessedByLayers("node", "admin", "api", "object", "replication", "peer", "client")
-            .whereLayer("wire").mayOnlyBeAccessedByLayers("node", "admin", "api", "drive", "directory",
+            .whereLayer("wire").mayOnlyBeAccessedByLayers("node", "admin", "api", "drive", "directory", "store",
                     "object", "replication", "peer", "chunk", "access", "client", "manifest", "placement", "fsck");
 
     @ArchTest

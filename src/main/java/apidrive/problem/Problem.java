@@ -74,6 +74,9 @@ public enum Problem {
     CHUNK_UNAVAILABLE(503, "A server that may have the chunk is unreachable"),
     /** The node that has the directory does not answer; it may have executed the request. */
     DIRECTORY_UNAVAILABLE(503, "The directory is unreachable"),
+    /** A server, desktop member or cloud that stores pieces failed, or does not answer. */
+    STORE_UNAVAILABLE(503, "A store is unavailable"),
+    STORE_FULL(507, "A store is full"),
     QUOTA_EXCEEDED(507, "The quota is used up"),
     NO_FREE_SLOT(507, "No free slot");
 

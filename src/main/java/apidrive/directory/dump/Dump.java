@@ -24,7 +24,8 @@ public final class Dump {
     private static final List<String> TABLES = List.of("account", "membership", "application", "credential", "space",
             "entry", "content", "version", "right", "share", "trash", "deleted_key", "change", "object_pin",
             "dtfc_tombstone", "dtfc_name", "pending_release", "tag", "entry_tag", "hifadhi_instance",
-            "dead_properties", "multipart_upload", "part");
+            "dead_properties", "multipart_upload", "part", "store", "storage_policy", "piece_set", "piece",
+            "piece_deletion");
     private static final String NODE = "node";
     private static final String VERSION = "flyway";
     private static final String COPY_NODE = "COPY (SELECT id, key, epoch, sequence FROM apidrive.node) TO STDOUT";

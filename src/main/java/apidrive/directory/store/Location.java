@@ -1,0 +1,35 @@
+package apidrive.directory.store;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+
+import apidrive.store.StoreKind;
+
+/** The kinds of stores that may get the pieces of a content. */
+public enum Location {
+    SERVERS,
+    MEMBERS,
+    CLOUDS,
+    /** Members and clouds. */
+    EXTERNAL;
+
+    public boolean includes(StoreKind kind) {
+        return switch (this) {
+            case SERVERS -> kind == StoreKind.SERVER;
+            case MEMBERS -> kind == StoreKind.MEMBER;
+            case CLOUDS -> kind.isCloud();
+            case EXTERNAL -> kind != StoreKind.SERVER;
+        };
+    }
+
+    /** The name in the API and in the database. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Reads {@link #text()}; empty for any other text. */
+    public static Optional<Location> parse(String text) {
+        return Arrays.stream(values()).filter(location -> location.text().equals(text)).findFirst();
+    }
+}

@@ -1,0 +1,23 @@
+package apidrive.directory.store;
+
+import java.time.Duration;
+
+/**
+ * Where a private space stores its contents. Every upload first goes to the chunks of the network; a job then moves
+ * it.
+ *
+ * @param minBytes smaller contents get copies that survive as many losses, because tiny pieces save nothing
+ * @param minAge   younger contents stay in the chunks
+ */
+public record StoragePolicy(Layout layout, long minBytes, Duration minAge) {
+    /** One full piece. */
+    public static final long DEFAULT_MIN_BYTES = 1 << 20;
+    /** Three copies on servers. Contents that are chunks stay chunks. */
+    public static final StoragePolicy DEFAULT =
+            new StoragePolicy(Layout.copies(Location.SERVERS, 3), DEFAULT_MIN_BYTES, Duration.ZERO);
+
+    /** Returns the layout for a content with this number of bytes. */
+    public Layout layoutFor(long size) {
+        return size < minBytes ? new Layout(layout.location(), 1, layout.parity()) : layout;
+    }
+}

@@ -1,0 +1,33 @@
+package apidrive.directory.store;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.store.ByteStore;
+import apidrive.store.StoreAddress;
+
+/**
+ * A row of {@code store}, without its secrets.
+ *
+ * @param space      the number of the space that may use it; empty if all spaces may
+ * @param zone       stores with the same zone may fail together; empty for a zone of its own
+ * @param isDraining whether its pieces move to other stores, so that it can be removed
+ * @param usage      as of the last health check that passed
+ * @param failure    empty if the last health check passed
+ */
+public record Store(StoreAddress address, Optional<Integer> space, String name, String zone, boolean isDraining,
+        ByteStore.Usage usage, Optional<Failure> failure) {
+    /** Since when the health checks fail, and why the last one did. */
+    public record Failure(Instant since, String error) {
+    }
+
+    public UUID id() {
+        return address.id();
+    }
+
+    /** Whether new pieces may go to this store now. */
+    public boolean acceptsPieces() {
+        return !isDraining && failure.isEmpty();
+    }
+}

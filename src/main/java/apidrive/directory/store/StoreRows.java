@@ -1,0 +1,63 @@
+package apidrive.directory.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.sql.Instants;
+import apidrive.sql.Sql;
+import apidrive.store.ByteStore;
+import apidrive.store.StoreAddress;
+import apidrive.store.StoreKind;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
+
+/** Reads rows of {@code store}. The calling method owns the transaction. */
+final class StoreRows {
+    private static final String SELECT = """
+            SELECT store, kind, settings::text, space, name, zone, is_draining, capacity, used, failing_since, error
+              FROM apidrive.store""";
+
+    private StoreRows() {
+    }
+
+    static Optional<Store> find(Connection connection, UUID id) throws SQLException {
+        return Sql.first(connection, SELECT + " WHERE store = ?", StoreRows::store, id);
+    }
+
+    /** Returns the stores of a space, or the shared ones; never servers. */
+    static List<Store> ownedBy(Connection connection, Optional<Integer> space) throws SQLException {
+        return Sql.rows(connection, SELECT + " WHERE COALESCE(space, 0) = ? AND kind <> 'server' ORDER BY name",
+                StoreRows::store, space.orElse(0));
+    }
+
+    static String json(Map<String, String> values) {
+        Document document = new Document();
+        values.forEach(document::with);
+        return new String(Format.JSON.write(document), UTF_8);
+    }
+
+    static Map<String, String> map(String json) {
+        Map<String, String> values = new HashMap<>();
+        Format.JSON.readDocument(json.getBytes(UTF_8)).members()
+                .forEach((name, value) -> values.put(name, value.toString()));
+        return Map.copyOf(values);
+    }
+
+    private static Store store(ResultSet row) throws SQLException {
+        StoreAddress address = new StoreAddress(row.getObject(1, UUID.class),
+                StoreKind.parse(row.getString(2)).orElseThrow(), map(row.getString(3)));
+        ByteStore.Usage usage = new ByteStore.Usage(Optional.ofNullable(row.getObject(8, Long.class)), row.getLong(9));
+        Optional<Store.Failure> failure = row.getString(11) == null ? Optional.empty()
+                : Optional.of(new Store.Failure(Instants.instant(row, 10), row.getString(11)));
+        return new Store(address, Optional.ofNullable(row.getObject(4, Integer.class)), row.getString(5),
+                row.getString(6), row.getBoolean(7), usage, failure);
+    }
+}

@@ -1,0 +1,150 @@
+package apidrive.directory.store;
+
+import static apidrive.problem.Problem.FORBIDDEN;
+import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.problem.Problem.NAME_TAKEN;
+import static apidrive.problem.Problem.NOT_FOUND;
+import static apidrive.problem.Problem.STORE_UNAVAILABLE;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+import apidrive.access.Audit;
+import apidrive.access.MasterKey;
+import apidrive.directory.right.Caller;
+import apidrive.sql.Database;
+import apidrive.sql.Sql;
+import apidrive.store.StoreAddress;
+import apidrive.store.StoreSecrets;
+
+/**
+ * Adds, lists and removes the stores of users. A space is named by an {@code Optional}; empty means the shared stores,
+ * which all spaces may use and only administrators manage. Methods throw NOT_FOUND unless the caller owns the space,
+ * is in its group, or is an administrator. Thread-safe.
+ */
+public final class Stores implements StoreSecrets {
+    private static final int MAX_PER_SPACE = 64;  // each store is checked regularly
+    private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N} ._@+-]{0,63}");
+    private static final String OWN_SPACE = """
+            SELECT space FROM apidrive.space
+             WHERE name = ? AND account IS NOT NULL AND (? OR 'account ' || account = ANY (?))""";
+    private static final String INSERT = """
+            INSERT INTO apidrive.store (store, space, name, kind, zone, settings, secrets)
+            VALUES (?, ?, ?, ?, ?, ?::jsonb, ?) ON CONFLICT DO NOTHING""";
+    private static final String DRAIN = """
+            UPDATE apidrive.store SET is_draining = true
+             WHERE store = ? AND space IS NOT DISTINCT FROM ?::integer AND kind <> 'server' RETURNING name""";
+    private static final String SECRETS = "SELECT secrets FROM apidrive.store WHERE store = ? AND secrets IS NOT NULL";
+    private static final String SET_SECRETS = "UPDATE apidrive.store SET secrets = ? WHERE store = ?";
+
+    /** A store to add. {@code zone} may be empty. */
+    public record Draft(StoreAddress address, String name, String zone, Map<String, String> secrets) {
+        /** Throws MALFORMED for an invalid name or zone. */
+        public Draft {
+            if (!NAME.matcher(name).matches() || !zone.isEmpty() && !NAME.matcher(zone).matches()) {
+                throw MALFORMED.because("a name or zone has 1 to 64 letters, digits, spaces and . _ @ + -, and "
+                        + "begins with a letter or digit");
+            }
+        }
+
+        @Override
+        public String toString() {
+            return name;  // never the secrets
+        }
+    }
+
+    private final Database database;
+    private final MasterKey masterKey;
+
+    public Stores(Database database, MasterKey masterKey) {
+        this.database = database;
+        this.masterKey = masterKey;
+    }
+
+    /** Adds a store, without contacting it. Throws NAME_TAKEN, or FORBIDDEN if the space has too many. */
+    public void add(Optional<String> space, Draft draft, Caller caller) {
+        database.inTransaction(connection -> {
+            Optional<Integer> owner = owner(connection, space, caller);
+            if (StoreRows.ownedBy(connection, owner).size() >= MAX_PER_SPACE) {
+                throw FORBIDDEN.because("a space can have at most " + MAX_PER_SPACE + " stores");
+            }
+            StoreAddress address = draft.address();
+            if (Sql.run(connection, INSERT, address.id(), owner.orElse(null), draft.name(), address.kind().text(),
+                    draft.zone(), StoreRows.json(address.settings()), encrypt(draft.secrets())) == 0) {
+                throw NAME_TAKEN.because("there is already a store with the name '" + draft.name() + "'");
+            }
+            audit(connection, caller, "add-store", space.orElse("all spaces") + " " + draft.name());
+            return null;
+        });
+    }
+
+    /** Returns the stores that belong to the space, in the order of their names. Servers belong to no space. */
+    public List<Store> list(Optional<String> space, Caller caller) {
+        return database.autocommit(connection -> StoreRows.ownedBy(connection, owner(connection, space, caller)));
+    }
+
+    /** Returns a store of any space; empty if it is unknown. */
+    public Optional<Store> find(UUID id) {
+        return database.autocommit(connection -> StoreRows.find(connection, id));
+    }
+
+    /** Begins to remove a store: jobs move its pieces to other stores, and then delete its row. */
+    public void remove(Optional<String> space, UUID id, Caller caller) {
+        database.inTransaction(connection -> {
+            String name = Sql.first(connection, DRAIN, row -> row.getString(1), id,
+                    owner(connection, space, caller).orElse(null))
+                    .orElseThrow(() -> NOT_FOUND.because("there is no such store"));
+            audit(connection, caller, "remove-store", space.orElse("all spaces") + " " + name);
+            return null;
+        });
+    }
+
+    @Override
+    public Map<String, String> read(UUID store) {
+        return database.autocommit(connection -> secrets(connection, SECRETS, store));
+    }
+
+    @Override
+    public Map<String, String> update(UUID store, UnaryOperator<Map<String, String>> change) {
+        return database.inTransaction(connection -> {
+            Map<String, String> changed = change.apply(secrets(connection, SECRETS + " FOR NO KEY UPDATE", store));
+            Sql.run(connection, SET_SECRETS, encrypt(changed), store);
+            return changed;
+        });
+    }
+
+    /** Returns the number of a private space that the caller manages. Throws NOT_FOUND. */
+    static int ownSpace(Connection connection, String name, Caller caller) throws SQLException {
+        return Sql.first(connection, OWN_SPACE, row -> row.getInt(1), name, caller.isAdministrator(),
+                caller.subjects(connection))
+                .orElseThrow(() -> NOT_FOUND.because("you have no private space '" + name + "'"));
+    }
+
+    static void audit(Connection connection, Caller caller, String action, String subject) throws SQLException {
+        Audit.recordSuccess(connection, new Audit.Actor(caller.name(), caller.client()), action, subject);
+    }
+
+    private static Optional<Integer> owner(Connection connection, Optional<String> space, Caller caller)
+            throws SQLException {
+        if (space.isEmpty() && !caller.isAdministrator()) {
+            throw FORBIDDEN.because("only administrators manage shared stores");
+        }
+        return space.isEmpty() ? Optional.empty() : Optional.of(ownSpace(connection, space.get(), caller));
+    }
+
+    private Map<String, String> secrets(Connection connection, String query, UUID store) throws SQLException {
+        return Sql.first(connection, query, row -> row.getString(1), store).flatMap(masterKey::decrypt)
+                .map(StoreRows::map).orElseThrow(() -> STORE_UNAVAILABLE.because(
+                        "the credentials of the store cannot be decrypted; was the master key replaced?"));
+    }
+
+    private String encrypt(Map<String, String> secrets) {
+        return masterKey.encrypt(StoreRows.json(secrets));
+    }
+}
