@@ -198,6 +198,7 @@ public final class Node implements AutoCloseable {
                 new HealthResource(readiness, context.disk(), context.metrics())));
         all.addAll(admin.resources(access.authenticator(), traffic, drive));
         all.addAll(objects.resources());
+        all.addAll(stores.resources());
         all.addAll(access.resources(context.directoryDatabase(), drive.directory()));
         return all;
     }

@@ -29,7 +29,7 @@ public record Fields(Document document) {
     }
 
     /** Returns these fields. Throws MALFORMED if there are others, such as a misspelled {@code Password}. */
-    Fields only(String... names) {
+    public Fields only(String... names) {
         for (String member : document.members().keySet()) {
             if (Stream.of(names).noneMatch(member::equalsIgnoreCase)) {
                 throw MALFORMED.because(member + " is unknown; the allowed members are " + String.join(", ", names));

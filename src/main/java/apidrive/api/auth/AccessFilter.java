@@ -19,10 +19,10 @@ import jakarta.servlet.http.HttpServletResponse;
  * here are exempt: they check their callers themselves or expose no data.
  */
 public final class AccessFilter extends HttpFilter {
-    /** The routes of accounts, shares and search. */
+    /** The routes of accounts, shares, search and storage. */
     public static final Set<String> ACCOUNTS = Set.of("/api/drive/session", "/api/drive/jwt",
             "/api/drive/registration", "/api/drive/password-link", "/api/drive/account", "/api/drive/people",
-            "/api/drive/shares", "/api/drive/search");
+            "/api/drive/shares", "/api/drive/search", "/api/drive/storage");
     /** The routes of files, whose rights the directory checks. */
     public static final Set<String> FILES = Set.of("/api/drive/files", "/s");
 
