@@ -18,7 +18,8 @@ final class BufferProducer implements AsyncEntityProducer {
     private final long length;
 
     BufferProducer(List<ByteBuffer> buffers) {
-        buffers.forEach(buffer -> pending.add(buffer.duplicate()));
+        // HttpClient refuses any write after the last byte, even an empty one
+        buffers.stream().filter(ByteBuffer::hasRemaining).forEach(buffer -> pending.add(buffer.duplicate()));
         this.length = buffers.stream().mapToLong(ByteBuffer::remaining).sum();
     }
 

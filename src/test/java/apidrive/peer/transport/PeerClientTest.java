@@ -79,7 +79,8 @@ class PeerClientTest {
         assertThat(client.call(plain, "/api/peer/x", new byte[0], TIMEOUT, 100_000)).isEqualTo(body);
         assertThat(client.call(chunked, "/api/peer/x", new byte[0], TIMEOUT, 100_000)).isEqualTo(body);
         assertThat(client.send(NodeId.LOWEST, plain, "/api/peer/x", List.of(ByteBuffer.wrap("one".getBytes(US_ASCII)),
-                ByteBuffer.wrap("two".getBytes(US_ASCII))), TIMEOUT, 100_000).join()).hasSize(100_000);
+                ByteBuffer.wrap("two".getBytes(US_ASCII)), ByteBuffer.allocate(0)), TIMEOUT, 100_000).join())
+                .hasSize(100_000);
         assertThat(requests.get(2)).startsWith("POST /api/peer/x HTTP/1.1\r\n").contains("Content-Length: 6\r\n",
                 "Apidrive-Network: test\r\n", "Apidrive-Node: ", "Apidrive-Receiver: " + NodeId.LOWEST + "\r\n",
                 "Host: 127.0.0.1:" + plain.getPort())
