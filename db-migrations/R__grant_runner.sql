@@ -2,7 +2,7 @@
 -- of the role changes.
 GRANT USAGE ON SCHEMA apidrive TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.chunk, apidrive.client_usage TO "${runner}";
-GRANT SELECT, INSERT, DELETE ON apidrive.chunk_data, apidrive.chunk_data_0 TO "${runner}";
+GRANT SELECT, INSERT, DELETE ON apidrive.chunk_data, apidrive.chunk_data_0, apidrive.piece_data TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.heal, apidrive.block_list TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.deferred_delete, apidrive.unreachable_owner, apidrive.unknown_pin
     TO "${runner}";

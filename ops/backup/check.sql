@@ -13,12 +13,14 @@ DECLARE
     orphans bigint;
     faults text[] := '{}';
     chunks bigint;
+    piece_slots bigint;
     counted bigint;
 BEGIN
     SELECT count(*) INTO chunks FROM apidrive.chunk;
+    SELECT COALESCE(sum(slots), 0) INTO piece_slots FROM apidrive.piece_data;
     SELECT sum(used) INTO counted FROM apidrive.slot_shard;
-    IF chunks <> counted THEN
-        faults := faults || format('%s chunks, but %s slots are counted', chunks, counted);
+    IF chunks + piece_slots <> counted THEN
+        faults := faults || format('chunks and pieces use %s slots, but %s slots are counted', chunks + piece_slots, counted);
     END IF;
     SELECT count(*) INTO affected FROM apidrive.chunk
      WHERE damaged_at IS NULL AND expiry_partition <> 0 AND expiry_partition NOT IN (SELECT expiry_partition FROM apidrive.expiry_partition);

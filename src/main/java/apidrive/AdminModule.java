@@ -56,6 +56,7 @@ import apidrive.object.check.TreeFindings;
 import apidrive.object.read.ObjectReader;
 import apidrive.sql.Database;
 import apidrive.sql.Disk;
+import apidrive.store.server.PieceTable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,6 +73,7 @@ final class AdminModule implements AutoCloseable {
     private final Disk disk;
     private final Database directory;
     private final StorageModules storage;
+    private final PieceTable pieces;
     private final JobRunner jobs;
     private final InstantSource clock;
     private final LeaseClock leaseClock;
@@ -80,7 +82,7 @@ final class AdminModule implements AutoCloseable {
     private final Audit audit;
     private final MetricHistory history;
 
-    AdminModule(NodeContext context, StorageModules storage, JobRunner jobs, String version) {
+    AdminModule(NodeContext context, StorageModules storage, PieceTable pieces, JobRunner jobs, String version) {
         this.config = context.config();
         this.identity =
                 new NodeResource.Identity(storage.network().membership().id(), config.url(), config.zone(), version);
@@ -88,6 +90,7 @@ final class AdminModule implements AutoCloseable {
         this.disk = context.disk();
         this.directory = context.directoryDatabase();
         this.storage = storage;
+        this.pieces = pieces;
         this.jobs = jobs;
         this.clock = context.clock();
         this.leaseClock = context.leaseClock();
@@ -151,7 +154,7 @@ final class AdminModule implements AutoCloseable {
         return List.of(
                 new NetworkResource(config.network().name(), network.isClosed(), network.membership(), hasFiles,
                         audit),
-                new RepairResource(network.view(), replication.repair(), objects.pins()::unsettled,
+                new RepairResource(network.view(), replication.repair(), objects.pins()::unsettled, pieces::count,
                         replication.statusCollector(), storage.local().inventory(), jobs, audit, leaseClock, copies),
                 new HealResource(new HealTable(database), replication.statusCollector(), leaseClock),
                 new ObjectAdminResource(objects.reader(), objects.peers(), objects.pins(), replication.locator(),

@@ -104,9 +104,9 @@ public final class Node implements AutoCloseable {
         this.replication = new ReplicationModule(context, chunks, network);
         this.objects = new ObjectModule(context, replication.chunks(), network, traffic, access.authenticator());
         StorageModules storage = new StorageModules(chunks, network, replication, objects);
-        this.stores = new StoreModule(context, access);
+        this.stores = new StoreModule(context, access, network);
         this.drive = new DriveModule(context, storage, access, traffic, readiness::isReady);
-        this.admin = new AdminModule(context, storage, jobs, version);
+        this.admin = new AdminModule(context, storage, stores.localPieces(), jobs, version);
         this.metrics = new NodeMetrics(context.metrics(), readiness);
         this.resources = createResources(load, readiness);
         this.servlets = createServlets();
@@ -206,6 +206,7 @@ public final class Node implements AutoCloseable {
     private List<ApiServlet> createServlets() {
         List<PeerRoute> peerRoutes = new ArrayList<>(replication.routes());
         peerRoutes.addAll(objects.routes());
+        peerRoutes.addAll(stores.peerRoutes());
         List<ApiServlet> all = new ArrayList<>(drive.servlets());
         all.add(new StoreRetrieveServlet(replication.chunks(), traffic.metrics(), traffic.rateLimit()));
         all.add(new RawChunkServlet(replication.chunks(), traffic.metrics(), traffic.rateLimit()));

@@ -52,7 +52,7 @@ final class NodeMetrics implements AutoCloseable {
 
     void registerSlots(long offered, ChunkService chunks) {
         gauge("apidrive.slots.offered", "Capacity of this node in chunks", () -> offered);
-        databaseGauge("apidrive.slots.used", "Chunks stored on this node", () -> chunks.slots().used());
+        databaseGauge("apidrive.slots.used", "Slots used by chunks and pieces", () -> chunks.slots().used());
     }
 
     void registerDisk(Disk disk) {

@@ -6,17 +6,40 @@ import java.util.List;
 import java.util.Map;
 
 import apidrive.directory.store.Stores;
+import apidrive.peer.transport.PeerRoute;
 import apidrive.store.StoreConnector;
 import apidrive.store.StoreKind;
+import apidrive.store.server.PieceRoutes;
+import apidrive.store.server.PieceTable;
+import apidrive.store.server.ServerStores;
 
 /** The part of a node that stores contents as pieces: on servers, on desktop members and in clouds. */
 final class StoreModule {
     private final Stores stores;
+    private final PieceTable localPieces;
+    private final ServerStores servers;
+    private final List<PeerRoute> peerRoutes;
     private final Map<StoreKind, StoreConnector> connectors = new EnumMap<>(StoreKind.class);
     private final List<Object> resources = new ArrayList<>();
 
-    StoreModule(NodeContext context, AccessModule access) {
+    StoreModule(NodeContext context, AccessModule access, MembershipModule network) {
         this.stores = access.stores(context.directoryDatabase());
+        this.localPieces = new PieceTable(context.database(), context.disk(), context.config().chunks().slots(),
+                network.view()::acceptsChunks);
+        this.servers = new ServerStores(localPieces, context.directoryDatabase(), network.membership(),
+                network.view(), network.client());
+        this.peerRoutes = network.isClosed() ? PieceRoutes.of(localPieces) : List.of();
+        connectors.put(StoreKind.SERVER, servers);
+    }
+
+    /** The pieces in this node's own database. */
+    PieceTable localPieces() {
+        return localPieces;
+    }
+
+    /** The routes through which other nodes store pieces on this one; none in an open network. */
+    List<PeerRoute> peerRoutes() {
+        return peerRoutes;
     }
 
     /** The JAX-RS resources of {@link apidrive.api.storage}. */

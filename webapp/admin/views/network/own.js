@@ -10,7 +10,7 @@ const CHOICES = [
   ['draining', 'Drain', 'It copies all its chunks to other servers, and reports when it may be switched off.'],
 ];
 
-/** Shows this server's state. `here` and `node` are responses of `network` and `node`; `used` counts its chunks. */
+/** Shows this server's state. `here` and `node` are responses of `network` and `node`; `used` counts its slots. */
 export function ownState(here, node, drain, used) {
   const name = here.State;
   const refused = Object.entries(here.Refused).filter(([, times]) => times > 0);
@@ -42,10 +42,13 @@ function drainProgress(drain, used) {
   if (!drain.Draining) {
     return null;
   }
-  const status = drain.Left === 0 ? 'Looking for chunks that other servers lack'
-    : `${count(drain.Left)} of ${plural(used, 'chunk', 'chunks')} left to copy`;
+  const status = [drain.Left > 0 && `${plural(drain.Left, 'chunk', 'chunks')} left to copy`,
+    drain.PiecesLeft > 0 && `${plural(drain.PiecesLeft, 'piece', 'pieces')} left to move`].filter(Boolean).join(', ')
+    || 'Looking for chunks that other servers lack';
+  // The slots of pieces are part of `used`, but their number is unknown, so the bar has no value until they are gone.
+  const done = drain.PiecesLeft > 0 ? {} : { value: Math.max(0, used - drain.Left) };
   return el('div', {},
-    el('progress', { max: Math.max(1, used), value: Math.max(0, used - drain.Left), 'aria-label': 'Drained' }),
+    el('progress', { max: Math.max(1, used), ...done, 'aria-label': 'Drained' }),
     el('p', { class: 'hint' }, `${status}: do not switch it off yet.`));
 }
 

@@ -47,6 +47,7 @@ public final class RepairResource {
     private final MemberClusterView network;
     private final RepairJobs repair;
     private final LongSupplier unsettled;
+    private final LongSupplier pieces;
     private final ReplicationStatusCollector statusCollector;
     private final Inventory inventory;
     private final JobRunner jobs;
@@ -56,14 +57,16 @@ public final class RepairResource {
 
     /**
      * @param unsettled counts this node's objects and pin releases that other nodes do not know about yet
+     * @param pieces    counts the pieces on this node
      * @param copies    the default number of copies per chunk
      */
-    public RepairResource(MemberClusterView network, RepairJobs repair, LongSupplier unsettled,
+    public RepairResource(MemberClusterView network, RepairJobs repair, LongSupplier unsettled, LongSupplier pieces,
             ReplicationStatusCollector statusCollector, Inventory inventory, JobRunner jobs, Audit audit,
             LeaseClock clock, int copies) {
         this.network = network;
         this.repair = repair;
         this.unsettled = unsettled;
+        this.pieces = pieces;
         this.statusCollector = statusCollector;
         this.inventory = inventory;
         this.jobs = jobs;
@@ -81,6 +84,7 @@ public final class RepairResource {
         double healRate = repair.heal().rate(now);
         boolean isDraining = network.isDraining();
         HandoffJob.Drain drain = repair.handoff().drain();  // from the last pass, which may predate a state change
+        long piecesLeft = isDraining ? pieces.getAsLong() : 0;
         return new Document()
                 .with("Copies", copies())
                 .with("Heal", new Document().with("Chunks", backlog.chunks()).with("Copies", backlog.hints())
@@ -91,7 +95,8 @@ public final class RepairResource {
                         .with("Healed", repair.heal().healed()).with("HealedBytes", repair.heal().healedBytes())
                         .with("BytesPerSecond", Math.round(repair.throttle().rate())))
                 .with("Drain", new Document().with("Draining", isDraining).with("Left", drain.left())
-                        .with("Done", isDraining && drain.isDone() && unsettled.getAsLong() == 0))
+                        .with("PiecesLeft", piecesLeft)
+                        .with("Done", isDraining && drain.isDone() && piecesLeft == 0 && unsettled.getAsLong() == 0))
                 .with("Scrub", new Document().with("Checked", repair.scrub().checked())
                         .with("Damaged", repair.scrub().damaged()))
                 .with("Sync", repair.sync().comparisons().entrySet().stream().map(entry -> new Document()

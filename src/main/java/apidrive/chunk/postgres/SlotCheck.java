@@ -11,21 +11,27 @@ import apidrive.sql.Database;
 import apidrive.sql.Sql;
 
 /**
- * Checks that the counts in {@code slot_shard} match the chunks. One statement reads both from the same snapshot, so
- * writes can continue; it takes about a third of a second for a million chunks. Only a repair waits for running writes
- * and blocks new ones.
+ * Checks that the counts in {@code slot_shard} match the chunks and pieces. One statement reads all from the same
+ * snapshot, so writes can continue; it takes about a third of a second for a million chunks. Only a repair waits for
+ * running writes and blocks new ones.
  */
 public final class SlotCheck implements Check {
     private static final String COUNT = """
-            SELECT counted.used, counted.bytes, kept.chunks, kept.bytes
+            SELECT counted.used, counted.bytes, kept.chunks, pieces.slots, kept.bytes + pieces.bytes
               FROM (SELECT COALESCE(sum(used), 0)::bigint AS used, COALESCE(sum(bytes), 0)::bigint AS bytes
                       FROM apidrive.slot_shard) AS counted
              CROSS JOIN (SELECT count(*) AS chunks, COALESCE(sum(size), 0)::bigint AS bytes
-                 FROM apidrive.chunk) AS kept""";
+                 FROM apidrive.chunk) AS kept
+             CROSS JOIN (SELECT COALESCE(sum(slots), 0) AS slots, COALESCE(sum(size), 0) AS bytes
+                 FROM apidrive.piece_data) AS pieces""";
 
-    private record Count(long used, long usedBytes, long chunks, long bytes) {
+    private record Count(long used, long usedBytes, long chunks, long pieceSlots, long bytes) {
+        private long slots() {
+            return chunks + pieceSlots;
+        }
+
         private boolean isEqual() {
-            return used == chunks && usedBytes == bytes;
+            return used == slots() && usedBytes == bytes;
         }
     }
 
@@ -41,7 +47,8 @@ public final class SlotCheck implements Check {
         List<Finding> findings = count.isEqual() ? List.of()
                 : List.of(new Finding(Finding.Kind.SLOT_COUNT_MISMATCH, "slots",
                 count.used() + " slots with " + count.usedBytes() + " bytes are counted, " + count.chunks()
-                + " chunks with " + count.bytes() + " bytes are kept", Optional.of(this::repair)));
+                + " chunks" + (count.pieceSlots() == 0 ? "" : " and " + count.pieceSlots() + " slots of pieces")
+                + " with " + count.bytes() + " bytes are kept", Optional.of(this::repair)));
         return new Page(count.chunks(), findings, Optional.empty());
     }
 
@@ -49,13 +56,14 @@ public final class SlotCheck implements Check {
         database.inTransaction(connection -> {
             SlotCounter.lockExclusively(connection);
             Count count = count(connection);
-            SlotCounter.free(connection, count.used() - count.chunks(), count.usedBytes() - count.bytes());
+            SlotCounter.free(connection, count.used() - count.slots(), count.usedBytes() - count.bytes());
             return null;
         });
     }
 
     private static Count count(Connection connection) throws SQLException {
         return Sql.first(connection, COUNT, row ->
-                new Count(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4))).orElseThrow();
+                new Count(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4), row.getLong(5)))
+                .orElseThrow();
     }
 }

@@ -2,6 +2,7 @@ package apidrive.chunk.postgres;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -9,20 +10,22 @@ import apidrive.chunk.ChunkStore;
 import apidrive.sql.Sql;
 
 /**
- * Counts used slots, in the transaction that allocates or frees them, and enforces the node's limit.
+ * Counts used slots, in the transaction that allocates or frees them, and enforces the node's limit. Chunks and
+ * pieces share the slots.
  *
  * <p>The count is split over the rows of {@code slot_shard}. A transaction that adds chunks locks one of these rows
  * before it reads the sum, and holds the lock until it commits. The sum can therefore miss at most {@link #SHARDS}
  * uncommitted transactions of {@link ChunkStore#MAX_PUT} chunks each. While at least that many slots are free,
  * transactions run in parallel. Closer to the limit, each takes an exclusive lock, which makes the sum exact.
  */
-final class SlotCounter {
+public final class SlotCounter {
     private static final int SHARDS = 16;  // rows of slot_shard
     private static final long MARGIN = (long) SHARDS * ChunkStore.MAX_PUT;
     /** Key of the advisory lock; any number that no other advisory lock uses. */
     static final long LOCK = 0x61_70_69_64_72_69_76_01L;
 
     private static final String LOCK_EXCLUSIVE = "SELECT pg_advisory_xact_lock(?)";
+    private static final String LOCK_SHARED = "SELECT pg_advisory_xact_lock_shared(?)";
     private static final String CLAIM_FREE = """
             SELECT shard FROM apidrive.slot_shard ORDER BY shard LIMIT 1 FOR UPDATE SKIP LOCKED""";
     private static final String CLAIM = "SELECT shard FROM apidrive.slot_shard WHERE shard = ? FOR UPDATE";
@@ -36,11 +39,11 @@ final class SlotCounter {
 
     private final long total;
 
-    SlotCounter(long total) {
+    public SlotCounter(long total) {
         this.total = total;
     }
 
-    long total() {
+    public long total() {
         return total;
     }
 
@@ -63,14 +66,34 @@ final class SlotCounter {
         change(connection, permit.shard(), count, bytes);
     }
 
+    /**
+     * Adds {@code count} slots, at most MAX_PUT, with {@code bytes} bytes. Returns false and adds nothing if fewer are
+     * free. Call it once, as the last step of a transaction, because other transactions may have to wait for its end.
+     */
+    public boolean tryAdd(Connection connection, int count, long bytes) throws SQLException {
+        Savepoint unlocked = connection.setSavepoint();
+        Sql.run(connection, LOCK_SHARED, LOCK);
+        change(connection, claim(connection), count, bytes);
+        if (allowsConcurrentInserts(used(connection))) {
+            return true;
+        }
+        connection.rollback(unlocked);  // two transactions that both upgraded their shared lock would deadlock
+        Permit permit = acquireExclusive(connection);
+        if (permit.room() < count) {
+            return false;
+        }
+        add(connection, permit, count, bytes);
+        return true;
+    }
+
     /** Subtracts {@code count} slots and {@code bytes} bytes. Needs no permit. */
-    static void free(Connection connection, long count, long bytes) throws SQLException {
+    public static void free(Connection connection, long count, long bytes) throws SQLException {
         if (count != 0 || bytes != 0) {
             change(connection, claim(connection), -count, -bytes);
         }
     }
 
-    long used(Connection connection) throws SQLException {
+    public long used(Connection connection) throws SQLException {
         return Sql.first(connection, USED, row -> row.getLong(1)).orElseThrow();
     }
 

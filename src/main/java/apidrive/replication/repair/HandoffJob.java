@@ -117,7 +117,7 @@ public final class HandoffJob implements Job {
         boolean hasLeftPlacement = placement == network.placement() && !placement.contains(network.self());
         boolean isDone = isDrainPass && hasLeftPlacement && unconfirmed == 0;
         if (isDone && !drain.isDone()) {
-            LOG.info("drain finished: the other servers have all chunks, and this one may be switched off");
+            LOG.info("the other servers have all chunks; the admin page shows when this one may be switched off");
         }
         drain = new Drain(isDraining ? unconfirmed : 0, isDone);
         return IDLE;
