@@ -12,6 +12,7 @@ import java.util.concurrent.ThreadLocalRandom;
 
 import apidrive.api.http.Answer;
 import apidrive.api.http.ProblemAnswers;
+import apidrive.api.s3.request.SignatureMismatch;
 import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
 import com.google.common.base.Throwables;

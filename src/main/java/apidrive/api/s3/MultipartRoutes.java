@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 import apidrive.api.http.Bodies;
+import apidrive.api.s3.request.S3Request;
 import apidrive.directory.KeyVersion;
 import apidrive.directory.Multipart;
 import apidrive.directory.Multiparts;

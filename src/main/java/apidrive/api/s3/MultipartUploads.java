@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.zip.CheckedInputStream;
 
+import apidrive.api.s3.request.S3Request;
 import apidrive.directory.Multipart;
 import apidrive.directory.Multiparts;
 import apidrive.directory.ObjectKey;

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 
 import apidrive.api.http.HttpDate;
 import apidrive.api.object.MetadataHeaders;
+import apidrive.api.s3.request.RequestHead;
+import apidrive.api.s3.request.S3Request;
 import apidrive.directory.Bucket;
 import apidrive.directory.FileVersion;
 import apidrive.directory.KeyVersion;

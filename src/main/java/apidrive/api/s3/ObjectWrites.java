@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
+import apidrive.api.s3.request.S3Request;
 import apidrive.directory.KeyAttributes;
 import apidrive.directory.KeyVersion;
 import apidrive.directory.Keys;

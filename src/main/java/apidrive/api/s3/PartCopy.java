@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import apidrive.api.files.FileUrl;
 import apidrive.api.object.ByteRanges;
+import apidrive.api.s3.request.RequestHead;
 import apidrive.directory.FileVersion;
 import apidrive.directory.KeyVersion;
 import apidrive.directory.Multipart;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import apidrive.api.s3.request.S3Request;
 import apidrive.directory.Multipart;
 import jakarta.servlet.http.HttpServletResponse;
 import org.gaul.s3proxy.S3ErrorCode;

@@ -16,6 +16,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import apidrive.api.form.Form;
+import apidrive.api.s3.request.BulkInput;
+import apidrive.api.s3.request.RequestHead;
+import apidrive.api.s3.request.S3Request;
+import apidrive.api.s3.request.Signatures;
+import apidrive.api.s3.request.VerifiedBody;
 import apidrive.directory.account.Identity;
 import jakarta.servlet.http.HttpServletResponse;
 import org.gaul.s3proxy.S3ErrorCode;
@@ -126,7 +131,7 @@ record PostForm(Map<String, String> fields, S3Request request) {
         }
 
         @Override
-        int readSome(byte[] into, int offset, int length) throws IOException {
+        protected int readSome(byte[] into, int offset, int length) throws IOException {
             int count = in.read(into, offset, length);
             position += Math.max(count, 0);
             if (position > max) {

@@ -1,5 +1,6 @@
 package apidrive.api.s3;
 
+import apidrive.api.s3.request.S3Request;
 import apidrive.directory.ObjectKey;
 import apidrive.directory.right.Caller;
 import apidrive.replication.write.WriteConcern;

@@ -9,6 +9,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import apidrive.api.http.HttpDate;
+import apidrive.api.s3.request.RequestHead;
+import apidrive.api.s3.request.S3Request;
 import apidrive.directory.FileVersion;
 import apidrive.directory.KeyVersion;
 import apidrive.directory.Precondition;

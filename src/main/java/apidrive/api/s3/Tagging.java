@@ -14,6 +14,8 @@ import javax.xml.stream.XMLStreamReader;
 
 import apidrive.api.files.FileUrl;
 import apidrive.api.http.Bodies;
+import apidrive.api.s3.request.Features;
+import apidrive.api.s3.request.S3Request;
 import apidrive.directory.KeyVersion;
 import apidrive.directory.ObjectKey;
 import apidrive.wire.HeaderText;

@@ -1,12 +1,12 @@
-package apidrive.api.s3;
+package apidrive.api.s3.request;
 
 import java.io.IOException;
 import java.io.InputStream;
 
 /** A stream whose subclasses implement only the reading of arrays. */
-abstract class BulkInput extends InputStream {
+public abstract class BulkInput extends InputStream {
     /** Reads 1 to {@code length} bytes, or returns -1 at the end. {@code length} is positive. */
-    abstract int readSome(byte[] into, int offset, int length) throws IOException;
+    protected abstract int readSome(byte[] into, int offset, int length) throws IOException;
 
     @Override
     public final int read(byte[] into, int offset, int length) throws IOException {

@@ -1,4 +1,4 @@
-package apidrive.api.s3;
+package apidrive.api.s3.request;
 
 import static apidrive.problem.Problem.MALFORMED;
 
@@ -15,7 +15,7 @@ import org.gaul.s3proxy.S3ProxyException;
  * Refuses requests for features that the node lacks. S3Proxy ignores subresources that it does not know, so that
  * {@code PUT key?renameObject} would empty the object; for known but unsupported ones, it logs the object's key.
  */
-final class Features {
+public final class Features {
     private static final Set<String> READ = Set.of("acl", "attributes", "continuation-token", "delimiter",
             "encoding-type", "fetch-owner", "key-marker", "list-type", "location", "marker", "max-buckets", "max-keys",
             "max-parts", "max-uploads", "part-number-marker", "partNumber", "prefix", "response-cache-control",
@@ -37,7 +37,7 @@ final class Features {
     }
 
     /** Throws NotImplemented, MethodNotAllowed or InvalidArgument. */
-    static void check(S3Request request) {
+    public static void check(S3Request request) {
         Set<String> known = parameters(request);
         request.parameters().forEach((name, value) -> {
             boolean isSubresource = value.isEmpty() && !name.startsWith(RequestHead.AMZ);
@@ -63,13 +63,13 @@ final class Features {
     }
 
     /** Returns the names of the parameters that have a meaning in this request. */
-    static Set<String> parameters(S3Request request) {
+    public static Set<String> parameters(S3Request request) {
         Map<String, Set<String>> byMethod = request.key().isEmpty() ? OF_BUCKET : OF_OBJECT;
         return Optional.ofNullable((request.bucket().isEmpty() ? OF_SERVICE : byMethod).get(request.method()))
                 .orElseThrow(() -> new S3ProxyException(S3ErrorCode.METHOD_NOT_ALLOWED));
     }
 
-    static S3ProxyException notImplemented(String feature) {
+    public static S3ProxyException notImplemented(String feature) {
         return new S3ProxyException(S3ErrorCode.NOT_IMPLEMENTED, feature + " is not implemented.");
     }
 

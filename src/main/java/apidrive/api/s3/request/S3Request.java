@@ -1,4 +1,4 @@
-package apidrive.api.s3;
+package apidrive.api.s3.request;
 
 import static apidrive.problem.Problem.MALFORMED;
 
@@ -15,19 +15,19 @@ import apidrive.directory.account.Identity;
  * @param key     decoded; empty if the request names none
  * @param headers by their names in lower case; each character of a value is one byte
  */
-record S3Request(Identity identity, String method, String bucket, String key, Map<String, String> headers,
+public record S3Request(Identity identity, String method, String bucket, String key, Map<String, String> headers,
         Map<String, String> parameters, VerifiedBody body) {
 
-    Optional<String> header(String name) {
+    public Optional<String> header(String name) {
         return Optional.ofNullable(headers.get(name.toLowerCase(Locale.ROOT)));
     }
 
-    Optional<String> parameter(String name) {
+    public Optional<String> parameter(String name) {
         return Optional.ofNullable(parameters.get(name));
     }
 
     /** Returns a parameter that is a number. Throws MALFORMED if it is negative or has more than ten digits. */
-    Optional<Integer> number(String name) {
+    public Optional<Integer> number(String name) {
         return parameter(name).map(text -> {
             if (!text.matches("\\d{1,10}")) {
                 throw MALFORMED.because(name + " must be a number that is not negative");
@@ -37,7 +37,7 @@ record S3Request(Identity identity, String method, String bucket, String key, Ma
     }
 
     /** Whether the body is the content of an object or a part. Any other body is a small XML document. */
-    boolean isUpload() {
+    public boolean isUpload() {
         return method.equals("PUT") && !key.isEmpty() && header("x-amz-copy-source").isEmpty()
                 && parameter("acl").isEmpty() && parameter("tagging").isEmpty();
     }

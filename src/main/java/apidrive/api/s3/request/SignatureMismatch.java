@@ -1,4 +1,4 @@
-package apidrive.api.s3;
+package apidrive.api.s3.request;
 
 import java.util.Map;
 import java.util.TreeMap;
@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import apidrive.access.Secret;
 
 /** A wrong signature, with the texts that the node signed. It never contains the right signature. */
-final class SignatureMismatch extends RuntimeException {
+public final class SignatureMismatch extends RuntimeException {
     private final transient Map<String, String> elements;
 
     private SignatureMismatch(Map<String, String> elements) {
@@ -21,7 +21,7 @@ final class SignatureMismatch extends RuntimeException {
         }
     }
 
-    Map<String, String> elements() {
+    public Map<String, String> elements() {
         return new TreeMap<>(elements);
     }
 }

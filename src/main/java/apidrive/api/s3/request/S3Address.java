@@ -1,4 +1,4 @@
-package apidrive.api.s3;
+package apidrive.api.s3.request;
 
 import static apidrive.problem.Problem.MALFORMED;
 
@@ -24,14 +24,14 @@ import jakarta.servlet.http.HttpServletRequest;
  * @param bucket  the bucket in the host name; empty for path style
  * @param headers the client's values of {@link #HOP_HEADERS}
  */
-record S3Address(String prefix, String path, Optional<String> bucket, Map<String, String> headers) {
+public record S3Address(String prefix, String path, Optional<String> bucket, Map<String, String> headers) {
     static final Set<String> HOP_HEADERS =
             Set.of("connection", "content-length", "date", "expect", "host", "origin", "te", "transfer-encoding");
     private static final String HEADER = "Apidrive-S3-Address";
     private static final String PREFIX = "/s3";
 
     /** {@code domain} is the setting APIDRIVE_S3_DOMAIN. */
-    static S3Address of(HttpServletRequest request, Optional<String> domain) {
+    public static S3Address of(HttpServletRequest request, Optional<String> domain) {
         String uri = request.getRequestURI();
         if (Forwarded.of(request).isPresent()) {
             return decode(request.getHeader(HEADER), uri);
@@ -56,12 +56,12 @@ record S3Address(String prefix, String path, Optional<String> bucket, Map<String
     }
 
     /** Returns the URL that the client used, without its query. */
-    String url(boolean isSecure) {
+    public String url(boolean isSecure) {
         return (isSecure ? "https://" : "http://") + headers.get("host") + prefix + path;
     }
 
     /** Returns the header that carries this address to the directory node. */
-    Map<String, String> encode() {
+    public Map<String, String> encode() {
         Document fields = new Document().with("prefix", prefix).with("path-length", path.length())
                 .with("bucket", bucket.orElse(null));
         headers.forEach(fields::with);

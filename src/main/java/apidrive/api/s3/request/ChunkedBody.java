@@ -1,4 +1,4 @@
-package apidrive.api.s3;
+package apidrive.api.s3.request;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -46,7 +46,7 @@ final class ChunkedBody extends BulkInput {
     }
 
     @Override
-    int readSome(byte[] into, int offset, int length) throws IOException {
+    protected int readSome(byte[] into, int offset, int length) throws IOException {
         if (remaining == 0 && !isEnded) {
             beginChunk();
         }

@@ -1,4 +1,4 @@
-package apidrive.api.s3;
+package apidrive.api.s3.request;
 
 import static apidrive.problem.Problem.FORBIDDEN;
 import static apidrive.problem.Problem.MALFORMED;
@@ -22,7 +22,7 @@ import org.gaul.s3proxy.S3ErrorCode;
 import org.gaul.s3proxy.S3ProxyException;
 
 /** Authenticates S3 requests by their signature and its time, without reading a body. Thread-safe. */
-final class Signatures {
+public final class Signatures {
     private static final Duration MAX_SKEW = Duration.ofMinutes(15);  // as at AWS
     private static final Duration MAX_LIFETIME = Duration.ofDays(7);  // as at AWS, for version 4
     private static final Pattern V4 = Pattern.compile(SignatureV4.ALGORITHM
@@ -32,18 +32,18 @@ final class Signatures {
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     /** The client that signed a request. {@code chunks} checks signed chunks, which only version 4 has. */
-    record Signer(Identity identity, Optional<SignatureV4> chunks) {
+    public record Signer(Identity identity, Optional<SignatureV4> chunks) {
     }
 
     private final AccessKeys keys;
     private final InstantSource clock;
 
-    Signatures(AccessKeys keys, InstantSource clock) {
+    public Signatures(AccessKeys keys, InstantSource clock) {
         this.keys = keys;
         this.clock = clock;
     }
 
-    Signer check(RequestHead head) {
+    public Signer check(RequestHead head) {
         try {
             return checkExactly(head);
         } catch (SignatureMismatch asReceived) {
@@ -69,7 +69,7 @@ final class Signatures {
     }
 
     /** Checks the signature of a form's policy. The names of {@code fields} are in lower case. */
-    Identity checkForm(Map<String, String> fields) {
+    public Identity checkForm(Map<String, String> fields) {
         if (fields.containsKey("x-amz-credential")) {
             SignatureV4 signature =
                     new SignatureV4(fields.get("x-amz-credential"), required(fields, "x-amz-date"), this::key);

@@ -1,4 +1,4 @@
-package apidrive.api.s3;
+package apidrive.api.s3.request;
 
 import static apidrive.problem.Problem.MALFORMED;
 
@@ -25,14 +25,14 @@ import software.amazon.awssdk.checksums.SdkChecksum;
  * The body of a request, checked against its declared length, digests and signatures while it is read. If a check
  * fails, reading throws an unchecked exception (before the last bytes, if the length is known). Not thread-safe.
  */
-final class VerifiedBody extends BulkInput {
+public final class VerifiedBody extends BulkInput {
     private static final Pattern CHUNKED =
             Pattern.compile("STREAMING-(UNSIGNED|AWS4-HMAC-SHA256)-PAYLOAD(-TRAILER)?");
     private static final Pattern MD5 = Pattern.compile("[A-Za-z0-9+/]{22}==");
     private static final Pattern LENGTH = Pattern.compile("\\d{1,18}");
 
     /** An {@code x-amz-checksum-} header or trailer. {@code value} is in Base64. */
-    record Checksum(FlexChecksum algorithm, String value) {
+    public record Checksum(FlexChecksum algorithm, String value) {
     }
 
     private record Check(String header, SdkChecksum actual, Supplier<byte[]> expected, S3ErrorCode error) {
@@ -55,7 +55,7 @@ final class VerifiedBody extends BulkInput {
     }
 
     /** Returns the body that {@code headers} describe. Reads nothing yet. */
-    static VerifiedBody of(InputStream in, Map<String, String> headers, Optional<SignatureV4> signatures) {
+    public static VerifiedBody of(InputStream in, Map<String, String> headers, Optional<SignatureV4> signatures) {
         String payload = headers.getOrDefault(SignatureV4.PAYLOAD_HEADER, SignatureV4.UNSIGNED_PAYLOAD);
         VerifiedBody body = CHUNKED.matcher(payload).matches() ? chunked(in, headers, payload, signatures)
                 : plain(in, headers, payload);
@@ -69,17 +69,17 @@ final class VerifiedBody extends BulkInput {
     }
 
     /** Returns the number of decoded bytes; empty if the client did not declare it. */
-    OptionalLong length() {
+    public OptionalLong length() {
         return length;
     }
 
     /** Returns the checksum that the client sent; empty until the body has been read and verified. */
-    Optional<Checksum> checksum() {
+    public Optional<Checksum> checksum() {
         return checksum.filter(any -> isVerified).map(Supplier::get);
     }
 
     @Override
-    int readSome(byte[] into, int offset, int max) throws IOException {
+    protected int readSome(byte[] into, int offset, int max) throws IOException {
         if (failure != null) {
             throw failure;
         }

@@ -1,4 +1,4 @@
-package apidrive.api.s3;
+package apidrive.api.s3.request;
 
 import static apidrive.problem.Problem.FORBIDDEN;
 import static apidrive.problem.Problem.MALFORMED;
@@ -21,9 +21,9 @@ import com.google.common.hash.Hashing;
 import software.amazon.awssdk.utils.http.SdkHttpUtils;
 
 /** Checks the AWS Signature Version 4 of one request, and then those of its chunks, in order. Not thread-safe. */
-final class SignatureV4 {
+public final class SignatureV4 {
     static final String ALGORITHM = "AWS4-HMAC-SHA256";
-    static final String PAYLOAD_HEADER = "x-amz-content-sha256";
+    public static final String PAYLOAD_HEADER = "x-amz-content-sha256";
     static final String UNSIGNED_PAYLOAD = "UNSIGNED-PAYLOAD";
     private static final Pattern CREDENTIAL = Pattern.compile("([^/]*)/(\\d{8}/[^/]*/s3/aws4_request)");
     private static final Pattern SPACES = Pattern.compile("[ \t]+");

@@ -1,4 +1,4 @@
-package apidrive.api.s3;
+package apidrive.api.s3.request;
 
 import static apidrive.problem.Problem.MALFORMED;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
@@ -26,14 +26,15 @@ import jakarta.servlet.http.HttpServletRequest;
  * @param headers    by their names in lower case; each character of a value is one byte
  * @param parameters the query, decoded
  */
-record RequestHead(String method, S3Address address, Map<String, String> headers, Map<String, String> parameters) {
+public record RequestHead(String method, S3Address address, Map<String, String> headers,
+        Map<String, String> parameters) {
     static final String AMZ = "x-amz-";
     private static final Pattern NAME = Pattern.compile("[\\w!#$%&'*+.^`|~-]+");  // RFC 9110 §5.6.2
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}&&[^\t]]");
     /** The JavaScript SDK puts the checksum of an empty body into every presigned PUT. */
     private static final Map.Entry<String, String> EMPTY_CHECKSUM = Map.entry("x-amz-checksum-crc32", "AAAAAA==");
 
-    static RequestHead of(HttpServletRequest request, S3Address address) {
+    public static RequestHead of(HttpServletRequest request, S3Address address) {
         Map<String, String> headers = new HashMap<>();
         for (String name : Collections.list(request.getHeaderNames())) {
             headers.put(name.toLowerCase(Locale.ROOT), String.join(",", Collections.list(request.getHeaders(name))));
@@ -47,7 +48,7 @@ record RequestHead(String method, S3Address address, Map<String, String> headers
     }
 
     /** Converts a parameter or a field of a form to the value of a header. */
-    static String headerValue(String name, String text) {
+    public static String headerValue(String name, String text) {
         if (!NAME.matcher(name).matches() || CONTROL.matcher(text).find()) {
             throw MALFORMED.because("the name or value of " + name + " is not valid in a header");
         }
@@ -55,7 +56,7 @@ record RequestHead(String method, S3Address address, Map<String, String> headers
     }
 
     /** Parses an HTTP date. Some clients write UTC for GMT; the name of the day is ignored. */
-    static Optional<Instant> date(String text) {
+    public static Optional<Instant> date(String text) {
         try {
             String date = text.substring(text.indexOf(',') + 1).strip().replace("UTC", "GMT");
             return Optional.of(DateTimeFormatter.RFC_1123_DATE_TIME.parse(date, Instant::from));
@@ -64,21 +65,21 @@ record RequestHead(String method, S3Address address, Map<String, String> headers
         }
     }
 
-    String bucket() {
+    public String bucket() {
         return FileUrl.decoded(address.resource().split("/", 3)[1]);
     }
 
-    String key() {
+    public String key() {
         String[] parts = address.resource().split("/", 3);
         return parts.length < 3 ? "" : FileUrl.decoded(parts[2]);
     }
 
-    Optional<String> header(String name) {
+    public Optional<String> header(String name) {
         return Optional.ofNullable(headers.get(name));
     }
 
     /** Returns the headers, including the {@code x-amz-} headers that a presigned URL has in its query. */
-    SortedMap<String, String> allHeaders() {
+    public SortedMap<String, String> allHeaders() {
         SortedMap<String, String> all = new TreeMap<>(headers);
         parameters.forEach((sentName, value) -> {
             String name = sentName.toLowerCase(Locale.ROOT);

@@ -1,4 +1,4 @@
-package apidrive.api.s3;
+package apidrive.api.s3.request;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
