@@ -1,8 +1,11 @@
 package apidrive;
 
+import static apidrive.problem.Problem.MALFORMED;
 import static apidrive.problem.Problem.STORE_FULL;
+import static apidrive.problem.Problem.TOO_LARGE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
@@ -11,6 +14,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +29,7 @@ import apidrive.chunk.LeaseClock;
 import apidrive.config.NodeConfig;
 import apidrive.config.Settings;
 import apidrive.peer.member.LoadReport;
+import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
 import apidrive.sql.Database;
 import apidrive.sql.DatabaseClock;
@@ -38,6 +43,7 @@ import apidrive.store.server.ServerInfo;
 import apidrive.store.server.ServerStores;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
+import apidrive.wire.NodeId;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import org.junit.jupiter.api.AfterAll;
@@ -124,11 +130,27 @@ class ServerStoresIT extends ByteStoreContract {
     }
 
     @Test
+    void refuses_calls_that_are_too_short_or_too_long() {
+        for (String route : List.of("put-piece", "get-piece", "delete-piece", "list-pieces", "piece-usage")) {
+            assertThat(refusal(route, 15)).as(route).isEqualTo(MALFORMED);
+        }
+        assertThat(refusal("put-piece", 32)).as("no data").isEqualTo(MALFORMED);
+        assertThat(refusal("get-piece", 33)).isEqualTo(TOO_LARGE);
+    }
+
+    @Test
     void a_node_of_an_open_network_has_no_routes_for_pieces() throws Exception {
         try (TestNode open = TestNode.start()) {
             assertThat(post(open.uri("/api/peer/put-piece"))).isEqualTo(404);
         }
         assertThat(post(network.node(1).uri("/api/peer/put-piece"))).isEqualTo(403);
+    }
+
+    /** Returns the problem with which the second node answers a signed call of this size. */
+    private static Problem refusal(String route, int bytes) {
+        return catchThrowableOfType(ProblemException.class, () -> OPENED.get(0).client().call(
+                new NodeId(address(1).id()), network.node(1).uri(""), "/api/peer/" + route,
+                List.of(ByteBuffer.allocate(bytes)), TIMEOUT, 0)).problem();
     }
 
     private static int post(URI url) throws IOException, InterruptedException {

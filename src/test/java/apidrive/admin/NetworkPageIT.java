@@ -119,8 +119,13 @@ class NetworkPageIT extends NetworkPageFixture {
 
     @Test
     void a_draining_server_reports_when_it_may_be_switched_off() {
+        firstNode.database().execute("""
+                INSERT INTO apidrive.piece_data (directory, key, size, data)
+                VALUES (gen_random_uuid(), gen_random_uuid(), 1, 'x')""");
         browser.click("Drain");
         browser.awaitNotice("This server is draining");
+        browser.await("that a piece is left", () -> browser.text().contains("1 piece left to move: do not switch"));
+        firstNode.database().execute("DELETE FROM apidrive.piece_data");
         browser.await("that it is done", () -> browser.text().contains("This server may be switched off"));
         browser.screenshot("network-drained");
         browser.click("Active");

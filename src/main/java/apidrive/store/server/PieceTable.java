@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 
 import apidrive.batch.Bulkhead;
+import apidrive.chunk.Slots;
 import apidrive.chunk.postgres.SlotCounter;
 import apidrive.problem.ProblemException;
 import apidrive.sql.Database;
@@ -20,15 +21,18 @@ import apidrive.sql.Sql;
 import apidrive.sql.SqlFailure;
 import apidrive.store.ByteStore;
 import apidrive.wire.Chunk;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The pieces in this node's database, of all directories. The transaction that adds or deletes a piece also counts
  * its slots. Methods throw STORE_UNAVAILABLE if the database fails or too many calls are waiting. Thread-safe.
  */
 public final class PieceTable {
-    /** The number of keys in a full page of {@link #keysAfter}. */
+    /** The number of keys in a full page of {@link #keysAfter}; {@link ByteStore#list} allows no more. */
     static final int PAGE = 1_000;
 
+    private static final Logger LOG = LoggerFactory.getLogger(PieceTable.class);
     private static final String DISK_IS_FULL = "the disk of the server is full";
     private static final int CONNECTIONS = 3;  // chunks and the directory use the same pool
     private static final int WAITING = 64;  // each waiting put holds up to 1 MiB
@@ -96,8 +100,17 @@ public final class PieceTable {
         disk.recordChange(data.length);
     }
 
+    /** Returns empty also if PostgreSQL reports the piece as corrupt, so that the directory replaces it. */
     Optional<byte[]> get(UUID directory, UUID key) {
-        return withPermit(connection -> Sql.first(connection, SELECT, row -> row.getBytes(1), directory, key));
+        try {
+            return withPermit(connection -> Sql.first(connection, SELECT, row -> row.getBytes(1), directory, key));
+        } catch (ProblemException failure) {
+            if (SqlFailure.findIn(failure).filter(SqlFailure::isCorruption).isEmpty()) {
+                throw failure;
+            }
+            LOG.warn("a piece is corrupt key={} cause={}", key, failure.detail());
+            return Optional.empty();
+        }
     }
 
     void delete(UUID directory, UUID key) {
@@ -121,7 +134,7 @@ public final class PieceTable {
     /** Counts whole slots, also those of chunks. The capacity is lower if the disk has less room than the slots. */
     ByteStore.Usage usage() {
         long used = inTransaction(slots::used);
-        long freeSlots = Math.min(Math.max(0, slots.total() - used), Long.MAX_VALUE / Chunk.MAX_BYTES - used);
+        long freeSlots = new Slots(slots.total(), used).free();
         long room = isDiskFull() ? 0 : Math.min(freeSlots * Chunk.MAX_BYTES, disk.room().orElse(Long.MAX_VALUE));
         return new ByteStore.Usage(Optional.of(used * Chunk.MAX_BYTES + room), used * Chunk.MAX_BYTES);
     }

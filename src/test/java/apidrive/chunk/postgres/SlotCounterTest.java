@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 import apidrive.TestDatabase;
 import apidrive.chunk.Put;
@@ -51,6 +53,32 @@ class SlotCounterTest {
     }
 
     @Test
+    void pieces_and_chunks_together_fill_an_empty_store_exactly() throws Exception {
+        int slots = 1_500;  // more than the margin, so the writers begin in parallel and end one at a time
+        Database runner = new Database(database.runner());
+        PostgresChunkStore chunks = storeOf(slots);
+        chunks.createPartitionsAhead(NOON);
+        AtomicInteger accepted = new AtomicInteger();
+        List<Callable<Void>> writers = IntStream.range(0, 120).<Callable<Void>>mapToObj(number -> () -> {
+            if (runner.inTransaction(connection -> new SlotCounter(slots).tryAdd(connection, 16, 0))) {
+                accepted.addAndGet(16);
+            }
+            List<Put> puts = List.of(Put.leased(chunk("chunk " + number), 3, List.of()));
+            accepted.addAndGet(chunks.put(puts, MONTH.from(NOON)).get(0).refusal().isEmpty() ? 1 : 0);
+            return null;
+        }).toList();
+
+        ExecutorService executor = Executors.newFixedThreadPool(8);
+        for (Future<Void> writer : executor.invokeAll(writers)) {
+            writer.get();
+        }
+        executor.shutdown();
+
+        assertThat(accepted).hasValue(slots);
+        assertThat(chunks.slots().used()).isEqualTo(slots);
+    }
+
+    @Test
     void no_slot_is_free_while_an_external_postgres_reports_a_full_disk() {
         Disk disk = new ExternalDisk();
         PostgresChunkStore store = new PostgresChunkStore(new Database(database.runner()), disk, 10, MONTH);
@@ -83,7 +111,7 @@ class SlotCounterTest {
                 start.await();
                 for (int from = next.getAndAdd(batchSize); from < count; from = next.getAndAdd(batchSize)) {
                     int first = from;
-                    List<PutResult> results = war.put(java.util.stream.IntStream.range(first, first + batchSize)
+                    List<PutResult> results = war.put(IntStream.range(first, first + batchSize)
                             .mapToObj(number -> Put.leased(chunk("chunk " + number), 3, List.of())).toList(),
                             MONTH.from(NOON));
                     accepted.addAndGet((int) results.stream().filter(result -> result.refusal().isEmpty()).count());

@@ -127,6 +127,21 @@ class LocalStoreTest extends ByteStoreContract {
     }
 
     @Test
+    void a_corrupt_piece_is_missing_and_can_be_deleted() {
+        UUID key = UUID.randomUUID();
+        store().put(key, bytes(50_000));
+        String toast = database.texts("SELECT reltoastrelid::regclass FROM pg_class WHERE relname = 'piece_data'")
+                .get(0);
+        database.execute("UPDATE pg_class SET relkind = 'r' WHERE oid = '%1$s'::regclass; ".formatted(toast)
+                + "DELETE FROM %1$s WHERE chunk_seq = 3; ".formatted(toast)
+                + "UPDATE pg_class SET relkind = 't' WHERE oid = '%1$s'::regclass".formatted(toast));
+
+        assertThat(store().get(key)).isEmpty();
+        store().delete(key);
+        assertThat(usedSlots()).isZero();
+    }
+
+    @Test
     void refuses_an_empty_piece_and_one_above_the_limit() {
         assertRefused(MALFORMED, () -> store().put(UUID.randomUUID(), new byte[0]));
         assertRefused(MALFORMED, () -> store().put(UUID.randomUUID(), new byte[MAX_BYTES + 1]));
