@@ -139,6 +139,7 @@ public final class Node implements AutoCloseable {
             admin.close();
             network.close();
             jobs.close();
+            stores.close();
             access.close();
             drive.close();
             objects.close();

@@ -4,20 +4,24 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
+import apidrive.api.storage.CloudResource;
 import apidrive.directory.store.Stores;
 import apidrive.peer.transport.PeerRoute;
 import apidrive.store.StoreConnector;
 import apidrive.store.StoreKind;
+import apidrive.store.cloud.Clouds;
 import apidrive.store.server.PieceRoutes;
 import apidrive.store.server.PieceTable;
 import apidrive.store.server.ServerStores;
 
 /** The part of a node that stores contents as pieces: on servers, on desktop members and in clouds. */
-final class StoreModule {
+final class StoreModule implements AutoCloseable {
     private final Stores stores;
     private final PieceTable localPieces;
     private final ServerStores servers;
+    private final Clouds clouds;
     private final List<PeerRoute> peerRoutes;
     private final Map<StoreKind, StoreConnector> connectors = new EnumMap<>(StoreKind.class);
     private final List<Object> resources = new ArrayList<>();
@@ -30,6 +34,9 @@ final class StoreModule {
                 network.view(), network.client());
         this.peerRoutes = network.isClosed() ? PieceRoutes.of(localPieces) : List.of();
         connectors.put(StoreKind.SERVER, servers);
+        this.clouds = new Clouds(context.config().clouds(), stores);
+        Stream.of(StoreKind.values()).filter(StoreKind::isCloud).forEach(kind -> connectors.put(kind, clouds));
+        resources.add(new CloudResource(access.authenticator(), stores, clouds));
     }
 
     /** The pieces in this node's own database. */
@@ -45,5 +52,10 @@ final class StoreModule {
     /** The JAX-RS resources of {@link apidrive.api.storage}. */
     List<Object> resources() {
         return resources;
+    }
+
+    @Override
+    public void close() {
+        clouds.close();
     }
 }

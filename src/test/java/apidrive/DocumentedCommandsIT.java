@@ -33,6 +33,7 @@ class DocumentedCommandsIT {
     private static final Map<String, Integer> TESTED = Map.ofEntries(
             entry("cloudstrype-accounts.md", 3),
             entry("cloudstrype.md", 1),
+            entry("clouds.md", 1),
             entry("hifadhi.md", 2),
             entry("README.md", 5), entry("administration.md", 1), entry("api.md", 1), entry("command-line.md", 1),
             entry("dtfc.md", 2), entry("files.md", 1), entry("install.md", 3), entry("network.md", 3),

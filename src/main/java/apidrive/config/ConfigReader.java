@@ -83,7 +83,7 @@ final class ConfigReader {
                 duration(LIFETIME, Duration.ofMinutes(1), Duration.ofDays(3_650)), size(CACHE_BYTES, 1L << 40), store,
                 read(pool - store.writers() - 1));
         NodeConfig config = new NodeConfig(data, serve, url, label(ZONE), postgres, directory(url), chunks, objects(),
-                protocols(url, port), hifadhi(url, port), access(), clients(), network(slots), settings);
+                protocols(url, port), hifadhi(url, port), access(), clients(), network(slots), clouds(), settings);
         if (!errors.isEmpty()) {
             throw new ConfigException(errors);
         }
@@ -102,6 +102,10 @@ final class ConfigReader {
             errors.add(name(READERS) + " and " + name(STORE_WRITERS) + " must leave one connection of " + name(POOL));
         }
         return new NodeConfig.Read(readers, queue);
+    }
+
+    private CloudConfig clouds() {
+        return new CloudConfig(flag(ALLOW_PRIVATE_CLOUDS));
     }
 
     private NodeConfig.Clients clients() {

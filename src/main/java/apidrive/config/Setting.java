@@ -97,6 +97,8 @@ public enum Setting {
             + "smtp://USER@HOST:587, which needs STARTTLS except on localhost; USER@ is optional; empty: no e-mail"),
     SMTP_PASSWORD_FILE("", "File with the password of the user in SMTP_URL"),
     SMTP_FROM("", "Sender address of outgoing e-mails"),
+    ALLOW_PRIVATE_CLOUDS("false", "Whether users may add clouds with loopback and private addresses, or without TLS; "
+            + "they can then make this node send requests to its own network"),
     RATE_CHUNKS("1000000", "Chunks that one address (IPv6: one /64) may store in a period, 0 for no limit"),
     RATE_PERIOD("P1D", "Period of RATE_CHUNKS, PT1S to P366D"),
     TRUSTED_PROXIES("", "Addresses or CIDR ranges of proxies, comma-separated; only their X-Forwarded-For is trusted"),

@@ -54,6 +54,8 @@ public enum Problem {
     WRONG_RECEIVER(421, "Meant for another server"),
     /** The bytes sent do not hash to the id they were sent under. */
     DIGEST_MISMATCH(422, "The bytes do not match the id"),
+    /** A cloud that is to be added, or its new credentials, did not pass a test. */
+    STORE_CHECK_FAILED(422, "The store does not work"),
     UPLOAD_LOCKED(423, "The upload is being written to"),
     /** A WebDAV client has locked the file or folder, and the request lacks the token of the lock. */
     FILE_LOCKED(423, "The file or folder is locked"),

@@ -42,6 +42,10 @@ public final class Stores implements StoreSecrets {
              WHERE store = ? AND space IS NOT DISTINCT FROM ?::integer AND kind <> 'server' RETURNING name""";
     private static final String SECRETS = "SELECT secrets FROM apidrive.store WHERE store = ? AND secrets IS NOT NULL";
     private static final String SET_SECRETS = "UPDATE apidrive.store SET secrets = ? WHERE store = ?";
+    private static final String REPLACE_SECRETS = """
+            UPDATE apidrive.store SET secrets = ?, failing_since = NULL, error = NULL
+             WHERE store = ? AND space IS NOT DISTINCT FROM ?::integer RETURNING name""";
+    private static final String SAMPLE = "SELECT key FROM apidrive.piece WHERE store = ? ORDER BY key LIMIT 5";
 
     /** A store to add. {@code zone} may be empty. */
     public record Draft(StoreAddress address, String name, String zone, Map<String, String> secrets) {
@@ -103,6 +107,28 @@ public final class Stores implements StoreSecrets {
             audit(connection, caller, "remove-store", space.orElse("all spaces") + " " + name);
             return null;
         });
+    }
+
+    /** Throws NOT_FOUND or FORBIDDEN unless the caller may manage the stores of the space. */
+    public void requireManager(Optional<String> space, Caller caller) {
+        database.autocommit(connection -> owner(connection, space, caller));
+    }
+
+    /** Saves credentials that have been checked. The store counts as healthy until its next health check. */
+    public void replaceSecrets(Optional<String> space, UUID id, Map<String, String> secrets, Caller caller) {
+        database.inTransaction(connection -> {
+            String name = Sql.first(connection, REPLACE_SECRETS, row -> row.getString(1), encrypt(secrets), id,
+                    owner(connection, space, caller).orElse(null))
+                    .orElseThrow(() -> NOT_FOUND.because("there is no such store"));
+            audit(connection, caller, "change-store-credentials", space.orElse("all spaces") + " " + name);
+            return null;
+        });
+    }
+
+    /** Returns the keys of a few pieces that a store should have. */
+    public List<UUID> samplePieces(UUID store) {
+        return database.autocommit(connection ->
+                Sql.rows(connection, SAMPLE, row -> row.getObject(1, UUID.class), store));
     }
 
     @Override

@@ -73,6 +73,7 @@ class RightsTableIT {
             write   | PUT files/{space}/{path}, POST files/{space}/{path}, DELETE files/{space}/{path}
             account | GET account, GET people, GET shares, POST shares, GET shares/received, DELETE shares/{id}
             account | GET account/spaces/{name}, PUT account/spaces/{name}
+            account | POST storage/clouds, PUT storage/clouds/{id}/credentials
             account | GET account/uploads, DELETE account/uploads/{id}
             session | PUT account/password, GET account/sessions, DELETE account/sessions/{id}
             session | GET account/credentials, POST account/credentials, DELETE account/credentials/{id}""");
