@@ -21,6 +21,7 @@
       <item name="S3" href="s3.html"/>
       <item name="Clouds" href="clouds.html"/>
       <item name="Sharing" href="sharing.html"/>
+      <item name="Desktop members" href="members.html"/>
       <item name="Deleted files" href="deletion.html"/>
     </menu>
     <menu name="Run a node">

@@ -170,11 +170,21 @@ public final class Node implements AutoCloseable {
         admin.start();
         registerMetrics(config);
         network.membership().start();
+        openMemberPorts();
         Thread warmUp = new Thread(Digest::warmUp, "apidrive-warm-up");
         warmUp.setDaemon(true);
         warmUp.start();
         LOG.info("node started version={} url={} slots={} lifetime={}", version, config.url(),
                 config.chunks().slots(), config.chunks().lifetime());
+    }
+
+    private void openMemberPorts() {
+        try {
+            stores.openMemberPorts();
+        } catch (IllegalStateException e) {
+            close();
+            throw e;
+        }
     }
 
     private Readiness createReadiness() {

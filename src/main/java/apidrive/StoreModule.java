@@ -19,6 +19,7 @@ import apidrive.store.server.ServerStores;
 /** The part of a node that stores contents as pieces: on servers, on desktop members and in clouds. */
 final class StoreModule implements AutoCloseable {
     private final Stores stores;
+    private final MemberModule members;
     private final PieceTable localPieces;
     private final ServerStores servers;
     private final Clouds clouds;
@@ -37,6 +38,14 @@ final class StoreModule implements AutoCloseable {
         this.clouds = new Clouds(context.config().clouds(), stores);
         Stream.of(StoreKind.values()).filter(StoreKind::isCloud).forEach(kind -> connectors.put(kind, clouds));
         resources.add(new CloudResource(access.authenticator(), stores, clouds));
+        this.members = new MemberModule(context, stores);
+        connectors.put(StoreKind.MEMBER, members.connector());
+        resources.add(members.resource(access.authenticator()));
+    }
+
+    /** Throws {@link IllegalStateException} with a message for the operator if a port cannot be opened. */
+    void openMemberPorts() {
+        members.start();
     }
 
     /** The pieces in this node's own database. */
@@ -56,6 +65,7 @@ final class StoreModule implements AutoCloseable {
 
     @Override
     public void close() {
+        members.close();
         clouds.close();
     }
 }

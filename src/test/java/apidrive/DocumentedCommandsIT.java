@@ -35,6 +35,7 @@ class DocumentedCommandsIT {
             entry("cloudstrype.md", 1),
             entry("clouds.md", 1),
             entry("hifadhi.md", 2),
+            entry("members.md", 1),
             entry("README.md", 5), entry("administration.md", 1), entry("api.md", 1), entry("command-line.md", 1),
             entry("dtfc.md", 2), entry("files.md", 1), entry("install.md", 3), entry("network.md", 3),
             entry("objects.md", 2), entry("sos.md", 1), entry("write-access.md", 1), entry("accounts.md", 1),

@@ -26,6 +26,7 @@ import apidrive.client.drive.UnshareCommand;
 import apidrive.client.http.ServerUrl;
 import apidrive.client.login.LoginCommand;
 import apidrive.client.login.LogoutCommand;
+import apidrive.client.member.MemberCommand;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -43,14 +44,14 @@ import picocli.CommandLine.UnmatchedArgumentException;
             PutCommand.class, GetCommand.class, VerifyCommand.class, RenewCommand.class, ReplicateCommand.class,
             SlotsCommand.class, ServersCommand.class, JoinCommand.class, StateCommand.class, DrainCommand.class,
             SyncReplicasCommand.class, FsckCommand.class, VersionCommand.class, CommandsCommand.class,
-            FlagsCommand.class, GenerateCompletion.class, HelpCommand.class})
+            FlagsCommand.class, MemberCommand.class, GenerateCompletion.class, HelpCommand.class})
 public final class ApiDriveCommand {
     /** Includes the commands that the launcher adds. */
     private static final List<Group> COMMANDS = List.of(
             new Group("Files", "login", "logout", "cp", "sync", "ls", "cat", "mv", "mkdir", "rm", "restore", "spaces"),
             new Group("Links and sharing", "share", "shares", "unshare", "get"),
             new Group("Files without a path", "put", "renew"),
-            new Group("Server", "serve", "demo", "admin-link", "slots"),
+            new Group("Server", "serve", "demo", "admin-link", "slots", "member"),
             new Group("Network", "servers", "join-token", "join", "drain", "state"),
             new Group("Repair", "fsck", "verify", "replicate", "sync-replicas", "directory"),
             new Group("Other"));

@@ -28,6 +28,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import apidrive.net.Hosts;
+import apidrive.net.MemberUrl;
 
 /** Parses and validates the settings into a {@link NodeConfig}. Collects all errors before it throws. */
 final class ConfigReader {
@@ -82,8 +83,10 @@ final class ConfigReader {
         NodeConfig.Chunks chunks = new NodeConfig.Chunks(slots,
                 duration(LIFETIME, Duration.ofMinutes(1), Duration.ofDays(3_650)), size(CACHE_BYTES, 1L << 40), store,
                 read(pool - store.writers() - 1));
-        NodeConfig config = new NodeConfig(data, serve, url, label(ZONE), postgres, directory(url), chunks, objects(),
-                protocols(url, port), hifadhi(url, port), access(), clients(), network(slots), clouds(), settings);
+        NodeConfig.Directory directory = directory(url);
+        NodeConfig config = new NodeConfig(data, serve, url, label(ZONE), postgres, directory, chunks, objects(),
+                protocols(url, port), hifadhi(url, port), access(), clients(), members(url, directory),
+                network(slots), clouds(), settings);
         if (!errors.isEmpty()) {
             throw new ConfigException(errors);
         }
@@ -218,6 +221,28 @@ final class ConfigReader {
                 optionalText(Setting.HIFADHI_GOSSIP_INSTANCE, HifadhiConfig::isAddress, "must be host or host:port"),
                 number(Setting.HIFADHI_CACHE_LIMIT, 0, MAX_CACHE_GIB) << 30, flag(Setting.HIFADHI_HOME_PAGE),
                 settings.text(URL).isEmpty() ? Optional.empty() : Optional.ofNullable(url), port);
+    }
+
+    private MemberConfig members(URI url, NodeConfig.Directory directory) {
+        List<MemberUrl> urls = list(MEMBER_URLS).stream().flatMap(text -> MemberUrl.parse(text)
+                .or(() -> reject(MEMBER_URLS, "must be addresses such as ssl://HOST:PORT", Optional.empty()))
+                .stream()).toList();
+        MemberConfig members = new MemberConfig(settings.text(MEMBER_HOST), optionalPort(MEMBER_PORT),
+                optionalPort(MEMBER_TLS_PORT), urls,
+                Optional.ofNullable(url).filter(set -> !settings.text(URL).isEmpty()).map(URI::getHost),
+                optionalPath(MEMBER_CERTIFICATE_FILE), optionalPath(MEMBER_KEY_FILE));
+        if (members.certificateFile().isPresent() != members.keyFile().isPresent()) {
+            errors.add(name(MEMBER_CERTIFICATE_FILE) + " and " + name(MEMBER_KEY_FILE) + " must be set together");
+        }
+        if (members.hasPort() && directory.node().isPresent()) {
+            errors.add(name(MEMBER_TLS_PORT) + " and " + name(MEMBER_PORT) + " belong on the node that hosts the "
+                    + "directory: " + directory.node().get());
+        }
+        return members;
+    }
+
+    private Optional<Integer> optionalPort(Setting setting) {
+        return settings.text(setting).isEmpty() ? Optional.empty() : Optional.of((int) number(setting, 1, MAX_PORT));
     }
 
     private Optional<NodeConfig.Key> headerKey(Setting setting) {

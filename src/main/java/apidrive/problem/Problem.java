@@ -39,6 +39,7 @@ public enum Problem {
     ID_TAKEN(409, "The id belongs to other bytes"),
     FILE_EXISTS(409, "A file or folder of this name exists"),
     NAME_TAKEN(409, "The name is in use"),
+    NO_MEMBER_PORT(409, "The server has no port for this desktop member"),
     FOLDER_NOT_EMPTY(409, "The folder is not empty"),
     /** Only for WebDAV; the other protocols create missing folders. */
     PARENT_NOT_FOUND(409, "The parent folder does not exist"),

@@ -75,6 +75,7 @@ class RightsTableIT {
             account | GET account/spaces/{name}, PUT account/spaces/{name}
             account | POST storage/clouds, PUT storage/clouds/{id}/credentials
             account | GET account/uploads, DELETE account/uploads/{id}
+            account | POST storage/members
             session | PUT account/password, GET account/sessions, DELETE account/sessions/{id}
             session | GET account/credentials, POST account/credentials, DELETE account/credentials/{id}""");
     private static final Map<ProtocolName, List<Row>> PROTOCOLS = Map.of(

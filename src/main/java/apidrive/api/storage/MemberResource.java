@@ -1,0 +1,89 @@
+package apidrive.api.storage;
+
+import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.problem.Problem.NO_MEMBER_PORT;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.api.account.Fields;
+import apidrive.api.auth.Authenticator;
+import apidrive.config.MemberConfig;
+import apidrive.directory.account.Identity;
+import apidrive.directory.store.Stores;
+import apidrive.net.MemberUrl;
+import apidrive.store.StoreAddress;
+import apidrive.store.member.MemberClient;
+import apidrive.wire.Digest;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+
+/** Registers desktop members. The answer has the member's secret GUID, of which the node stores only a hash. */
+@Path("/api/drive/storage/members")
+@Produces(Format.JSON_TYPE)
+public final class MemberResource {
+    private final Authenticator authenticator;
+    private final Stores stores;
+    private final MemberConfig config;
+    private final Optional<Digest> fingerprint;
+
+    /** {@code fingerprint} is empty if the node has no TLS port for members. */
+    public MemberResource(Authenticator authenticator, Stores stores, MemberConfig config,
+            Optional<Digest> fingerprint) {
+        this.authenticator = authenticator;
+        this.stores = stores;
+        this.config = config;
+        this.fingerprint = fingerprint;
+    }
+
+    @POST
+    @Consumes(Format.JSON_TYPE)
+    public Document register(Document body, @Context HttpServletRequest request) {
+        Identity identity = authenticator.require(request);
+        if (!identity.isAdministrator()) {
+            identity.requireAccount();
+        }
+        Fields fields = new Fields(body).only("Name", "Space", "Shared", "Zone", "Client");
+        MemberClient client = MemberClient.parse(fields.text("Client").orElse(MemberClient.APIDRIVE.text()))
+                .orElseThrow(() -> MALFORMED.because("Client must be apidrive or cloudstrype"));
+        UUID guid = UUID.randomUUID();  // 122 bits from SecureRandom
+        StoreAddress address = client.address(guid);
+        Stores.Draft draft =
+                new Stores.Draft(address, fields.required("Name"), fields.text("Zone").orElse(""), Map.of());
+        List<String> servers = servers(client, request.getServerName());
+        stores.add(space(fields, identity), draft, authenticator.requireCaller(request));
+        Document answer = new Document().with("Id", address.id().toString()).with("Name", draft.name())
+                .with("Client", client.text()).with("Guid", guid.toString()).with("Servers", servers);
+        return client == MemberClient.APIDRIVE ? answer.with("Fingerprint", fingerprint.orElseThrow().toString())
+                : answer;
+    }
+
+    private static Optional<String> space(Fields fields, Identity identity) {
+        if (!fields.flag("Shared").orElse(false)) {
+            return Optional.of(fields.text("Space").orElse(identity.name()));
+        }
+        if (fields.text("Space").isPresent()) {
+            throw MALFORMED.because("a shared member serves all spaces, so it has no Space");
+        }
+        return Optional.empty();
+    }
+
+    private List<String> servers(MemberClient client, String requestedHost) {
+        boolean needsTls = client == MemberClient.APIDRIVE;
+        List<String> servers = config.urlsFor(requestedHost).stream().filter(url -> url.isTls() || !needsTls)
+                .map(MemberUrl::toString).toList();
+        if (servers.isEmpty() || needsTls && fingerprint.isEmpty()) {
+            throw NO_MEMBER_PORT.because("this server accepts no such desktop members; its operator can set "
+                    + (needsTls ? "APIDRIVE_MEMBER_TLS_PORT" : "APIDRIVE_MEMBER_PORT or APIDRIVE_MEMBER_TLS_PORT"));
+        }
+        return servers;
+    }
+}

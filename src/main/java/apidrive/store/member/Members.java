@@ -1,0 +1,101 @@
+package apidrive.store.member;
+
+import static apidrive.problem.Problem.STORE_UNAVAILABLE;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+
+import apidrive.sql.SqlFailure;
+import apidrive.store.ByteStore;
+import apidrive.store.StoreAddress;
+import apidrive.store.StoreConnector;
+
+/** The members that are connected to this process, each with its newest connection. Thread-safe. */
+public final class Members implements StoreConnector {
+    private static final int MAX_CONNECTED = 1_000;  // each has a thread
+
+    private final Function<UUID, Optional<StoreAddress>> stores;
+    private final Map<UUID, MemberConnection> connections = new ConcurrentHashMap<>();
+    private final Object lookupLock = new Object();
+    private boolean isStopped;
+
+    /** {@code stores} looks up a registered store by its id. */
+    public Members(Function<UUID, Optional<StoreAddress>> stores) {
+        this.stores = stores;
+    }
+
+    @Override
+    public ByteStore open(StoreAddress address) {
+        return new MemberStore(() -> connection(address.id()));
+    }
+
+    /** Throws STORE_UNAVAILABLE if the member is not connected. */
+    MemberConnection connection(UUID store) {
+        return Optional.ofNullable(connections.get(store))
+                .orElseThrow(() -> STORE_UNAVAILABLE.because("the desktop member is not connected"));
+    }
+
+    /** Whether the member is registered, and may use this protocol. */
+    boolean mayConnect(UUID store, boolean isExtended) {
+        synchronized (lookupLock) {  // a flood of unknown GUIDs gets only one database connection
+            return stores.apply(store).filter(address -> MemberClient.mayConnect(address, isExtended)).isPresent();
+        }
+    }
+
+    /** Uses this connection instead of the member's previous one. Returns when it is closed. */
+    void serve(MemberConnection connection) {
+        try {
+            connection.run(() -> add(connection));
+        } finally {
+            connections.remove(connection.store(), connection);
+        }
+    }
+
+    /** Closes the connections whose members are late, and pings the idle ones on {@code executor}. Never blocks. */
+    void check(Executor executor) {
+        for (MemberConnection connection : connections.values()) {
+            connection.closeIfLate();
+            if (connection.claimPing()) {
+                executor.execute(() -> pingUnlessRemoved(connection));
+            }
+        }
+    }
+
+    /** Closes all connections, and refuses new ones. */
+    synchronized void disconnectAll() {
+        isStopped = true;
+        connections.values().forEach(connection -> connection.close("the node stops"));
+    }
+
+    private synchronized void add(MemberConnection connection) {
+        if (isStopped) {
+            connection.close("the node stops");
+        } else if (connections.size() >= MAX_CONNECTED && !connections.containsKey(connection.store())) {
+            connection.close(MAX_CONNECTED + " other members are connected");
+        } else {
+            Optional.ofNullable(connections.put(connection.store(), connection))
+                    .ifPresent(previous -> previous.close("it connected again"));
+        }
+    }
+
+    /** A removed member gets no more health checks, so it always becomes idle. */
+    private void pingUnlessRemoved(MemberConnection connection) {
+        if (isRemoved(connection)) {
+            connection.close("it was removed");
+        } else {
+            connection.ping();
+        }
+    }
+
+    private boolean isRemoved(MemberConnection connection) {
+        try {
+            return !mayConnect(connection.store(), connection.isExtended());
+        } catch (SqlFailure e) {
+            return false;  // members stay connected while the database is down
+        }
+    }
+}
