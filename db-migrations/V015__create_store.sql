@@ -60,6 +60,7 @@ COMMENT ON COLUMN apidrive.storage_policy.min_age_seconds IS 'Younger contents s
 CREATE TABLE apidrive.piece_set (
     space         integer     NOT NULL,
     piece_set     uuid        NOT NULL,
+    content       uuid        NOT NULL,
     pin           uuid        NOT NULL,
     root          bytea       NOT NULL CHECK (octet_length(root) = 32),
     size          bigint      CHECK (size >= 0),
@@ -69,6 +70,7 @@ CREATE TABLE apidrive.piece_set (
     is_fixed      boolean     NOT NULL,
     state         text        NOT NULL CHECK (state IN ('writing', 'active', 'retired')),
     due_at        timestamptz,
+    moved_at      timestamptz,
     error         text,
     PRIMARY KEY (space, piece_set),
     CHECK ((state = 'active') = (due_at IS NULL)),
@@ -77,16 +79,16 @@ CREATE TABLE apidrive.piece_set (
 
 CREATE UNIQUE INDEX piece_set_by_pin ON apidrive.piece_set (space, pin, state) WHERE state <> 'retired';
 
--- Finds the pieces for a download.
-CREATE INDEX piece_set_by_root ON apidrive.piece_set (root) WHERE state = 'active';
-
--- Finds the next set to write or to delete.
-CREATE INDEX piece_set_by_due ON apidrive.piece_set (state, due_at) WHERE state <> 'active';
+-- Find the sets of a content, the sets to delete, and the sets whose chunks are still to be released.
+CREATE INDEX piece_set_by_content ON apidrive.piece_set (content, root);
+CREATE INDEX piece_set_retired ON apidrive.piece_set (due_at) WHERE state = 'retired';
+CREATE INDEX piece_set_moved ON apidrive.piece_set (moved_at) WHERE moved_at IS NOT NULL;
 
 COMMENT ON TABLE apidrive.piece_set IS 'One row per coding of a content or part into pieces';
 COMMENT ON COLUMN apidrive.piece_set.space IS 'Space of the content';
 COMMENT ON COLUMN apidrive.piece_set.piece_set IS 'Random id';
-COMMENT ON COLUMN apidrive.piece_set.pin IS 'Key of the content or part';
+COMMENT ON COLUMN apidrive.piece_set.content IS 'Content that the bytes belong to';
+COMMENT ON COLUMN apidrive.piece_set.pin IS 'Pin of the chunks: that of the content, or of one of its parts';
 COMMENT ON COLUMN apidrive.piece_set.root IS 'SHA-256 of the root chunk, which identifies the encrypted bytes';
 COMMENT ON COLUMN apidrive.piece_set.size IS 'Number of encrypted bytes; null until all pieces are written';
 COMMENT ON COLUMN apidrive.piece_set.location IS 'Kinds of stores that get the pieces; external: all but servers';
@@ -94,7 +96,8 @@ COMMENT ON COLUMN apidrive.piece_set.data_pieces IS 'Pieces that are needed to r
 COMMENT ON COLUMN apidrive.piece_set.parity_pieces IS 'Further pieces of each stripe';
 COMMENT ON COLUMN apidrive.piece_set.is_fixed IS 'Whether a client chose the layout, which overrides the policy';
 COMMENT ON COLUMN apidrive.piece_set.state IS 'writing: incomplete; active: serves reads; retired: to be deleted';
-COMMENT ON COLUMN apidrive.piece_set.due_at IS 'When a job next writes pieces of the set, or deletes a retired set';
+COMMENT ON COLUMN apidrive.piece_set.due_at IS 'When another writer may take over, or a retired set is deleted';
+COMMENT ON COLUMN apidrive.piece_set.moved_at IS 'When the set became active; null once the pin is due for release';
 COMMENT ON COLUMN apidrive.piece_set.error IS 'Why the last attempt to write pieces failed';
 
 CREATE TABLE apidrive.piece (

@@ -73,8 +73,8 @@ final class DriveModule implements AutoCloseable {
     private final List<Job> jobs = new ArrayList<>();
 
     /** {@code isReady} is the readiness check of the node. */
-    DriveModule(NodeContext context, StorageModules storage, AccessModule access, ClientTraffic traffic,
-            BooleanSupplier isReady) {
+    DriveModule(NodeContext context, StorageModules storage, PieceModule pieces, AccessModule access,
+            ClientTraffic traffic, BooleanSupplier isReady) {
         NodeConfig config = context.config();
         Database database = context.directoryDatabase();
         InstantSource clock = context.clock();
@@ -86,7 +86,8 @@ final class DriveModule implements AutoCloseable {
         this.directory = new Directory(database, clock, config.directory().restoreWindow(),
                 network::requireUniqueIdentity);
         this.listing = new Listing(database);
-        this.files = new Files(directory, listing, objects.writer(), objects.pinner(), objects.reader());
+        this.files = new Files(directory, listing, objects.writer(), objects.pinner(), objects.reader(),
+                pieces.reader());
         this.contents = new Contents(database);
         FileRoutes.Parts parts = new FileRoutes.Parts(files, directory, listing, new Trash(directory, database),
                 objects.responder(), chunks, access.authenticator(),

@@ -64,6 +64,7 @@ public final class Node implements AutoCloseable {
     private final ReplicationModule replication;
     private final ObjectModule objects;
     private final StoreModule stores;
+    private final PieceModule pieces;
     private final DriveModule drive;
     private final AdminModule admin;
     private final NodeMetrics metrics;
@@ -105,7 +106,8 @@ public final class Node implements AutoCloseable {
         this.objects = new ObjectModule(context, replication.chunks(), network, traffic, access.authenticator());
         StorageModules storage = new StorageModules(chunks, network, replication, objects);
         this.stores = new StoreModule(context, access, network);
-        this.drive = new DriveModule(context, storage, access, traffic, readiness::isReady);
+        this.pieces = new PieceModule(context, storage, stores);
+        this.drive = new DriveModule(context, storage, pieces, access, traffic, readiness::isReady);
         this.admin = new AdminModule(context, storage, stores.localPieces(), jobs, version);
         this.metrics = new NodeMetrics(context.metrics(), readiness);
         this.resources = createResources(load, readiness);
@@ -142,6 +144,7 @@ public final class Node implements AutoCloseable {
             stores.close();
             access.close();
             drive.close();
+            pieces.close();
             objects.close();
             replication.close();
             try {
@@ -166,6 +169,7 @@ public final class Node implements AutoCloseable {
         jobs.start(network.membership().persister());
         replication.start(jobs);
         objects.start(jobs);
+        pieces.start(jobs);
         drive.start(jobs);
         admin.start();
         registerMetrics(config);

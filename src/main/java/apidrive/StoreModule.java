@@ -9,14 +9,17 @@ import java.util.stream.Stream;
 import apidrive.api.storage.CloudResource;
 import apidrive.directory.store.Stores;
 import apidrive.peer.transport.PeerRoute;
+import apidrive.store.ByteStore;
+import apidrive.store.StoreAddress;
 import apidrive.store.StoreConnector;
 import apidrive.store.StoreKind;
 import apidrive.store.cloud.Clouds;
 import apidrive.store.server.PieceRoutes;
 import apidrive.store.server.PieceTable;
+import apidrive.store.server.ServerInfo;
 import apidrive.store.server.ServerStores;
 
-/** The part of a node that stores contents as pieces: on servers, on desktop members and in clouds. */
+/** The part of a node that connects to stores: servers, desktop members and clouds. */
 final class StoreModule implements AutoCloseable {
     private final Stores stores;
     private final MemberModule members;
@@ -46,6 +49,15 @@ final class StoreModule implements AutoCloseable {
     /** Throws {@link IllegalStateException} with a message for the operator if a port cannot be opened. */
     void openMemberPorts() {
         members.start();
+    }
+
+    /** Opens a store of any kind. */
+    ByteStore open(StoreAddress address) {
+        return connectors.get(address.kind()).open(address);
+    }
+
+    List<ServerInfo> servers() {
+        return servers.servers();
     }
 
     /** The pieces in this node's own database. */

@@ -441,12 +441,14 @@ final class ConfigReader {
     /** Finds the directory. If a join token names this node's own URL, {@code self}, the directory is local. */
     private NodeConfig.Directory directory(URI self) {
         Duration restoreWindow = duration(RESTORE_WINDOW, Duration.ZERO, Duration.ofDays(366));
+        Duration storeRepairDelay = duration(STORE_REPAIR_DELAY, Duration.ofSeconds(1), Duration.ofDays(30));
         Optional<URI> node = settings.text(DIRECTORY_NODE).isEmpty() ? token().map(JoinToken::directory)
                 : httpUrl(settings.text(DIRECTORY_NODE))
                 .or(() -> reject(DIRECTORY_NODE, "must be the http or https URL of a node", Optional.empty()));
         if (settings.text(DIRECTORY_JDBC_URL).isEmpty()) {
             requireClosed(DIRECTORY_NODE, !settings.text(DIRECTORY_NODE).isEmpty());
-            return new NodeConfig.Directory(Optional.empty(), node.filter(url -> !url.equals(self)), restoreWindow);
+            return new NodeConfig.Directory(Optional.empty(), node.filter(url -> !url.equals(self)), restoreWindow,
+                    storeRepairDelay);
         }
         checkUrl(DIRECTORY_JDBC_URL, DIRECTORY_JDBC_PASSWORD_FILE);
         requireClosed(DIRECTORY_JDBC_URL, true);
@@ -454,7 +456,7 @@ final class ConfigReader {
                 password(DIRECTORY_JDBC_PASSWORD_FILE));
         return new NodeConfig.Directory(
                 Optional.of(new NodeConfig.Jdbc(settings.text(DIRECTORY_JDBC_URL), role, role)),
-                Optional.empty(), restoreWindow);
+                Optional.empty(), restoreWindow, storeRepairDelay);
     }
 
     private void requireClosed(Setting setting, boolean isSet) {

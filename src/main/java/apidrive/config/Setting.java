@@ -34,6 +34,8 @@ public enum Setting {
     DIRECTORY_JDBC_PASSWORD_FILE("", "File with the password of DIRECTORY_JDBC_USER"),
     RESTORE_WINDOW("P2D", "How long the bytes of deleted files are kept, so that a backup up to this age can be "
             + "restored, PT0S to P366D; shorter when less than 5 % of the slots are free"),
+    STORE_REPAIR_DELAY("PT12H", "How long a desktop member or cloud may be unreachable before its pieces are rebuilt "
+            + "in other stores, PT1S to P30D"),
     DATABASE_WAIT("PT30S", "How long `serve` waits for the database when it starts, ISO 8601 duration; in Tomcat "
             + "and Jetty the node waits without limit"),
     POOL("12", "Database connections, 4 to 200"),

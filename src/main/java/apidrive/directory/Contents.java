@@ -11,12 +11,17 @@ import apidrive.sql.Sql;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Digest;
 
-/** The stored contents and parts of all files, including older versions, the trash and uploads. Thread-safe. */
+/**
+ * The contents and parts that are stored as chunks, including older versions, the trash and uploads. Thread-safe.
+ */
 public final class Contents implements PinnedObjects {
     private static final String AFTER = """
-            SELECT * FROM (SELECT content AS pin, root, stored_at FROM apidrive.content
-                            UNION ALL SELECT pin, root, stored_at FROM apidrive.part) AS pinned
-             WHERE pin > ? ORDER BY pin LIMIT ?""";
+            SELECT pin, root, stored_at
+              FROM (SELECT space, content AS pin, root, stored_at FROM apidrive.content
+                     UNION ALL SELECT space, pin, root, stored_at FROM apidrive.part) AS pinned
+             WHERE pin > ? AND NOT EXISTS (SELECT FROM apidrive.piece_set WHERE piece_set.space = pinned.space
+                                              AND piece_set.pin = pinned.pin AND state = 'active')
+             ORDER BY pin LIMIT ?""";
     private static final String UNFINISHED = """
             SELECT name || '/' || bucket || '/' || key || ' (an unfinished upload)'
               FROM apidrive.part JOIN apidrive.multipart_upload USING (space, upload) JOIN apidrive.space USING (space)

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.chunk.postgres.PostgresReleases;
+import apidrive.directory.store.PieceSets;
 import apidrive.manifest.Label;
 import apidrive.manifest.ObjectDigests;
 import apidrive.manifest.StoredObject;
@@ -100,8 +101,9 @@ final class FileRows {
                 ObjectDigests.of(row.getBytes(first + 3), row.getBytes(first + 4), row.getBytes(first + 5)),
                 new Label(row.getString(first + 6), Optional.of(name), metadata(row.getString(first + 13))));
         Optional<PrivateContent> encrypted = privateContent(row, first);
-        return new Stored(new FileVersion(row.getInt(first), object, encrypted, metadata(row.getString(first + 7)),
-                Instants.instant(row, first + 8)), row.getObject(first + 9, UUID.class));
+        UUID content = row.getObject(first + 9, UUID.class);
+        return new Stored(new FileVersion(row.getInt(first), content, object, encrypted,
+                metadata(row.getString(first + 7)), Instants.instant(row, first + 8)), content);
     }
 
     private static Optional<PrivateContent> privateContent(ResultSet row, int first) throws SQLException {
@@ -189,8 +191,8 @@ final class FileRows {
     }
 
     /**
-     * Deletes the contents that no version refers to any more, and schedules the release of their pins for
-     * {@code releaseAt}. Returns their total size.
+     * Deletes the contents that no version refers to any more, and schedules the release of their pins and the
+     * deletion of their pieces for {@code releaseAt}. Returns their total size.
      */
     private static long release(Connection connection, int space, List<UUID> contents,
             Instant releaseAt) throws SQLException {
@@ -207,6 +209,7 @@ final class FileRows {
             Sql.each(connection, DELETE_CONTENT, row -> released.put(content(row), row.getLong(2)), space, all);
         }
         PostgresReleases.schedule(connection, released.keySet(), releaseAt);
+        PieceSets.retire(connection, released.keySet(), releaseAt);
         return released.values().stream().mapToLong(Long::longValue).sum();
     }
 

@@ -3,6 +3,7 @@ package apidrive.directory;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 import apidrive.manifest.StoredObject;
 
@@ -10,11 +11,12 @@ import apidrive.manifest.StoredObject;
  * A version of a file.
  *
  * @param number    1 for the first version of the file
+ * @param content   the id of its content, which copies of the file share
  * @param object    its bytes and media type
  * @param encrypted empty in a public space
  * @param metadata  the client's metadata; names are in lower case
  */
-public record FileVersion(int number, StoredObject object, Optional<PrivateContent> encrypted,
+public record FileVersion(int number, UUID content, StoredObject object, Optional<PrivateContent> encrypted,
         Map<String, String> metadata, Instant modifiedAt) {
     /** The MD5 of the bytes in hexadecimal digits; empty in a public space. */
     public Optional<String> md5() {

@@ -13,6 +13,7 @@ import java.util.UUID;
 import apidrive.access.Audit;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Subjects;
+import apidrive.directory.store.Stores;
 import apidrive.problem.ProblemException;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
@@ -167,6 +168,7 @@ public final class Spaces {
                     + "delete them first");
         }
         MultipartRows.deleteAll(connection, name);
+        Stores.removeAll(connection, name);
         Sql.run(connection, DELETE, name);
     }
 

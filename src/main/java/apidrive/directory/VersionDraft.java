@@ -22,6 +22,6 @@ public record VersionDraft(UUID content, StoredObject object, Optional<PrivateCo
     }
 
     FileVersion version(int number, Instant now) {
-        return new FileVersion(number, object, encrypted, metadata, now);
+        return new FileVersion(number, content, object, encrypted, metadata, now);
     }
 }

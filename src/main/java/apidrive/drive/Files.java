@@ -25,6 +25,7 @@ import apidrive.directory.Spaces;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.right.Caller;
+import apidrive.drive.piece.PieceReader;
 import apidrive.manifest.Label;
 import apidrive.manifest.StoredObject;
 import apidrive.object.ContentEncoding;
@@ -70,13 +71,16 @@ public final class Files {
     private final ObjectWriter writer;
     private final ObjectPinner pinner;
     private final ObjectReader reader;
+    private final PieceReader pieces;
 
-    public Files(Directory directory, Listing listing, ObjectWriter writer, ObjectPinner pinner, ObjectReader reader) {
+    public Files(Directory directory, Listing listing, ObjectWriter writer, ObjectPinner pinner, ObjectReader reader,
+            PieceReader pieces) {
         this.directory = directory;
         this.listing = listing;
         this.writer = writer;
         this.pinner = pinner;
         this.reader = reader;
+        this.pieces = pieces;
     }
 
     /**
@@ -171,7 +175,8 @@ public final class Files {
 
     /** Opens the bytes of a version that the directory has returned for reading. */
     public OpenObject open(FileVersion version) {
-        return version.encrypted().map(content -> reader.open(version.object(), content.encoding()))
+        return version.encrypted()
+                .map(content -> reader.open(version.object(), content.encoding(), pieces.of(version.content())))
                 .orElseGet(() -> reader.open(version.object()));
     }
 

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /** Runs jobs until it is closed. A step that throws is logged and retried with exponential back-off. */
 public final class JobRunner implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JobRunner.class);
-    private static final int THREADS = 6;  // some steps wait for other servers, and must not delay short steps
+    private static final int THREADS = 10;  // some steps wait for other servers, and must not delay short steps
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
     private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);

@@ -14,6 +14,7 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
 import apidrive.object.read.OpenObject;
+import apidrive.object.read.StoredBytes;
 
 /**
  * The format of compressed contents. Each MiB is compressed separately, which allows random access. A block consists
@@ -30,7 +31,7 @@ public final class BlockCompression {
     }
 
     /** Reads the uncompressed range [{@code from}, {@code to}); {@code size} is the total uncompressed size. */
-    public static OpenObject.RangeReader read(OpenObject stored, long size, long from, long to) {
+    public static OpenObject.RangeReader read(StoredBytes stored, long size, long from, long to) {
         OpenObject.RangeReader blocks = stored.openRange(offset(stored, size, from / BLOCK_BYTES),
                 offset(stored, size, blocks(to)));
         InputStream in = blocks.stream();
@@ -40,8 +41,8 @@ public final class BlockCompression {
     }
 
     /** Returns where a block begins in the stored bytes; after the last block, where the index begins. */
-    private static long offset(OpenObject stored, long size, long block) {
-        long index = stored.object().size() - blocks(size) * Long.BYTES;
+    private static long offset(StoredBytes stored, long size, long block) {
+        long index = stored.size() - blocks(size) * Long.BYTES;
         if (block == 0 || block == blocks(size)) {
             return block == 0 ? 0 : index;
         }

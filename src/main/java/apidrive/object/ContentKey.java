@@ -8,6 +8,7 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
@@ -73,9 +74,10 @@ public final class ContentKey {
         }
     }
 
-    /** Decrypts the bytes that begin at {@code offset} in the content. */
-    public byte[] decrypt(byte[] data, long offset) {
-        return cipher(offset).update(data);
+    /** Returns a function that decrypts consecutive blocks; the first begins at {@code offset} in the content. */
+    public UnaryOperator<byte[]> decryption(long offset) {
+        Cipher cipher = cipher(offset);
+        return block -> block.length == 0 ? block : cipher.update(block);
     }
 
     /** Encrypts a stream that begins at {@code offset} in the content. */

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import apidrive.object.read.OpenObject;
+import apidrive.object.read.StoredBytes;
 import apidrive.wire.Digest;
 
 /**
@@ -34,11 +35,11 @@ public final class PartList {
     }
 
     /** Reads a decrypted list. */
-    public static List<Part> read(OpenObject stored) {
-        try (OpenObject.RangeReader all = stored.openRange(0, stored.object().size())) {
+    public static List<Part> read(StoredBytes stored) {
+        try (OpenObject.RangeReader all = stored.openRange(0, stored.size())) {
             DataInputStream in = new DataInputStream(all.stream());
             List<Part> parts = new ArrayList<>();
-            while (parts.size() < stored.object().size() / PART_BYTES) {
+            while (parts.size() < stored.size() / PART_BYTES) {
                 parts.add(new Part(Digest.ofBytes(in.readNBytes(Digest.BYTES)), in.readLong(),
                         new ContentEncoding(new ContentKey(in.readNBytes(ContentKey.BYTES)), in.readBoolean())));
             }

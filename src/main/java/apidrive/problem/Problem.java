@@ -41,6 +41,7 @@ public enum Problem {
     NAME_TAKEN(409, "The name is in use"),
     NO_MEMBER_PORT(409, "The server has no port for this desktop member"),
     FOLDER_NOT_EMPTY(409, "The folder is not empty"),
+    TOO_FEW_STORES(409, "Too few stores for this storage policy"),
     /** Only for WebDAV; the other protocols create missing folders. */
     PARENT_NOT_FOUND(409, "The parent folder does not exist"),
     /** The offset is not the number of bytes received. The client must ask for the offset, and resume there. */

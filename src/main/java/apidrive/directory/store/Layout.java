@@ -30,6 +30,14 @@ public record Layout(Location location, int data, int parity) {
         return data + parity;
     }
 
+    /**
+     * Returns how many pieces of each stripe must be stored if {@code stores} stores exist. Copies on servers behave
+     * like chunks: a small network stores fewer, and adds the others when it grows.
+     */
+    public int requiredPieces(int stores) {
+        return isCopiesOnServers() ? Math.max(1, Math.min(pieces(), stores)) : pieces();
+    }
+
     /** Whether this is plain copies on servers, which is also what chunks are. */
     public boolean isCopiesOnServers() {
         return location == Location.SERVERS && data == 1;

@@ -23,6 +23,16 @@ public enum Location {
         };
     }
 
+    /** Names the stores in an error message. */
+    public String description() {
+        return switch (this) {
+            case SERVERS -> "servers";
+            case MEMBERS -> "desktop members";
+            case CLOUDS -> "cloud stores";
+            case EXTERNAL -> "desktop members or cloud stores";
+        };
+    }
+
     /** The name in the API and in the database. */
     public String text() {
         return name().toLowerCase(Locale.ROOT);

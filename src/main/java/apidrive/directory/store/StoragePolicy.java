@@ -1,6 +1,7 @@
 package apidrive.directory.store;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Where a private space stores its contents. Every upload first goes to the chunks of the network; a job then moves
@@ -16,8 +17,17 @@ public record StoragePolicy(Layout layout, long minBytes, Duration minAge) {
     public static final StoragePolicy DEFAULT =
             new StoragePolicy(Layout.copies(Location.SERVERS, 3), DEFAULT_MIN_BYTES, Duration.ZERO);
 
-    /** Returns the layout for a content with this number of bytes. */
-    public Layout layoutFor(long size) {
-        return size < minBytes ? new Layout(layout.location(), 1, layout.parity()) : layout;
+    /**
+     * Returns the layout that a content should move to; empty if it should stay as it is.
+     *
+     * @param current empty while the content is in chunks
+     */
+    public Optional<Layout> target(long size, Duration age, Optional<Layout> current) {
+        Layout target = size < minBytes ? new Layout(layout.location(), 1, layout.parity()) : layout;
+        if (current.isPresent()) {
+            return Optional.of(target).filter(other -> !other.equals(current.get()));
+        }
+        boolean isDue = size > 0 && age.compareTo(minAge) >= 0;
+        return isDue && !target.isCopiesOnServers() ? Optional.of(target) : Optional.empty();
     }
 }

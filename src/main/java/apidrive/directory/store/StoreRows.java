@@ -21,9 +21,11 @@ import apidrive.wire.Format;
 
 /** Reads rows of {@code store}. The calling method owns the transaction. */
 final class StoreRows {
-    private static final String SELECT = """
-            SELECT store, kind, settings::text, space, name, zone, is_draining, capacity, used, failing_since, error
-              FROM apidrive.store""";
+    /** The columns that {@link #store} reads. */
+    static final String COLUMNS =
+            "store, kind, settings::text, store.space, name, zone, is_draining, capacity, used, failing_since, error";
+    static final int COLUMN_COUNT = 11;
+    private static final String SELECT = "SELECT " + COLUMNS + " FROM apidrive.store";
 
     private StoreRows() {
     }
@@ -36,6 +38,21 @@ final class StoreRows {
     static List<Store> ownedBy(Connection connection, Optional<Integer> space) throws SQLException {
         return Sql.rows(connection, SELECT + " WHERE COALESCE(space, 0) = ? AND kind <> 'server' ORDER BY name",
                 StoreRows::store, space.orElse(0));
+    }
+
+    /** Returns the stores of a space, the shared ones and the servers. */
+    static List<Store> visibleTo(Connection connection, int space) throws SQLException {
+        return Sql.rows(connection, SELECT + " WHERE space = ? OR space IS NULL ORDER BY name, store",
+                StoreRows::store, space);
+    }
+
+    static List<Store> usableBy(Connection connection, int space, Location location) throws SQLException {
+        return visibleTo(connection, space).stream()
+                .filter(store -> !store.isDraining() && location.includes(store.address().kind())).toList();
+    }
+
+    static List<Store> all(Connection connection) throws SQLException {
+        return Sql.rows(connection, SELECT, StoreRows::store);
     }
 
     static String json(Map<String, String> values) {
@@ -51,7 +68,8 @@ final class StoreRows {
         return Map.copyOf(values);
     }
 
-    private static Store store(ResultSet row) throws SQLException {
+    /** Reads {@link #COLUMNS} from the first columns. */
+    static Store store(ResultSet row) throws SQLException {
         StoreAddress address = new StoreAddress(row.getObject(1, UUID.class),
                 StoreKind.parse(row.getString(2)).orElseThrow(), map(row.getString(3)));
         ByteStore.Usage usage = new ByteStore.Usage(Optional.ofNullable(row.getObject(8, Long.class)), row.getLong(9));

@@ -40,6 +40,9 @@ public final class Stores implements StoreSecrets {
     private static final String DRAIN = """
             UPDATE apidrive.store SET is_draining = true
              WHERE store = ? AND space IS NOT DISTINCT FROM ?::integer AND kind <> 'server' RETURNING name""";
+    private static final String DRAIN_ALL = """
+            UPDATE apidrive.store SET is_draining = true, space = NULL, name = 'store of a deleted space'
+             WHERE space = (SELECT space FROM apidrive.space WHERE name = ?)""";
     private static final String SECRETS = "SELECT secrets FROM apidrive.store WHERE store = ? AND secrets IS NOT NULL";
     private static final String SET_SECRETS = "UPDATE apidrive.store SET secrets = ? WHERE store = ?";
     private static final String REPLACE_SECRETS = """
@@ -143,6 +146,11 @@ public final class Stores implements StoreSecrets {
             Sql.run(connection, SET_SECRETS, encrypt(changed), store);
             return changed;
         });
+    }
+
+    /** Begins to remove the stores of a space, in the transaction that deletes the space. */
+    public static void removeAll(Connection connection, String space) throws SQLException {
+        Sql.run(connection, DRAIN_ALL, space);
     }
 
     /** Returns the number of a private space that the caller manages. Throws NOT_FOUND. */

@@ -18,7 +18,6 @@ import apidrive.manifest.TreeNode;
 import apidrive.manifest.TreeShape;
 import apidrive.object.BlockCompression;
 import apidrive.object.ContentEncoding;
-import apidrive.object.ContentKey;
 import apidrive.object.PartList;
 import apidrive.problem.ProblemException;
 import apidrive.wire.Chunk;
@@ -99,35 +98,35 @@ public final class ObjectReader {
      * Opens an object that {@link apidrive.object.write.ObjectWriter#writeEncrypted} stored. Throws like
      * {@link #open(StoredObject)}.
      */
-    public OpenObject open(StoredObject plain, ContentEncoding encoding) {
-        OpenObject stored = openDecrypted(plain.root(), encoding.key());
-        return stored.withDecoder(decoder(stored, encoding.layout(), plain.size()), plain);
+    public OpenObject open(StoredObject plain, ContentEncoding encoding, MovedObjects moved) {
+        return new OpenObject(plain, decode(plain.root(), encoding, plain.size(), moved), Optional.empty());
+    }
+
+    /** Opens the bytes of an encrypted object as they are stored. Throws like {@link #open(StoredObject)}. */
+    public StoredBytes openStored(Digest root, MovedObjects moved) {
+        return moved.open(root).orElseGet(() -> {
+            OpenObject stored = open(ChunkId.of(root), node -> Label.NONE);
+            if (!stored.object().root().equals(root)) {  // the id is only half of the hash
+                throw OBJECT_NOT_FOUND.because("the stored object differs from the requested one");
+            }
+            return stored.bytes();
+        });
     }
 
     /** Starts reading the range [{@code from}, {@code to}) of the joined parts. The caller must close the result. */
-    public OpenObject.RangeReader openRange(List<PartList.Part> parts, long from, long to) {
-        PartSequence sequence = new PartSequence(this, parts, from, to);
+    public OpenObject.RangeReader openRange(List<PartList.Part> parts, MovedObjects moved, long from, long to) {
+        PartSequence sequence = new PartSequence(part -> decode(part.root(), part.encoding(), part.size(), moved),
+                parts, from, to);
         return new OpenObject.RangeReader(sequence::await, sequence::closePart, sequence::next);
     }
 
-    OpenObject.Decoder open(PartList.Part part) {
-        return decoder(openDecrypted(part.root(), part.encoding().key()), part.encoding().layout(), part.size());
-    }
-
-    private OpenObject.Decoder decoder(OpenObject decrypted, ContentEncoding.Layout layout, long plainSize) {
-        return switch (layout) {
-            case PLAIN -> decrypted::openRange;
+    private OpenObject.Ranges decode(Digest root, ContentEncoding encoding, long plainSize, MovedObjects moved) {
+        StoredBytes decrypted = openStored(root, moved).decrypted(encoding.key());
+        return switch (encoding.layout()) {
+            case PLAIN -> decrypted.ranges();
             case COMPRESSED -> (from, to) -> BlockCompression.read(decrypted, plainSize, from, to);
-            case PART_LIST -> (from, to) -> openRange(PartList.read(decrypted), from, to);
+            case PART_LIST -> (from, to) -> openRange(PartList.read(decrypted), moved, from, to);
         };
-    }
-
-    private OpenObject openDecrypted(Digest root, ContentKey key) {
-        OpenObject stored = open(ChunkId.of(root), node -> Label.NONE);
-        if (!stored.object().root().equals(root)) {  // the id is only half of the hash
-            throw OBJECT_NOT_FOUND.because("the stored object differs from the requested one");
-        }
-        return stored.withKey(key, stored.object());
     }
 
     private OpenObject open(ChunkId id, Function<TreeNode, Label> label) {
@@ -140,7 +139,7 @@ public final class ObjectReader {
         StoredObject object = new StoredObject(chunk.digest(), root.bytes(), root.digests(), label.apply(root));
         ChunkSource source = TreeNode.isNode(chunk.data()) ? chunks
                 : ids -> ids.contains(id) ? Map.of(id, result) : chunks.retrieve(ids);  // the root chunk has all bytes
-        return new OpenObject(source, object, root, nodes, readAhead, executor);
+        return new OpenObject(object, new ChunkTree(source, root, nodes, readAhead, executor));
     }
 
     /**

@@ -6,20 +6,17 @@ import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import apidrive.manifest.StoredObject;
-import apidrive.manifest.TreeNode;
-import apidrive.manifest.TreeShape;
 import apidrive.manifest.TreeWalk;
 import apidrive.object.BlockStream;
 import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
 import apidrive.wire.Digest;
 
-/** An object whose root chunk has been read. Gives access to its metadata and bytes. */
+/** An object that was found. Gives access to its metadata and bytes. */
 public final class OpenObject {
     /** A range of the object's bytes that is being read. */
     public static final class RangeReader implements AutoCloseable {
@@ -27,7 +24,7 @@ public final class OpenObject {
         private final Runnable onClose;
         private final Supplier<byte[]> blocks;  // returns null after the last
 
-        RangeReader(Runnable onAwait, Runnable onClose, Supplier<byte[]> blocks) {
+        public RangeReader(Runnable onAwait, Runnable onClose, Supplier<byte[]> blocks) {
             this.onAwait = onAwait;
             this.onClose = onClose;
             this.blocks = blocks;
@@ -67,36 +64,25 @@ public final class OpenObject {
         }
     }
 
-    /** Reads ranges of the plain bytes of a private object. */
+    /** Reads ranges of bytes. */
     @FunctionalInterface
-    interface Decoder {
-        RangeReader read(long from, long to);
+    public interface Ranges {
+        /** Starts reading the range [{@code from}, {@code to}). The caller must close the result. */
+        RangeReader open(long from, long to);
     }
 
-    private final ChunkSource chunks;
     private final StoredObject object;
-    private final TreeNode root;
-    private final TreeWalk.Nodes nodes;
-    private final int readAhead;
-    private final Executor executor;
-    private final Supplier<Consumer<byte[]>> verifiers;  // one for each read of all bytes
-    private final Optional<Decoder> decoder;
+    private final Ranges ranges;
+    private final Optional<ChunkTree> tree;  // empty for a private file, which may have moved to other stores
 
-    OpenObject(ChunkSource chunks, StoredObject object, TreeNode root, TreeWalk.Nodes nodes, int readAhead,
-            Executor executor) {
-        this(chunks, object, root, nodes, readAhead, executor, () -> leaf -> { }, Optional.empty());
+    OpenObject(StoredObject object, ChunkTree tree) {
+        this(object, (from, to) -> tree.openRange(from, to, leaf -> { }), Optional.of(tree));
     }
 
-    private OpenObject(ChunkSource chunks, StoredObject object, TreeNode root, TreeWalk.Nodes nodes, int readAhead,
-            Executor executor, Supplier<Consumer<byte[]>> verifiers, Optional<Decoder> decoder) {
-        this.chunks = chunks;
+    OpenObject(StoredObject object, Ranges ranges, Optional<ChunkTree> tree) {
         this.object = object;
-        this.root = root;
-        this.nodes = nodes;
-        this.readAhead = readAhead;
-        this.executor = executor;
-        this.verifiers = verifiers;
-        this.decoder = decoder;
+        this.ranges = ranges;
+        this.tree = tree;
     }
 
     /**
@@ -104,30 +90,23 @@ public final class OpenObject {
      * gets DIGEST_MISMATCH instead of the last leaf; on a match, {@code onVerified} runs.
      */
     OpenObject withVerification(String hash, Runnable onVerified) {
-        return new OpenObject(chunks, object, root, nodes, readAhead, executor,
-                () -> new DigestVerifier(root.bytes(), hash, onVerified)::update, decoder);
-    }
-
-    /** Returns a decrypted view of this object. {@code plain} holds the plaintext's hashes and label. */
-    OpenObject withKey(ContentKey key, StoredObject plain) {
-        return withDecoder((from, to) -> readLeaves(from, to, Optional.of(key)), plain);
-    }
-
-    /** Returns a decoded view of this private object. {@code plain} holds the plaintext's size, hashes and label. */
-    OpenObject withDecoder(Decoder decoder, StoredObject plain) {
-        return new OpenObject(chunks, plain, root, nodes, readAhead, executor, verifiers, Optional.of(decoder));
+        return new OpenObject(object, (from, to) -> from == 0 && to == object.size()
+                ? tree().openRange(from, to, new DigestVerifier(object.size(), hash, onVerified)::update)
+                : openRange(from, to), tree);
     }
 
     /** Reads this encrypted object once, to compute the hashes of its plain bytes. */
     public OpenObject decryptAndHash(ContentKey key, Consumer<byte[]> observer) {
         ObjectHasher hash = new ObjectHasher();
-        try (RangeReader all = withKey(key, object).openRange(0, object.size())) {
+        StoredBytes plain = bytes().decrypted(key);
+        try (RangeReader all = plain.openRange(0, object.size())) {
             for (byte[] data = all.blocks.get(); data != null; data = all.blocks.get()) {
                 observer.accept(data);
                 hash.update(data);
             }
         }
-        return withKey(key, new StoredObject(object.root(), object.size(), hash.digests(), object.label()));
+        return new OpenObject(new StoredObject(object.root(), object.size(), hash.digests(), object.label()),
+                plain.ranges(), tree);
     }
 
     public StoredObject object() {
@@ -136,23 +115,11 @@ public final class OpenObject {
 
     /** Starts reading the range [{@code from}, {@code to}). The caller must close the result. */
     public RangeReader openRange(long from, long to) {
-        return decoder.map(used -> used.read(from, to)).orElseGet(() -> readLeaves(from, to, Optional.empty()));
+        return ranges.open(from, to);
     }
 
-    private RangeReader readLeaves(long from, long to, Optional<ContentKey> key) {
-        boolean isAll = from == 0 && to == root.bytes();
-        Consumer<byte[]> verifier = isAll ? verifiers.get() : leaf -> { };
-        ReadAhead leaves = new ReadAhead(chunks, leaves(from, to), readAhead, executor);
-        return new RangeReader(leaves::await, leaves::close, () -> {
-            ReadAhead.Fetched next = leaves.next();
-            if (next == null) {
-                return null;
-            }
-            verifier.accept(next.data());
-            long offset = next.leaf().offset();
-            byte[] plain = key.map(used -> used.decrypt(next.data(), offset)).orElse(next.data());
-            return slice(plain, offset, from, to);
-        });
+    StoredBytes bytes() {
+        return new StoredBytes(object.size(), ranges);
     }
 
     /** Returns the part of a block that is in a range. The block begins at {@code offset} in the object. */
@@ -164,12 +131,12 @@ public final class OpenObject {
 
     /** Returns all leaves in order. */
     public Iterator<TreeWalk.Leaf> leaves() {
-        return leaves(0, root.bytes());
+        return leaves(0, object.size());
     }
 
     /** Returns the leaves with the bytes from {@code from}, inclusive, to {@code to}, exclusive, in order. */
     public Iterator<TreeWalk.Leaf> leaves(long from, long to) {
-        return new TreeWalk(TreeShape.STANDARD, root, from, to, nodes);
+        return tree().leaves(from, to, node -> { });
     }
 
     /**
@@ -177,9 +144,10 @@ public final class OpenObject {
      * node between the root and the leaves when the walk reaches it.
      */
     public Iterator<TreeWalk.Leaf> leaves(long from, Consumer<Digest> onNode) {
-        return new TreeWalk(TreeShape.STANDARD, root, from, root.bytes(), digest -> {
-            onNode.accept(digest);
-            return nodes.chunk(digest);
-        });
+        return tree().leaves(from, object.size(), onNode);
+    }
+
+    private ChunkTree tree() {
+        return tree.orElseThrow(() -> new IllegalStateException("a private file has no leaves"));
     }
 }

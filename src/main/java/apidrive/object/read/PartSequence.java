@@ -2,20 +2,21 @@ package apidrive.object.read;
 
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Function;
 
 import apidrive.object.PartList;
 
 /** Reads a range of the bytes of several parts. Opens one part at a time, and only the parts in the range. */
 final class PartSequence {
-    private final ObjectReader reader;
+    private final Function<PartList.Part, OpenObject.Ranges> opener;
     private final Iterator<PartList.Part> parts;
     private final long from;
     private final long to;
     private long nextOffset;  // where the next part begins
     private OpenObject.RangeReader current;  // null while no part is open
 
-    PartSequence(ObjectReader reader, List<PartList.Part> parts, long from, long to) {
-        this.reader = reader;
+    PartSequence(Function<PartList.Part, OpenObject.Ranges> opener, List<PartList.Part> parts, long from, long to) {
+        this.opener = opener;
         this.parts = parts.iterator();
         this.from = from;
         this.to = to;
@@ -54,7 +55,7 @@ final class PartSequence {
             long first = Math.max(0, from - nextOffset);
             long end = Math.min(part.size(), to - nextOffset);
             if (first < end) {
-                current = reader.open(part).read(first, end);
+                current = opener.apply(part).open(first, end);
             }
             nextOffset += part.size();
         }

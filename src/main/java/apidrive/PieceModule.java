@@ -1,0 +1,76 @@
+package apidrive;
+
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+import apidrive.config.NodeConfig;
+import apidrive.drive.piece.MoveJob;
+import apidrive.drive.piece.PieceDeletionJob;
+import apidrive.drive.piece.PieceMover;
+import apidrive.drive.piece.PieceReader;
+import apidrive.drive.piece.PieceRepairJob;
+import apidrive.drive.piece.PieceScrubJob;
+import apidrive.drive.piece.PieceTables;
+import apidrive.drive.piece.RepairDelays;
+import apidrive.drive.piece.ServerListJob;
+import apidrive.drive.piece.StoreCheckJob;
+import apidrive.drive.piece.StripeReader;
+import apidrive.drive.piece.StripeWriter;
+import apidrive.job.Job;
+import apidrive.job.JobRunner;
+import apidrive.replication.replica.ClusterView;
+import apidrive.store.StoreConnector;
+
+/** The part of a node that moves contents to stores, reads them there, and repairs them. */
+final class PieceModule implements AutoCloseable {
+    /** Each download and each job has a fixed maximum of tasks, which limits the threads. */
+    private final ExecutorService transfers = Executors.newCachedThreadPool(task -> {
+        Thread thread = new Thread(task, "apidrive-piece");
+        thread.setDaemon(true);
+        return thread;
+    });
+    private final PieceReader reader;
+    private final PieceMover mover;
+    private final List<Job> jobs;
+
+    PieceModule(NodeContext context, StorageModules storage, StoreModule stores) {
+        NodeConfig.Directory directory = context.config().directory();
+        InstantSource clock = context.clock();
+        ClusterView network = storage.network().view();
+        StoreConnector connector = stores::open;
+        PieceTables tables = PieceTables.of(context.directoryDatabase(), directory.restoreWindow());
+        StripeReader stripes = new StripeReader(tables.pieces(), connector, clock);
+        StripeWriter writer = new StripeWriter(tables.deletions(), connector, transfers);
+        RepairDelays delays = new RepairDelays(context.config().network().healDelay(), directory.storeRepairDelay());
+        this.reader = new PieceReader(tables.sets(), tables.pieces(), stripes,
+                storage.local().service().blocks()::isBlocked, transfers);
+        this.mover = new PieceMover(tables, storage.objects().reader(), reader, stripes, writer, clock);
+        this.jobs = directory.node().isPresent() ? List.of() : List.of(
+                new ServerListJob(tables, stores::servers, network::isReachable),
+                new StoreCheckJob(tables.stores(), connector, delays, transfers),
+                new MoveJob(tables.policies(), mover),
+                new PieceRepairJob(tables, stripes, writer, delays),
+                new PieceScrubJob(tables, stripes, connector),
+                new PieceDeletionJob(tables, connector, network::isReplaced, transfers));
+    }
+
+    PieceReader reader() {
+        return reader;
+    }
+
+    PieceMover mover() {
+        return mover;
+    }
+
+    /** Starts the jobs, unless this node forwards requests for files to another. */
+    void start(JobRunner runner) {
+        jobs.forEach(runner::start);
+    }
+
+    @Override
+    public void close() {
+        transfers.shutdownNow();
+    }
+}

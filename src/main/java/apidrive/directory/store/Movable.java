@@ -1,0 +1,13 @@
+package apidrive.directory.store;
+
+import java.util.UUID;
+
+import apidrive.wire.Digest;
+
+/**
+ * The encrypted object of a private content, or of one part of it.
+ *
+ * @param pin that of its chunks; equal to {@code content} unless it is a part
+ */
+public record Movable(int space, UUID content, UUID pin, Digest root) {
+}

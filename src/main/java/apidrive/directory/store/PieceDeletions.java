@@ -1,0 +1,154 @@
+package apidrive.directory.store;
+
+import static apidrive.problem.Problem.STORE_UNAVAILABLE;
+
+import java.sql.Array;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.UUID;
+
+import apidrive.sql.Database;
+import apidrive.sql.Sql;
+
+/**
+ * The keys that are to be deleted in their stores. A key is deleted only if no piece refers to it, and from the start
+ * of its deletion no piece can get it. Neither rule depends on a clock. Thread-safe.
+ */
+public final class PieceDeletions {
+    /** After this time, a deletion that has begun but not succeeded is tried again. */
+    private static final Duration RETRY = Duration.ofMinutes(1);
+    private static final String SCHEDULE = """
+            INSERT INTO apidrive.piece_deletion (store, key, due_at) VALUES (?, ?, ?)
+                ON CONFLICT (store, key) DO UPDATE SET due_at = excluded.due_at""";
+    private static final String CANCEL =
+            "DELETE FROM apidrive.piece_deletion WHERE store = ? AND key = ? AND NOT is_started";
+    private static final String ADD_UNKNOWN = """
+            WITH listed AS (
+                SELECT store, key, EXISTS (SELECT FROM apidrive.piece
+                                            WHERE piece.store = given.store AND piece.key = given.key) AS is_known
+                  FROM (SELECT ?::uuid AS store, unnest(?::uuid[]) AS key) AS given),
+            added AS (
+                INSERT INTO apidrive.piece_deletion (store, key, due_at)
+                SELECT store, key, ? FROM listed WHERE NOT is_known ON CONFLICT DO NOTHING)
+            SELECT count(*) FROM listed WHERE is_known""";
+    private static final String STORES_WITH_DUE = """
+            SELECT %s FROM apidrive.store
+             WHERE failing_since IS NULL
+               AND (SELECT min(due_at) FROM apidrive.piece_deletion WHERE piece_deletion.store = store.store) <= ?
+             LIMIT ?""".formatted(StoreRows.COLUMNS);
+    private static final String EXPEDITE =
+            "UPDATE apidrive.piece_deletion SET due_at = ? WHERE store = ? AND due_at > ? AND NOT is_started";
+    private static final String START = """
+            UPDATE apidrive.piece_deletion SET is_started = true, due_at = ?
+             WHERE (store, key) IN (SELECT store, key FROM apidrive.piece_deletion WHERE store = ? AND due_at <= ?
+                                     ORDER BY due_at LIMIT ? FOR UPDATE SKIP LOCKED)
+            RETURNING key""";
+    /** A listing can take a key for unknown just before the transaction that records its piece commits. */
+    private static final String FORGET_USED = """
+            DELETE FROM apidrive.piece_deletion AS deletion
+             WHERE store = ? AND key = ANY (?)
+               AND EXISTS (SELECT FROM apidrive.piece WHERE piece.store = deletion.store AND piece.key = deletion.key)
+            RETURNING key""";
+    private static final String FINISH = "DELETE FROM apidrive.piece_deletion WHERE store = ? AND key = ?";
+    private static final String NEXT_RETIRED = """
+            SELECT %s FROM apidrive.piece_set WHERE state = 'retired' AND due_at <= ? AND moved_at IS NULL
+             ORDER BY due_at LIMIT 1 FOR UPDATE SKIP LOCKED""".formatted(PieceSet.COLUMNS);
+    private static final String DELETE_PIECES = """
+            WITH deleted AS (
+                DELETE FROM apidrive.piece
+                 WHERE (space, piece_set, stripe, number) IN (
+                       SELECT space, piece_set, stripe, number FROM apidrive.piece
+                        WHERE space = ? AND piece_set = ? ORDER BY stripe, number LIMIT ?)
+                RETURNING store, key)
+            INSERT INTO apidrive.piece_deletion (store, key, due_at)
+            SELECT store, key, ? FROM deleted WHERE store IS NOT NULL
+                ON CONFLICT (store, key) DO UPDATE SET due_at = excluded.due_at""";
+    private static final String DELETE_SET = """
+            DELETE FROM apidrive.piece_set AS retired WHERE space = ? AND piece_set = ?
+               AND NOT EXISTS (SELECT FROM apidrive.piece
+                                WHERE piece.space = retired.space AND piece.piece_set = retired.piece_set)""";
+    private static final String POSTPONE = """
+            WITH sets AS (UPDATE apidrive.piece_set SET due_at = ? WHERE state = 'retired' AND due_at < ?)
+            UPDATE apidrive.piece_deletion SET due_at = ? WHERE due_at < ?""";
+    private static final int PIECES_PER_TRANSACTION = 1_000;
+
+    private final Database database;
+
+    public PieceDeletions(Database database) {
+        this.database = database;
+    }
+
+    /** Schedules the deletion of keys, or changes its time. Recording a piece with such a key cancels it. */
+    public void schedule(Collection<Piece.Place> places, Instant at) {
+        database.inTransaction(connection -> {
+            schedule(connection, places, at);
+            return null;
+        });
+    }
+
+    /** Schedules the deletion of those listed keys that no piece refers to; returns the number of the others. */
+    public long scheduleUnknown(UUID store, List<UUID> keys, Instant at) {
+        return database.inTransactionByIndex(connection -> Sql.first(connection, ADD_UNKNOWN, row -> row.getLong(1),
+                store, connection.createArrayOf("uuid", keys.toArray()), at)).orElseThrow();
+    }
+
+    /** Schedules the deletion of some pieces of a retired set whose time has come; false if there is no such set. */
+    public boolean scheduleRetired(Instant now) {
+        return database.inTransactionByIndex(connection -> {
+            List<PieceSet> sets = Sql.rows(connection, NEXT_RETIRED, PieceSet::read, now);
+            for (PieceSet set : sets) {
+                Sql.run(connection, DELETE_PIECES, set.space(), set.id(), PIECES_PER_TRANSACTION, now);
+                Sql.run(connection, DELETE_SET, set.space(), set.id());
+            }
+            return !sets.isEmpty();
+        });
+    }
+
+    /** Postpones scheduled deletions, so that none is due before {@code until}. */
+    public void postpone(Instant until) {
+        database.autocommit(connection -> Sql.run(connection, POSTPONE, until, until, until, until));
+    }
+
+    /** Returns at most {@code limit} working stores that have keys to delete now. */
+    public List<Store> storesWithDue(Instant now, int limit) {
+        return database.autocommit(connection -> Sql.rows(connection, STORES_WITH_DUE, StoreRows::store, now, limit));
+    }
+
+    /** Makes the deletions of a store due now, unless they have begun. */
+    public void expedite(UUID store, Instant now) {
+        database.autocommit(connection -> Sql.run(connection, EXPEDITE, now, store, now));
+    }
+
+    /** Returns at most {@code limit} keys that are due; the caller may now delete them. */
+    public List<UUID> start(UUID store, int limit, Instant now) {
+        return database.inTransactionByIndex(connection -> {
+            List<UUID> keys = Sql.rows(connection, START, row -> row.getObject(1, UUID.class), now.plus(RETRY), store,
+                    now, limit);
+            Array started = connection.createArrayOf("uuid", keys.toArray());
+            keys.removeAll(Sql.rows(connection, FORGET_USED, row -> row.getObject(1, UUID.class), store, started));
+            return keys;
+        });
+    }
+
+    /** Records that a store has deleted a key. */
+    public void finish(UUID store, UUID key) {
+        database.autocommit(connection -> Sql.run(connection, FINISH, store, key));
+    }
+
+    static void schedule(Connection connection, Collection<Piece.Place> places, Instant at) throws SQLException {
+        for (Piece.Place place : places) {
+            Sql.run(connection, SCHEDULE, place.store().id(), place.key(), at);
+        }
+    }
+
+    /** Lets the transaction give a key to a piece. Throws STORE_UNAVAILABLE if the key's deletion has begun. */
+    static void cancel(Connection connection, Piece.Place place) throws SQLException {
+        if (Sql.run(connection, CANCEL, place.store().id(), place.key()) == 0) {
+            throw STORE_UNAVAILABLE.because("writing a piece took too long");
+        }
+    }
+}

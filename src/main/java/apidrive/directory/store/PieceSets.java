@@ -1,0 +1,189 @@
+package apidrive.directory.store;
+
+import static apidrive.problem.Problem.FILE_NOT_FOUND;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.chunk.postgres.PostgresReleases;
+import apidrive.sql.Database;
+import apidrive.sql.Sql;
+import apidrive.wire.Digest;
+
+/**
+ * The life of piece sets. A set is <em>writing</em> until all its pieces are stored, then <em>active</em>: it serves
+ * the reads of its object. It is <em>retired</em> when another set replaces it or its content is deleted, and its
+ * pieces are deleted after the restore window. Thread-safe.
+ */
+public final class PieceSets {
+    /** A writer that stores no stripe for this long has probably crashed, and another may take over. */
+    static final Duration CLAIM = Duration.ofMinutes(2);
+    /** Two intervals of the directory's dump. After that, a dump knows where the pieces are. */
+    private static final Duration MIN_CHUNK_RETENTION = Duration.ofHours(2);
+    private static final String CONTENT = """
+            SELECT space, root FROM apidrive.content WHERE content = ? AND aes_key IS NOT NULL""";
+    /** Keeps the content from being deleted, and lets only one transaction at a time change its sets. */
+    private static final String LOCK_CONTENT =
+            "SELECT FROM apidrive.content WHERE space = ? AND content = ? FOR NO KEY UPDATE";
+    private static final String RETIRE = "UPDATE apidrive.piece_set SET state = 'retired', due_at = ? WHERE ";
+    private static final String RETIRE_OTHER_LAYOUT = RETIRE + """
+            space = ? AND pin = ? AND state = 'writing'
+               AND (? OR NOT is_fixed AND (location, data_pieces, parity_pieces) <> (?, ?, ?))""";
+    private static final String RETIRE_ACTIVE = RETIRE + "space = ? AND pin = ? AND state = 'active'";
+    private static final String RETIRE_WRITING = RETIRE + "space = ? AND piece_set = ? AND state = 'writing'";
+    private static final String RETIRE_ABANDONED = RETIRE + "state = 'writing' AND due_at < ?";
+    private static final String RETIRE_CONTENTS = RETIRE + "content = ANY (?) AND state <> 'retired'";
+    private static final String CLAIM_SET = """
+            INSERT INTO apidrive.piece_set (space, piece_set, content, pin, root, location, data_pieces, parity_pieces,
+                                            is_fixed, state, due_at)
+            VALUES (?, gen_random_uuid(), ?, ?, ?, ?, ?, ?, ?, 'writing', ?)
+                ON CONFLICT (space, pin, state) WHERE state <> 'retired'
+                DO UPDATE SET due_at = excluded.due_at WHERE piece_set.due_at <= ?
+            RETURNING %s""".formatted(PieceSet.COLUMNS);
+    private static final String IS_FIXED =
+            "SELECT FROM apidrive.piece_set WHERE space = ? AND pin = ? AND state = 'active' AND is_fixed";
+    private static final String POSTPONE = """
+            UPDATE apidrive.piece_set SET due_at = ?, error = ?
+             WHERE space = ? AND piece_set = ? AND state = 'writing'""";
+    private static final String COMPLETE_STRIPES = """
+            SELECT count(*) FROM (
+                SELECT FROM apidrive.piece_set JOIN apidrive.piece USING (space, piece_set)
+                  LEFT JOIN apidrive.store USING (store)
+                 WHERE piece_set.space = ? AND piece_set = ? AND state = 'writing' GROUP BY stripe
+                HAVING NOT bool_or(key IS NOT NULL AND (is_damaged OR failing_since IS NOT NULL))) AS complete""";
+    private static final String ACTIVATE = """
+            UPDATE apidrive.piece_set SET state = 'active', size = ?, moved_at = ?, due_at = NULL, error = NULL
+             WHERE space = ? AND piece_set = ? AND state = 'writing'""";
+    private static final String ACTIVE = """
+            SELECT %s, size FROM apidrive.piece_set WHERE content = ? AND root = ? AND state = 'active' LIMIT 1"""
+            .formatted(PieceSet.COLUMNS);
+    private static final String MOVED = """
+            UPDATE apidrive.piece_set SET moved_at = NULL
+             WHERE (space, piece_set) IN (SELECT space, piece_set FROM apidrive.piece_set WHERE moved_at <= ?
+                                           LIMIT ? FOR UPDATE SKIP LOCKED)
+            RETURNING pin""";
+
+    /** A set that serves reads, and the number of its encrypted bytes. */
+    public record Active(PieceSet set, long size) {
+    }
+
+    private final Database database;
+    private final Duration restoreWindow;
+
+    public PieceSets(Database database, Duration restoreWindow) {
+        this.database = database;
+        this.restoreWindow = restoreWindow;
+    }
+
+    /** Returns the object of a private content. Throws FILE_NOT_FOUND. */
+    public Movable object(UUID content) {
+        return database.autocommit(connection -> Sql.first(connection, CONTENT,
+                row -> new Movable(row.getInt(1), content, content, Digest.ofBytes(row.getBytes(2))), content))
+                .orElseThrow(() -> FILE_NOT_FOUND.because("the file was deleted"));
+    }
+
+    /** Returns the set that serves the reads of this object of a content; empty if the object is in chunks. */
+    public Optional<Active> active(UUID content, Digest root) {
+        return database.autocommit(connection -> Sql.first(connection, ACTIVE,
+                row -> new Active(PieceSet.read(row), row.getLong(6)), content, root.bytes()));
+    }
+
+    /**
+     * Returns the set to write: a new one, or one that another writer left unfinished. Empty if the content is
+     * deleted, or another writer is at work.
+     *
+     * @param isFixed whether a client chose the layout; such a set overrides the policy and its writers
+     */
+    public Optional<PieceSet> claim(Movable object, Layout layout, boolean isFixed, Instant now) {
+        return database.inTransactionByIndex(connection -> {
+            if (!lock(connection, object) || !isFixed && isFixed(connection, object)) {
+                return Optional.empty();
+            }
+            String location = layout.location().text();
+            Sql.run(connection, RETIRE_OTHER_LAYOUT, now.plus(restoreWindow), object.space(), object.pin(), isFixed,
+                    location, layout.data(), layout.parity());
+            return Sql.first(connection, CLAIM_SET, PieceSet::read, object.space(), object.content(), object.pin(),
+                    object.root().bytes(), location, layout.data(), layout.parity(), isFixed, now.plus(CLAIM), now);
+        });
+    }
+
+    /** Keeps other writers from taking over an unfinished set. Adding a stripe does that too. */
+    public void extendClaim(PieceSet set, Instant now) {
+        database.autocommit(connection -> extendClaim(connection, set, now));
+    }
+
+    /** Records why writing failed. A writer may claim the set again at {@code retryAt}. */
+    public void postpone(PieceSet set, String error, Instant retryAt) {
+        database.autocommit(connection -> Sql.run(connection, POSTPONE, retryAt, error, set.space(), set.id()));
+    }
+
+    /** Gives up an unfinished set. */
+    public void abandon(PieceSet set, Instant now) {
+        database.autocommit(connection ->
+                Sql.run(connection, RETIRE_WRITING, now.plus(restoreWindow), set.space(), set.id()));
+    }
+
+    /** Gives up the unfinished sets that no writer has claimed since {@code before}. */
+    public void abandonIdle(Instant before, Instant now) {
+        database.autocommit(connection -> Sql.run(connection, RETIRE_ABANDONED, now.plus(restoreWindow), before));
+    }
+
+    /**
+     * Switches the reads of an object to a written set, and retires the set that served them. Returns false and
+     * changes nothing if the content is deleted, the set was given up, or one of its pieces is unavailable.
+     */
+    public boolean activate(Movable object, PieceSet set, long size, Instant now) {
+        return database.inTransactionByIndex(connection -> {
+            if (!lock(connection, object) || !extendClaim(connection, set, now)
+                    || completeStripes(connection, set) != set.stripes(size)) {
+                return false;
+            }
+            Sql.run(connection, RETIRE_ACTIVE, now.plus(restoreWindow), object.space(), object.pin());
+            return Sql.run(connection, ACTIVATE, size, now, set.space(), set.id()) == 1;
+        });
+    }
+
+    /**
+     * Schedules the release of the chunks of at most {@code limit} moved objects; returns how many. This is a step of
+     * its own, because a node that is short of slots carries out scheduled releases at once.
+     */
+    public int releaseChunks(Instant now, int limit) {
+        Duration retention = restoreWindow.compareTo(MIN_CHUNK_RETENTION) < 0 ? restoreWindow : MIN_CHUNK_RETENTION;
+        return database.inTransactionByIndex(connection -> {
+            List<UUID> pins = Sql.rows(connection, MOVED, row -> row.getObject(1, UUID.class), now.minus(retention),
+                    limit);
+            PostgresReleases.schedule(connection, pins, now.plus(restoreWindow).minus(retention));
+            return pins.size();
+        });
+    }
+
+    /** Retires the sets of deleted contents, in the transaction that has deleted them. */
+    public static void retire(Connection connection, Collection<UUID> contents, Instant deleteAt) throws SQLException {
+        if (!contents.isEmpty()) {
+            Sql.run(connection, RETIRE_CONTENTS, deleteAt, connection.createArrayOf("uuid", contents.toArray()));
+        }
+    }
+
+    /** Locks an unfinished set until the transaction ends; returns false if it is no longer unfinished. */
+    static boolean extendClaim(Connection connection, PieceSet set, Instant now) throws SQLException {
+        return Sql.run(connection, POSTPONE, now.plus(CLAIM), null, set.space(), set.id()) == 1;
+    }
+
+    private static boolean lock(Connection connection, Movable object) throws SQLException {
+        return Sql.first(connection, LOCK_CONTENT, row -> true, object.space(), object.content()).isPresent();
+    }
+
+    private static boolean isFixed(Connection connection, Movable object) throws SQLException {
+        return Sql.first(connection, IS_FIXED, row -> true, object.space(), object.pin()).isPresent();
+    }
+
+    private static long completeStripes(Connection connection, PieceSet set) throws SQLException {
+        return Sql.first(connection, COMPLETE_STRIPES, row -> row.getLong(1), set.space(), set.id()).orElseThrow();
+    }
+}

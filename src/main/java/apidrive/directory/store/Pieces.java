@@ -1,0 +1,181 @@
+package apidrive.directory.store;
+
+import static apidrive.problem.Problem.STORE_UNAVAILABLE;
+
+import java.sql.Array;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+import apidrive.sql.Database;
+import apidrive.sql.Sql;
+import apidrive.wire.Digest;
+
+/** The rows of {@code piece}: where each piece is, and whether it is intact. Thread-safe. */
+public final class Pieces {
+    private static final String SELECT = """
+            SELECT %s, number, size, sha256, key, is_damaged
+              FROM apidrive.piece LEFT JOIN apidrive.store USING (store)""".formatted(StoreRows.COLUMNS);
+    private static final int FIRST = StoreRows.COLUMN_COUNT + 1;
+    private static final String STRIPE =
+            SELECT + " WHERE piece.space = ? AND piece_set = ? AND stripe = ? ORDER BY number";
+    private static final String UNVERIFIED =
+            SELECT + " WHERE store = ? AND verified_at < ? ORDER BY verified_at LIMIT 1";
+    private static final String STORES_WITH_UNVERIFIED = """
+            SELECT store FROM apidrive.store
+             WHERE (SELECT min(verified_at) FROM apidrive.piece WHERE piece.store = store.store) < ?""";
+    private static final String INSERT = """
+            INSERT INTO apidrive.piece (space, piece_set, stripe, number, size, sha256, store, key, is_damaged,
+                                        verified_at)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING""";
+    private static final String REPLACE = """
+            UPDATE apidrive.piece SET store = ?, key = ?, is_damaged = false, verified_at = ?
+             WHERE space = ? AND piece_set = ? AND stripe = ? AND number = ?""";
+    private static final String MARK =
+            "UPDATE apidrive.piece SET is_damaged = ?, verified_at = ? WHERE store = ? AND key = ?";
+    private static final String TO_REPAIR = """
+            SELECT %s, stripe FROM apidrive.piece_set JOIN (
+                (SELECT space, piece_set, stripe FROM apidrive.piece
+                  WHERE is_damaged AND (space, piece_set, stripe) > (?, ?, ?) ORDER BY 1, 2, 3 LIMIT ?)
+                 UNION
+                (SELECT space, piece_set, stripe FROM apidrive.piece
+                  WHERE EXISTS (SELECT FROM apidrive.piece WHERE store = ANY (?))
+                    AND store = ANY (?) AND (space, piece_set, stripe) > (?, ?, ?) ORDER BY 1, 2, 3 LIMIT ?)
+                 ORDER BY 1, 2, 3 LIMIT ?) AS found USING (space, piece_set)
+             ORDER BY space, piece_set, stripe""".formatted(PieceSet.COLUMNS);
+    private static final String COUNT_INTACT =
+            "SELECT count(*) FROM apidrive.piece WHERE store = ? AND verified_at < ? AND NOT is_damaged";
+    private static final String EXPIRE = """
+            UPDATE apidrive.piece SET verified_at = 'epoch'
+             WHERE (store, key) IN (SELECT store, key FROM apidrive.piece
+                                     WHERE store = ? AND verified_at > 'epoch' AND verified_at <= ? LIMIT ?)""";
+    private static final int EXPIRE_BATCH = 10_000;  // rows per transaction
+
+    /** Identifies a stripe. */
+    public record StripeId(PieceSet set, int number) {
+        /** Sorts before all stripes. */
+        public static final StripeId LOWEST = new StripeId(new PieceSet(0, new UUID(0, 0),
+                StoragePolicy.DEFAULT.layout()), 0);
+    }
+
+    private final Database database;
+    private final Duration restoreWindow;
+
+    public Pieces(Database database, Duration restoreWindow) {
+        this.database = database;
+        this.restoreWindow = restoreWindow;
+    }
+
+    /** Returns a stripe; empty if it is not written yet, or is deleted. */
+    public Optional<Stripe> stripe(PieceSet set, int number) {
+        List<Piece> pieces = database.autocommit(connection ->
+                Sql.rows(connection, STRIPE, Pieces::piece, set.space(), set.id(), number));
+        return pieces.size() == set.layout().pieces() ? Optional.of(new Stripe(set, number, pieces))
+                : Optional.empty();
+    }
+
+    /** Records a written stripe. Throws STORE_UNAVAILABLE if the set was given up, or another writer was faster. */
+    public void add(Stripe stripe, Instant now) {
+        PieceSet set = stripe.set();
+        database.inTransactionByIndex(connection -> {
+            if (!PieceSets.extendClaim(connection, set, now)) {
+                throw STORE_UNAVAILABLE.because("the file was deleted, or the storage policy has changed");
+            }
+            for (Piece piece : stripe.pieces()) {
+                Optional<Piece.Place> place = piece.place();
+                if (Sql.run(connection, INSERT, set.space(), set.id(), stripe.number(), piece.number(), piece.size(),
+                        piece.sha256().bytes(), place.map(one -> one.store().id()).orElse(null),
+                        place.map(Piece.Place::key).orElse(null), piece.isDamaged(), now) == 0) {
+                    throw STORE_UNAVAILABLE.because("another server is moving this file");
+                }
+                if (place.isPresent()) {
+                    PieceDeletions.cancel(connection, place.get());
+                }
+            }
+            return null;
+        });
+    }
+
+    /**
+     * Gives pieces of a stripe their new places, and schedules the deletion of the old ones. Changes nothing if
+     * another repair or a deletion has changed the stripe meanwhile.
+     */
+    public void replace(Stripe stripe, List<Piece> written, Instant now) {
+        PieceSet set = stripe.set();
+        database.inTransactionByIndex(connection -> {
+            List<Piece> current = Sql.rows(connection, STRIPE + " FOR UPDATE OF piece", Pieces::piece, set.space(),
+                    set.id(), stripe.number());
+            if (!keys(current).equals(keys(stripe.pieces()))) {
+                return null;
+            }
+            for (Piece piece : written) {
+                Piece.Place place = piece.place().orElseThrow();
+                PieceDeletions.cancel(connection, place);
+                Sql.run(connection, REPLACE, place.store().id(), place.key(), now, set.space(), set.id(),
+                        stripe.number(), piece.number());
+                PieceDeletions.schedule(connection, current.get(piece.number()).place().stream().toList(),
+                        now.plus(restoreWindow));
+            }
+            return null;
+        });
+    }
+
+    /** Records the result of comparing a piece with its hash. */
+    public void markVerified(Piece.Place place, boolean isIntact, Instant now) {
+        database.autocommit(connection -> Sql.run(connection, MARK, !isIntact, now, place.store().id(), place.key()));
+    }
+
+    /** Returns the stores that have a piece that was last verified before this time. */
+    public Set<UUID> storesWithUnverified(Instant before) {
+        return Set.copyOf(database.autocommit(connection ->
+                Sql.rows(connection, STORES_WITH_UNVERIFIED, row -> row.getObject(1, UUID.class), before)));
+    }
+
+    /** Returns the piece of a store that has waited longest for verification, if it has waited since before then. */
+    public Optional<Piece> unverified(UUID store, Instant before) {
+        return database.autocommit(connection -> Sql.first(connection, UNVERIFIED, Pieces::piece, store, before));
+    }
+
+    /** Makes all pieces of a store due for verification. */
+    public void verifySoon(UUID store, Instant now) {
+        int changed;
+        do {
+            changed = database.autocommit(connection -> Sql.run(connection, EXPIRE, store, now, EXPIRE_BATCH));
+        } while (changed == EXPIRE_BATCH);
+    }
+
+    /** Counts the intact pieces that a store has had since {@code since}, or longer. */
+    public long countIntact(UUID store, Instant since) {
+        return database.autocommit(connection ->
+                Sql.first(connection, COUNT_INTACT, row -> row.getLong(1), store, since)).orElseThrow();
+    }
+
+    /** Returns the next stripes that have a damaged piece, or a piece in one of these stores, in order. */
+    public List<StripeId> toRepair(Collection<UUID> stores, StripeId after, int limit) {
+        int space = after.set().space();
+        UUID set = after.set().id();
+        return database.inTransactionByIndex(connection -> {
+            Array ids = connection.createArrayOf("uuid", stores.toArray());
+            return Sql.rows(connection, TO_REPAIR, row -> new StripeId(PieceSet.read(row), row.getInt(6)),
+                    space, set, after.number(), limit, ids, ids, space, set, after.number(), limit, limit);
+        });
+    }
+
+    private static List<Optional<UUID>> keys(List<Piece> pieces) {
+        return pieces.stream().map(piece -> piece.place().map(Piece.Place::key)).toList();
+    }
+
+    private static Piece piece(ResultSet row) throws SQLException {
+        UUID key = row.getObject(FIRST + 3, UUID.class);
+        Optional<Piece.Place> place = key == null || row.getObject(1) == null ? Optional.empty()
+                : Optional.of(new Piece.Place(StoreRows.store(row), key));
+        return new Piece(row.getInt(FIRST), row.getInt(FIRST + 1), Digest.ofBytes(row.getBytes(FIRST + 2)), place,
+                row.getBoolean(FIRST + 4));
+    }
+}

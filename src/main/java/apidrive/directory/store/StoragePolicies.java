@@ -1,0 +1,118 @@
+package apidrive.directory.store;
+
+import static apidrive.problem.Problem.TOO_FEW_STORES;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.directory.right.Caller;
+import apidrive.sql.Database;
+import apidrive.sql.Instants;
+import apidrive.sql.Sql;
+import apidrive.wire.Digest;
+
+/** The storage policies of spaces, and the contents that do not follow them yet. Thread-safe. */
+public final class StoragePolicies {
+    private static final String SELECT = """
+            SELECT space, location, data_pieces, parity_pieces, min_bytes, min_age_seconds
+              FROM apidrive.storage_policy""";
+    private static final String SET = """
+            INSERT INTO apidrive.storage_policy
+                   (space, location, data_pieces, parity_pieces, min_bytes, min_age_seconds)
+            VALUES (?, ?, ?, ?, ?, ?)
+                ON CONFLICT (space) DO UPDATE
+               SET location = excluded.location, data_pieces = excluded.data_pieces,
+                   parity_pieces = excluded.parity_pieces, min_bytes = excluded.min_bytes,
+                   min_age_seconds = excluded.min_age_seconds""";
+    /** A content that was uploaded in parts is only a short list, so its size counts as 1. */
+    private static final String PAGE = """
+            WITH page AS (
+                (SELECT space, content, content AS pin, root,
+                        CASE WHEN multipart_tag IS NULL THEN size ELSE 1 END AS size, stored_at
+                   FROM apidrive.content WHERE space = ? AND content > ? ORDER BY content LIMIT ?)
+                 UNION ALL
+                (SELECT space, content, pin, root, size, stored_at FROM apidrive.part
+                  WHERE space = ? AND pin > ? AND content IS NOT NULL ORDER BY pin LIMIT ?)
+                 ORDER BY pin LIMIT ?)
+            SELECT page.content, page.pin, page.root, page.size, stored_at, is_fixed,
+                   location, data_pieces, parity_pieces
+              FROM page LEFT JOIN apidrive.piece_set
+                ON piece_set.space = page.space AND piece_set.pin = page.pin AND state = 'active'
+             ORDER BY page.pin""";
+
+    /** The policy of the space with this number. */
+    public record OfSpace(int space, StoragePolicy policy) {
+    }
+
+    /** An object, and the layout that it should move to; empty if it should stay as it is. */
+    public record Candidate(Movable object, Optional<Layout> target) {
+    }
+
+    private final Database database;
+
+    public StoragePolicies(Database database) {
+        this.database = database;
+    }
+
+    /** Returns the policy of a space. Throws NOT_FOUND unless the caller manages the space. */
+    public StoragePolicy get(String space, Caller caller) {
+        return database.autocommit(connection -> Sql.first(connection, SELECT + " WHERE space = ?",
+                StoragePolicies::read, Stores.ownSpace(connection, space, caller)))
+                .map(OfSpace::policy).orElse(StoragePolicy.DEFAULT);
+    }
+
+    /**
+     * Sets the policy of a space; a job then moves its contents. Throws NOT_FOUND unless the caller manages the space,
+     * and TOO_FEW_STORES.
+     */
+    public void set(String space, StoragePolicy policy, Caller caller) {
+        Layout layout = policy.layout();
+        database.inTransaction(connection -> {
+            int number = Stores.ownSpace(connection, space, caller);
+            int stores = StoreRows.usableBy(connection, number, layout.location()).size();
+            if (stores < layout.requiredPieces(stores)) {
+                throw TOO_FEW_STORES.because("this policy needs " + layout.requiredPieces(stores) + " "
+                        + layout.location().description() + ", but the space can use only " + stores);
+            }
+            Sql.run(connection, SET, number, layout.location().text(), layout.data(), layout.parity(),
+                    policy.minBytes(), policy.minAge().toSeconds());
+            Stores.audit(connection, caller, "set-storage-policy",
+                    space + " " + layout.location().text() + " " + layout.data() + "+" + layout.parity());
+            return null;
+        });
+    }
+
+    /** Returns the policy of the first space with this or a higher number; empty if there is none. */
+    public Optional<OfSpace> from(int space) {
+        return database.autocommit(connection ->
+                Sql.first(connection, SELECT + " WHERE space >= ? ORDER BY space LIMIT 1", StoragePolicies::read,
+                        space));
+    }
+
+    /** Returns at most {@code limit} objects of the space with a pin above {@code after}, in the order of pins. */
+    public List<Candidate> candidates(OfSpace space, UUID after, int limit, Instant now) {
+        return database.inTransactionByIndex(connection -> Sql.rows(connection, PAGE,
+                row -> candidate(row, space, now), space.space(), after, limit, space.space(), after, limit, limit));
+    }
+
+    private static Candidate candidate(ResultSet row, OfSpace space, Instant now) throws SQLException {
+        Movable object = new Movable(space.space(), row.getObject(1, UUID.class), row.getObject(2, UUID.class),
+                Digest.ofBytes(row.getBytes(3)));
+        if (row.getBoolean(6)) {
+            return new Candidate(object, Optional.empty());
+        }
+        Optional<Layout> current = row.getString(7) == null ? Optional.empty() : Optional.of(PieceSet.layout(row, 7));
+        return new Candidate(object,
+                space.policy().target(row.getLong(4), Duration.between(Instants.instant(row, 5), now), current));
+    }
+
+    private static OfSpace read(ResultSet row) throws SQLException {
+        return new OfSpace(row.getInt(1),
+                new StoragePolicy(PieceSet.layout(row, 2), row.getLong(5), Duration.ofSeconds(row.getLong(6))));
+    }
+}

@@ -1,0 +1,84 @@
+package apidrive.directory.store;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.directory.right.Caller;
+import apidrive.sql.Database;
+import apidrive.sql.Sql;
+
+/**
+ * Where the contents of a space are now, and whether they are safe.
+ *
+ * @param stores      the space's own stores, the shared ones and the servers
+ * @param chunkBytes  the size of the contents that are in the chunks of the network
+ * @param movedBytes  the size of the contents that are in stores
+ * @param waitingBytes the size of the contents that the policy will move, now or when they are old enough
+ * @param degraded    the number of stripes that lack a piece, but can be read
+ * @param unreadable  the number of stripes that cannot be read until a store is back
+ * @param error       why a move failed last; empty if none is failing
+ */
+public record StorageReport(List<Share> stores, long chunkBytes, long movedBytes, long waitingBytes, long degraded,
+        long unreadable, Optional<String> error) {
+    private static final String SHARES = """
+            SELECT store, count(*), sum(size) FROM apidrive.piece WHERE space = ? AND store IS NOT NULL
+             GROUP BY store""";
+    /** The condition for waiting contents is that of {@link StoragePolicy#target}. */
+    private static final String BYTES = """
+            WITH object AS (
+                SELECT space, content AS pin, size FROM apidrive.content WHERE space = ? AND multipart_tag IS NULL
+                 UNION ALL SELECT space, pin, size FROM apidrive.part WHERE space = ? AND content IS NOT NULL),
+            target AS (
+                SELECT object.*, location, CASE WHEN size < min_bytes THEN 1 ELSE data_pieces END AS data_pieces,
+                       parity_pieces
+                  FROM object LEFT JOIN apidrive.storage_policy USING (space))
+            SELECT sum(target.size) FILTER (WHERE state IS NULL), sum(target.size) FILTER (WHERE state IS NOT NULL),
+                   sum(target.size) FILTER (WHERE CASE
+                       WHEN state IS NULL THEN (target.location, target.data_pieces) <> ('servers', 1)
+                       ELSE NOT is_fixed AND (target.location, target.data_pieces, target.parity_pieces)
+                                          <> (moved.location, moved.data_pieces, moved.parity_pieces) END)
+              FROM target LEFT JOIN apidrive.piece_set AS moved
+                ON moved.space = target.space AND moved.pin = target.pin AND state = 'active'""";
+    private static final String STRIPES = """
+            SELECT count(*) FILTER (WHERE lacking <= parity_pieces), count(*) FILTER (WHERE lacking > parity_pieces)
+              FROM (SELECT parity_pieces, count(*) AS lacking
+                      FROM apidrive.piece JOIN apidrive.piece_set USING (space, piece_set)
+                     WHERE space = ? AND state = 'active'
+                       AND (is_damaged OR store IN (SELECT store FROM apidrive.store WHERE failing_since IS NOT NULL))
+                     GROUP BY piece_set, parity_pieces, stripe) AS stripes""";
+    private static final String ERROR = """
+            SELECT error FROM apidrive.piece_set WHERE space = ? AND state = 'writing' AND error IS NOT NULL
+             ORDER BY due_at DESC LIMIT 1""";
+
+    /** A store, and the number and size of the space's pieces in it. */
+    public record Share(Store store, long pieces, long bytes) {
+    }
+
+    /** Scans the rows of a space. Throws NOT_FOUND unless the caller manages it. */
+    public static StorageReport of(Database database, String name, Caller caller) {
+        return database.autocommit(connection -> {
+            int space = Stores.ownSpace(connection, name, caller);
+            long[] bytes = Sql.first(connection, BYTES,
+                    row -> new long[] {row.getLong(1), row.getLong(2), row.getLong(3)}, space, space).orElseThrow();
+            long[] stripes = Sql.first(connection, STRIPES, row -> new long[] {row.getLong(1), row.getLong(2)}, space)
+                    .orElseThrow();
+            return new StorageReport(shares(connection, space), bytes[0], bytes[1], bytes[2], stripes[0], stripes[1],
+                    Sql.first(connection, ERROR, row -> row.getString(1), space));
+        });
+    }
+
+    private static List<Share> shares(Connection connection, int space) throws SQLException {
+        Map<UUID, long[]> counts = new HashMap<>();
+        Sql.each(connection, SHARES,
+                row -> counts.put(row.getObject(1, UUID.class), new long[] {row.getLong(2), row.getLong(3)}), space);
+        return StoreRows.visibleTo(connection, space).stream().map(store -> {
+            long[] count = counts.getOrDefault(store.id(), new long[2]);
+            return new Share(store, count[0], count[1]);
+        }).toList();
+    }
+}

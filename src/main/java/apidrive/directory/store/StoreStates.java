@@ -1,0 +1,62 @@
+package apidrive.directory.store;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+
+import apidrive.sql.Database;
+import apidrive.sql.Sql;
+import apidrive.store.ByteStore;
+
+/** The stores of all spaces, as the background jobs read and update them. Thread-safe. */
+public final class StoreStates {
+    private static final int MAX_ERROR_LENGTH = 500;
+    private static final String SAVE_SERVER = """
+            INSERT INTO apidrive.store (store, name, kind, zone, is_draining) VALUES (?, ?, 'server', ?, ?)
+                ON CONFLICT (store) DO UPDATE
+               SET name = excluded.name, zone = excluded.zone, is_draining = excluded.is_draining
+             WHERE store.kind = 'server'""";
+    private static final String HEALTHY = """
+            UPDATE apidrive.store SET capacity = ?, used = ?, failing_since = NULL, error = NULL WHERE store = ?""";
+    private static final String FAILING = """
+            UPDATE apidrive.store SET failing_since = least(failing_since, ?), error = left(?, ?) WHERE store = ?""";
+    private static final String DELETE_EMPTY = """
+            DELETE FROM apidrive.store WHERE store = ?
+               AND NOT EXISTS (SELECT FROM apidrive.piece WHERE piece.store = store.store)
+               AND (? OR NOT EXISTS (SELECT FROM apidrive.piece_deletion
+                                      WHERE piece_deletion.store = store.store))""";
+
+    private final Database database;
+
+    public StoreStates(Database database) {
+        this.database = database;
+    }
+
+    public List<Store> all() {
+        return database.autocommit(StoreRows::all);
+    }
+
+    /** Returns the stores in this location that a space may use: its own and the shared ones, unless draining. */
+    public List<Store> usableBy(int space, Location location) {
+        return database.autocommit(connection -> StoreRows.usableBy(connection, space, location));
+    }
+
+    /** Adds or updates the row of a server. */
+    public void saveServer(UUID id, String url, String zone, boolean isDraining) {
+        database.autocommit(connection -> Sql.run(connection, SAVE_SERVER, id, url, zone, isDraining));
+    }
+
+    public void markHealthy(UUID store, ByteStore.Usage usage) {
+        database.autocommit(connection -> Sql.run(connection, HEALTHY,
+                usage.capacity().map(bytes -> Math.max(0, bytes)).orElse(null), Math.max(0, usage.used()), store));
+    }
+
+    public void markFailing(UUID store, String error, Instant now) {
+        database.autocommit(connection -> Sql.run(connection, FAILING, now, error, MAX_ERROR_LENGTH, store));
+    }
+
+    /** Deletes the row of a store without pieces. Its scheduled deletions must be done, unless it is lost. */
+    public void deleteIfEmpty(UUID store, boolean isLost) {
+        database.autocommit(connection -> Sql.run(connection, DELETE_EMPTY, store, isLost));
+    }
+}

@@ -1,0 +1,80 @@
+package apidrive.drive.piece;
+
+import static apidrive.problem.Problem.STORE_UNAVAILABLE;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+import apidrive.store.ByteStore;
+
+/** A real store that a test can switch off, damage, or make lie. */
+final class FaultyStore implements ByteStore {
+    final UUID id;
+    volatile boolean isOff;
+    /** Confirms puts without storing anything. */
+    volatile boolean isLying;
+    volatile Runnable afterPut = () -> { };
+    private final ByteStore real;
+
+    FaultyStore(UUID id, ByteStore real) {
+        this.id = id;
+        this.real = real;
+    }
+
+    List<UUID> keys() {
+        List<UUID> keys = new ArrayList<>();
+        real.list(keys::addAll);
+        return keys;
+    }
+
+    void loseAll() {
+        keys().forEach(real::delete);
+    }
+
+    void damageAll() {
+        for (UUID key : keys()) {
+            byte[] bytes = real.get(key).orElseThrow();
+            bytes[bytes.length / 2]++;
+            real.delete(key);
+            real.put(key, bytes);
+        }
+    }
+
+    @Override
+    public void put(UUID key, byte[] data) {
+        if (!isLying) {
+            reach().put(key, data);
+        }
+        afterPut.run();
+    }
+
+    @Override
+    public Optional<byte[]> get(UUID key) {
+        return reach().get(key);
+    }
+
+    @Override
+    public void delete(UUID key) {
+        reach().delete(key);
+    }
+
+    @Override
+    public boolean list(Consumer<List<UUID>> pages) {
+        return reach().list(pages);
+    }
+
+    @Override
+    public Usage usage() {
+        return reach().usage();
+    }
+
+    private ByteStore reach() {
+        if (isOff) {
+            throw STORE_UNAVAILABLE.because("switched off");
+        }
+        return real;
+    }
+}
