@@ -19,14 +19,21 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 
+import apidrive.access.ClientAddresses;
+import apidrive.api.connection.SlowClientFilter;
 import apidrive.api.http.RequestMetrics;
+import apidrive.config.NodeConfig;
+import apidrive.config.Settings;
 import apidrive.peer.member.NodeKey;
 import apidrive.peer.member.RejectionCounts;
 import apidrive.peer.member.RejectionReason;
@@ -39,8 +46,14 @@ import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
 import apidrive.wire.NodeId;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import jakarta.servlet.DispatcherType;
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
 import org.eclipse.jetty.ee10.servlet.ServletContextHandler;
-import org.eclipse.jetty.ee10.servlet.ServletHolder;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.junit.jupiter.api.AfterEach;
@@ -73,6 +86,32 @@ class PeerServletTest {
         }
     }
 
+    /**
+     * Runs the servlet as a node does: behind the filter that reads the body of a refused call. Without it, Jetty
+     * closes the connection while the client is still sending, and the client may miss the refusal.
+     */
+    private record BehindNodeFilter(PeerServlet servlet, SlowClientFilter filter) implements Filter {
+        BehindNodeFilter(PeerServlet servlet) {
+            this(servlet, new SlowClientFilter(NodeConfig.of(Settings.of(new Properties(), Map.of())),
+                    new ClientAddresses(List.of())));
+        }
+
+        @Override
+        public void doFilter(ServletRequest request, ServletResponse response, FilterChain unknownRoute)
+                throws IOException, ServletException {
+            if (servlet.paths().contains(((HttpServletRequest) request).getServletPath())) {
+                filter.doFilter(request, response, servlet::service);
+            } else {
+                unknownRoute.doFilter(request, response);
+            }
+        }
+
+        @Override
+        public void destroy() {
+            filter.destroy();
+        }
+    }
+
     private final RejectionCounts rejections = new RejectionCounts();
     private final List<PeerClient> clients = new ArrayList<>();
     private Server server;
@@ -96,8 +135,8 @@ class PeerServletTest {
         server.addConnector(connector);
         ServletContextHandler context = new ServletContextHandler();
         context.setContextPath("/drive");
-        ServletHolder registration = new ServletHolder(servlet);
-        servlet.paths().forEach(path -> context.addServlet(registration, path));
+        context.addFilter(new BehindNodeFilter(servlet), "/api/peer/*", EnumSet.of(DispatcherType.REQUEST))
+                .setAsyncSupported(true);
         server.setHandler(context);
         server.start();
         peer = URI.create("http://127.0.0.1:" + connector.getLocalPort() + "/drive");
