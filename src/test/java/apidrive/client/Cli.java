@@ -41,7 +41,7 @@ public final class Cli {
     }
 
     /** Runs a command in a separate process, which a test can kill. */
-    static Process process(Path log, Object... arguments) throws Exception {
+    public static Process process(Path log, Object... arguments) throws Exception {
         List<String> command =
                 new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx128m", "-cp", System.getProperty("java.class.path"), Cli.class.getName()));
