@@ -51,7 +51,7 @@ public final class MemberResource {
         if (!identity.isAdministrator()) {
             identity.requireAccount();
         }
-        Fields fields = new Fields(body).only("Name", "Space", "Shared", "Zone", "Client");
+        Fields fields = new Fields(body).only("Name", "Space", "IsShared", "Zone", "Client");
         MemberClient client = MemberClient.parse(fields.text("Client").orElse(MemberClient.APIDRIVE.text()))
                 .orElseThrow(() -> MALFORMED.because("Client must be apidrive or cloudstrype"));
         UUID guid = UUID.randomUUID();  // 122 bits from SecureRandom
@@ -67,7 +67,7 @@ public final class MemberResource {
     }
 
     private static Optional<String> space(Fields fields, Identity identity) {
-        if (!fields.flag("Shared").orElse(false)) {
+        if (!fields.flag("IsShared").orElse(false)) {
             return Optional.of(fields.text("Space").orElse(identity.name()));
         }
         if (fields.text("Space").isPresent()) {

@@ -72,7 +72,7 @@ final class Registration {
         String token = tokenFile != null ? TokenFile.read(tokenFile) : Login.at(server).map(Login::token)
                 .orElseThrow(() -> usage("run apidrive login " + server + " first, or use --token-file"));
         Document answer = new NodeQuery(server, token).send("POST", server.api("storage/members"), new Document()
-                .with("Name", name).with("Space", space).with("Shared", isShared).with("Zone", zone));
+                .with("Name", name).with("Space", space).with("IsShared", isShared).with("Zone", zone));
         MemberIdentity identity = MemberIdentity.parse(answer, Optional.of(server), "the answer of " + server);
         out.println("registered as '" + name + "' at " + server);
         return identity;

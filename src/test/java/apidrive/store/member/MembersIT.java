@@ -30,6 +30,7 @@ import apidrive.api.object.Web;
 import apidrive.client.Cli;
 import apidrive.wire.Document;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 class MembersIT {
     private static final String ROUTE = "/api/drive/storage/members";
+    private static final String CONFIG = "XDG_CONFIG_HOME";
     private static final int PLAIN_PORT = Ports.next();
     private static final int TLS_PORT = Ports.next();
     private static final String TLS_URL = "ssl://127.0.0.1:" + TLS_PORT;
@@ -69,6 +71,11 @@ class MembersIT {
     @AfterAll
     static void stop() {
         node.close();
+    }
+
+    @AfterEach
+    void forgetLogin() {
+        System.clearProperty(CONFIG);
     }
 
     @Test
@@ -133,9 +140,9 @@ class MembersIT {
 
     @Test
     void cs_45_only_an_administrator_registers_a_member_for_all_spaces() {
-        assertThat(ada.json("POST", ROUTE, "Name", "for all", "Shared", true).statusCode()).isEqualTo(403);
+        assertThat(ada.json("POST", ROUTE, "Name", "for all", "IsShared", true).statusCode()).isEqualTo(403);
 
-        administrator.ok("POST", ROUTE, "Name", "for all", "Shared", true, "Zone", "office");
+        administrator.ok("POST", ROUTE, "Name", "for all", "IsShared", true, "Zone", "office");
 
         assertThat(node.database().texts("SELECT zone FROM apidrive.store WHERE name = 'for all' AND space IS NULL"))
                 .containsExactly("office");
@@ -152,7 +159,7 @@ class MembersIT {
         assertThat(List.of(ada.json("POST", ROUTE, "Zone", "a"), ada.json("POST", ROUTE, "Name", "../a"),
                 ada.json("POST", ROUTE, "Name", "a", "Client", "other"),
                 ada.json("POST", ROUTE, "Name", "a", "Guid", Wire.GUID),
-                administrator.json("POST", ROUTE, "Name", "a", "Space", "ada", "Shared", true)))
+                administrator.json("POST", ROUTE, "Name", "a", "Space", "ada", "IsShared", true)))
                 .allMatch(answer -> answer.statusCode() == 400);
     }
 
@@ -160,14 +167,14 @@ class MembersIT {
     void registers_with_the_saved_login_and_restarts_without_it() throws IOException {
         Path disk = folder.resolve("disk");
         Path password = Files.writeString(folder.resolve("password"), Person.PASSWORD);
+        System.setProperty(CONFIG, folder.toString());
         assertThat(Cli.run("member", "--server", node.uri(""), "--size", "1GB", "--path", disk).err())
                 .contains("run apidrive login");
         assertThat(Cli.run("login", node.uri(""), "--user", "ada", "--password-file", password).code()).isZero();
         try (TestMember first = TestMember.restart(disk, "--zone", "home")) {
             assertThat(first.output()).contains("registered as '", " disk' at ", "lending 1.0 GiB in " + disk);
-        } finally {
-            Cli.run("logout");
         }
+        assertThat(Cli.run("logout").code()).isZero();
 
         try (TestMember second = TestMember.restart(disk, "--server", node.uri(""))) {
             assertThat(second.output()).doesNotContain("registered");
