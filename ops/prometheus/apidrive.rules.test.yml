@@ -482,3 +482,31 @@ tests:
             exp_annotations:
               summary: The disk of a is full or nearly full
               action: "Delete files and empty the trash, or give the database more disk space. Never delete files of PostgreSQL."
+
+  - name: stripes that lack pieces, and a node without the directory
+    interval: 5m
+    input_series:
+      - series: apidrive_stripes_degraded{job="apidrive", instance="a", node="a"}
+        values: 7x300
+      - series: apidrive_stripes_unreadable{job="apidrive", instance="a", node="a"}
+        values: 2x5 0x5
+      - series: apidrive_stripes_unreadable{job="apidrive", instance="b", node="b"}
+        values: NaN NaN NaN NaN NaN NaN NaN NaN NaN
+    alert_rule_test:
+      - {eval_time: 23h, alertname: ApiDrivePiecesMissing}
+      - eval_time: 25h
+        alertname: ApiDrivePiecesMissing
+        exp_alerts:
+          - exp_labels: {job: apidrive, severity: ticket}
+            exp_annotations:
+              summary: 7 stripes lack a piece; pieces have been missing for a day
+              action: "The admin page names the failing stores. Their owners must bring them back, or add other stores for the repair."
+      - {eval_time: 10m, alertname: ApiDriveStripesUnreadable}
+      - eval_time: 20m
+        alertname: ApiDriveStripesUnreadable
+        exp_alerts:
+          - exp_labels: {job: apidrive, severity: ticket}
+            exp_annotations:
+              summary: 2 stripes lack too many pieces to be read
+              action: "Bring the failing stores back: they have the only pieces. The view apidrive_view.incomplete_stripes names the spaces."
+      - {eval_time: 40m, alertname: ApiDriveStripesUnreadable}

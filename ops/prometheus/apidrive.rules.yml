@@ -230,3 +230,20 @@ groups:
         annotations:
           summary: "The replication status of {{ $labels.node }} is {{ $value | humanizeDuration }} old"
           action: "Alerts about copies use stale data. Check the job replication-status on the admin page, and the log; PostgreSQL may just be busy."
+
+      # A desktop member may sleep overnight, and repair waits 12 hours for it.
+      - alert: ApiDrivePiecesMissing
+        expr: max by (job) (apidrive_stripes_degraded{job="apidrive"} > 0)
+        for: 1d
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value }} stripes lack a piece; pieces have been missing for a day"
+          action: "The admin page names the failing stores. Their owners must bring them back, or add other stores for the repair."
+
+      - alert: ApiDriveStripesUnreadable
+        expr: max by (job) (apidrive_stripes_unreadable{job="apidrive"} > 0)
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value }} stripes lack too many pieces to be read"
+          action: "Bring the failing stores back: they have the only pieces. The view apidrive_view.incomplete_stripes names the spaces."

@@ -22,6 +22,7 @@
       <item name="Clouds" href="clouds.html"/>
       <item name="Sharing" href="sharing.html"/>
       <item name="Desktop members" href="members.html"/>
+      <item name="Storage" href="storage.html"/>
       <item name="Deleted files" href="deletion.html"/>
     </menu>
     <menu name="Run a node">

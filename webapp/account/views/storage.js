@@ -1,4 +1,4 @@
-// How full the spaces of the account are, and its unfinished uploads.
+// How full the spaces of the account are, where their files are stored, and its unfinished uploads.
 
 import { el } from '../../page/dom.js';
 import { bytes, date } from '../../page/format.js';
@@ -7,25 +7,29 @@ import { drive, send } from '../../page/http.js';
 import { iconTile } from '../../page/icons.js';
 import { head, row } from '../../page/parts.js';
 import { usage } from '../../page/usage.js';
+import { sharedStores, spaceStorage } from './storage/status.js';
 
 const UPLOADS = drive('account/uploads');
 
 export const storage = {
   title: 'Storage',
   icon: 'folder',
-  async build({ reload }) {
-    const [{ Spaces: spaces }, uploads] = await Promise.all([send('GET', drive('account')), send('GET', UPLOADS)]);
+  async build({ session, reload }) {
+    const [{ Spaces: spaces }, uploads, providers] = await Promise.all(
+      [send('GET', drive('account')), send('GET', UPLOADS), []]);
+    const [cards, shared] = await Promise.all([Promise.all(spaces.map((space) => card(space, providers))),
+      session.IsAdministrator && sharedStores(providers)]);
     return [head('Storage', 'Earlier versions and files in the trash also use storage.'),
-      el('div', { class: 'stack' }, spaces.map(card)), uploads.length > 0 && unfinished(uploads, reload)];
+      el('div', { class: 'stack' }, cards), uploads.length > 0 && unfinished(uploads, reload), shared];
   },
 };
 
-function card(space) {
+async function card(space, providers) {
   return el('section', { class: 'card space' },
     el('div', {}, el('h2', {}, titleOf(space)), space.IsGroup && el('span', { class: 'badge' }, 'Group'),
       el('a', { class: 'button', href: `../drive/#files/${space.Name}/`,
         'aria-label': `Open: ${titleOf(space)}` }, 'Open')),
-    usage(space));
+    usage(space), await spaceStorage(space.Name, titleOf(space), providers));
 }
 
 function unfinished(uploads, reload) {

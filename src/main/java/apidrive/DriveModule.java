@@ -100,8 +100,8 @@ final class DriveModule implements AutoCloseable {
         this.dtfc = new DtfcModule(context, storage, this, traffic, isReady);
         Protocol cloudstrypeFiles = FilesProtocol.of(new FilesProtocol.Parts(files, directory, new Catalog(database),
                 new Annotations(directory, database), parts.trash(), access.shares(directory, database),
-                new Spaces(database), new Accounts(database), chunks, network::slots, objects.responder(), rateLimit,
-                access.authenticator()));
+                new Spaces(database), new Accounts(database), chunks, network::slots, pieces.spaces(), pieces.mover(),
+                objects.responder(), rateLimit, access.authenticator()));
         this.protocols = Stream.of(new UploadProtocol(blobs), new DownloadProtocol(blobs), new BlobProtocol(blobs),
                         dtfc.protocol(), access.cloudstrype(database), cloudstrypeFiles)
                 .map(protocol -> proxy.<Protocol>map(to -> new ForwardedProtocol(protocol, to)).orElse(protocol))

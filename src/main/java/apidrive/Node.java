@@ -106,7 +106,7 @@ public final class Node implements AutoCloseable {
         this.objects = new ObjectModule(context, replication.chunks(), network, traffic, access.authenticator());
         StorageModules storage = new StorageModules(chunks, network, replication, objects);
         this.stores = new StoreModule(context, access, network);
-        this.pieces = new PieceModule(context, storage, stores);
+        this.pieces = new PieceModule(context, storage, stores, access);
         this.drive = new DriveModule(context, storage, pieces, access, traffic, readiness::isReady);
         this.admin = new AdminModule(context, storage, stores.localPieces(), jobs, version);
         this.metrics = new NodeMetrics(context.metrics(), readiness);
@@ -214,6 +214,7 @@ public final class Node implements AutoCloseable {
         all.addAll(admin.resources(access.authenticator(), traffic, drive));
         all.addAll(objects.resources());
         all.addAll(stores.resources());
+        all.addAll(pieces.resources());
         all.addAll(access.resources(context.directoryDatabase(), drive.directory()));
         return all;
     }
@@ -254,6 +255,7 @@ public final class Node implements AutoCloseable {
         metrics.registerMembership(network.membership());
         metrics.registerReplication(replication, context.leaseClock());
         metrics.registerObjects(objects);
+        metrics.registerStores(pieces.problems());
         metrics.registerJobs(jobs);
     }
 

@@ -8,6 +8,7 @@ import apidrive.api.drive.Readiness;
 import apidrive.api.http.RequestMetrics;
 import apidrive.chunk.ChunkService;
 import apidrive.chunk.LeaseClock;
+import apidrive.directory.store.StoreProblemsJob;
 import apidrive.job.JobRunner;
 import apidrive.peer.Membership;
 import apidrive.peer.member.ObservedState;
@@ -99,6 +100,16 @@ final class NodeMetrics implements AutoCloseable {
     void registerObjects(ObjectModule objects) {
         gauge("apidrive.object.uploads", "Object uploads in progress", objects.uploadLimit()::running);
         gauge("apidrive.object.downloads", "Object downloads in progress", objects.downloadLimit()::running);
+    }
+
+    /** Registers gauges that are NaN on a node without the directory, and while the job fails. */
+    void registerStores(StoreProblemsJob job) {
+        gauge("apidrive.stores.failing", "Stores whose last health check failed",
+                () -> job.latest().map(problems -> (double) problems.stores().size()).orElse(Double.NaN));
+        gauge("apidrive.stripes.degraded", "Stripes that lack a piece, but can be read",
+                () -> job.latest().map(problems -> (double) problems.degraded()).orElse(Double.NaN));
+        gauge("apidrive.stripes.unreadable", "Stripes that lack too many pieces to be read",
+                () -> job.latest().map(problems -> (double) problems.unreadable()).orElse(Double.NaN));
     }
 
     /** Registers counters for the jobs that have been started so far. */

@@ -5,7 +5,14 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
+import apidrive.admin.StoreProblemsResource;
+import apidrive.api.storage.SharedStoreResource;
+import apidrive.api.storage.SpaceStorageResource;
 import apidrive.config.NodeConfig;
+import apidrive.directory.store.StoreProblemsJob;
+import apidrive.directory.store.StoreVerification;
+import apidrive.directory.store.Stores;
+import apidrive.drive.SpaceStorage;
 import apidrive.drive.piece.MoveJob;
 import apidrive.drive.piece.PieceDeletionJob;
 import apidrive.drive.piece.PieceMover;
@@ -21,6 +28,7 @@ import apidrive.drive.piece.StripeWriter;
 import apidrive.job.Job;
 import apidrive.job.JobRunner;
 import apidrive.replication.replica.ClusterView;
+import apidrive.sql.Database;
 import apidrive.store.StoreConnector;
 
 /** The part of a node that moves contents to stores, reads them there, and repairs them. */
@@ -33,9 +41,12 @@ final class PieceModule implements AutoCloseable {
     });
     private final PieceReader reader;
     private final PieceMover mover;
+    private final SpaceStorage spaces;
+    private final StoreProblemsJob problems;
+    private final List<Object> resources;
     private final List<Job> jobs;
 
-    PieceModule(NodeContext context, StorageModules storage, StoreModule stores) {
+    PieceModule(NodeContext context, StorageModules storage, StoreModule stores, AccessModule access) {
         NodeConfig.Directory directory = context.config().directory();
         InstantSource clock = context.clock();
         ClusterView network = storage.network().view();
@@ -47,13 +58,24 @@ final class PieceModule implements AutoCloseable {
         this.reader = new PieceReader(tables.sets(), tables.pieces(), stripes,
                 storage.local().service().blocks()::isBlocked, transfers);
         this.mover = new PieceMover(tables, storage.objects().reader(), reader, stripes, writer, clock);
+        Database database = context.directoryDatabase();
+        this.spaces = new SpaceStorage(database, new SpaceStorage.Network(context.config().network().copies(),
+                network::size,
+                () -> storage.replication().statusCollector().lacking(context.leaseClock().instant()).chunks() > 0));
+        this.problems = new StoreProblemsJob(database);
+        Stores rows = access.stores(database);
+        StoreVerification verification = new StoreVerification(database, rows, tables.pieces(), clock);
+        this.resources = List.of(new SpaceStorageResource(access.authenticator(), spaces, rows, verification),
+                new SharedStoreResource(access.authenticator(), rows, verification),
+                new StoreProblemsResource(problems));
         this.jobs = directory.node().isPresent() ? List.of() : List.of(
                 new ServerListJob(tables, stores::servers, network::isReachable),
                 new StoreCheckJob(tables.stores(), connector, delays, transfers),
                 new MoveJob(tables.policies(), mover),
                 new PieceRepairJob(tables, stripes, writer, delays),
                 new PieceScrubJob(tables, stripes, connector),
-                new PieceDeletionJob(tables, connector, network::isReplaced, transfers));
+                new PieceDeletionJob(tables, connector, network::isReplaced, transfers),
+                problems);
     }
 
     PieceReader reader() {
@@ -62,6 +84,19 @@ final class PieceModule implements AutoCloseable {
 
     PieceMover mover() {
         return mover;
+    }
+
+    SpaceStorage spaces() {
+        return spaces;
+    }
+
+    StoreProblemsJob problems() {
+        return problems;
+    }
+
+    /** The JAX-RS resources that show and change where files are stored. */
+    List<Object> resources() {
+        return resources;
     }
 
     /** Starts the jobs, unless this node forwards requests for files to another. */

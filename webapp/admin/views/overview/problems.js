@@ -19,20 +19,26 @@ const FAILED_SAMPLES = 6; // a busy server refuses requests now and then, and cl
 const DUMP_JOB = 'directory-dump';
 const MAX_DUMP_AGE = 6 * 3_600_000; // ms; the job runs hourly, and less often for a huge directory
 const PUBLIC_SPACES = ['public', 'sos', 'dtfc', 'hifadhi']; // they have no account
+const NAMED_STORES = 3;
+const STORAGE_GUIDE = [['What to do', '../docs/storage.html#when-a-store-fails']];
 const list = new Intl.ListFormat('en-GB');
 
 /** Returns the problems, the gravest first. A source that has not answered is missing from the first argument. */
-export function problemsOf({ here, repair, storage, servers = [], jobs = [], spaces = [], owners = [], samples = [] },
-  failures, tools) {
+export function problemsOf(
+  { here, repair, storage, stores, servers = [], jobs = [], spaces = [], owners = [], samples = [] }, failures, tools,
+) {
   const away = servers.filter(({ State }) => State === 'dead' || State === 'suspect');
   const dumpJob = jobs.find(({ Name }) => Name === DUMP_JOB);
   const needsDump = servers.filter(({ State }) => State === 'active').length > 1 && spaces.some(({ Files }) => Files);
   return [
     failures.length > 0 && unchecked(failures, tools),
+    stores?.UnreadableStripes > 0 && unreadable(stores.UnreadableStripes),
     storage?.DamagedChunks > 0 && damaged(storage.DamagedChunks),
     ['low', 'full'].includes(storage?.Disk) && diskFull(storage.Disk === 'low' ? 'nearly full' : 'full', tools),
     ...away.map((server) => serverAway(server, away.length, tools)),
     here && repair && copies(repair, here),
+    stores?.DegradedStripes > 0 && degraded(stores.DegradedStripes),
+    stores?.FailingStores > 0 && storesFailing(stores),
     ...servers.filter(({ State, Slots }) => State === 'active' && isNearlyFull(Slots.Used, Slots.Total))
       .map((server) => serverFull(server, tools)),
     dumpJob && (dumpJob.LastError || (needsDump && isStale(storage?.DumpedAt)))
@@ -97,6 +103,27 @@ function copies({ Copies, Heal }, { Members }) {
     actions: [Copies.Possible < Copies.Wanted ? ['Add a server', addServer] : ['Show repairs', '#partitions']],
   };
 }
+
+const unreadable = (stripes) => ({
+  key: 'unreadable', state: 'files unreadable', title: `${plural(stripes, 'part', 'parts')} of files cannot be read`,
+  text: 'Too many of their pieces are damaged, or in stores that do not work. Bring these stores back.',
+  actions: STORAGE_GUIDE,
+});
+
+const degraded = (stripes) => ({
+  key: 'degraded', state: 'pieces missing',
+  title: `${plural(stripes, 'part of files lacks', 'parts of files lack')} a copy or piece`,
+  text: 'The files can still be read. Repair needs a working store with room for each missing piece.',
+  actions: STORAGE_GUIDE,
+});
+
+const storesFailing = ({ FailingStores, Stores }) => ({
+  key: 'stores', state: `${plural(FailingStores, 'store', 'stores')} failing`,
+  title: `${plural(FailingStores, 'store does', 'stores do')} not work`,
+  text: Stores.slice(0, NAMED_STORES).map(({ Name, Space, FailingSince, Error: error }) => sentence(
+    `“${Name}”${Space ? ` of ${Space}` : ''}, since ${date(FailingSince)}: ${error}`)).join(' '),
+  actions: STORAGE_GUIDE,
+});
 
 const serverFull = ({ Id, Url, Slots: { Used, Total } }, tools) => ({
   key: `full ${Id}`, state: `server ${fullness(Used, Total)}`, title: `Server ${host(Url)} is ${fullness(Used, Total)}`,

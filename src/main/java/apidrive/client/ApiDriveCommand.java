@@ -27,6 +27,7 @@ import apidrive.client.http.ServerUrl;
 import apidrive.client.login.LoginCommand;
 import apidrive.client.login.LogoutCommand;
 import apidrive.client.member.MemberCommand;
+import apidrive.client.storage.StorageCommand;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -40,7 +41,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {LoginCommand.class, LogoutCommand.class, CpCommand.class, SyncCommand.class, LsCommand.class,
             MvCommand.class, RmCommand.class, RestoreCommand.class, MkdirCommand.class, CatCommand.class,
-            SpacesCommand.class, ShareCommand.class, SharesCommand.class, UnshareCommand.class,
+            SpacesCommand.class, ShareCommand.class, SharesCommand.class, UnshareCommand.class, StorageCommand.class,
             PutCommand.class, GetCommand.class, VerifyCommand.class, RenewCommand.class, ReplicateCommand.class,
             SlotsCommand.class, ServersCommand.class, JoinCommand.class, StateCommand.class, DrainCommand.class,
             SyncReplicasCommand.class, FsckCommand.class, VersionCommand.class, CommandsCommand.class,
@@ -50,8 +51,9 @@ public final class ApiDriveCommand {
     private static final List<Group> COMMANDS = List.of(
             new Group("Files", "login", "logout", "cp", "sync", "ls", "cat", "mv", "mkdir", "rm", "restore", "spaces"),
             new Group("Links and sharing", "share", "shares", "unshare", "get"),
+            new Group("Storage", "storage", "member"),
             new Group("Files without a path", "put", "renew"),
-            new Group("Server", "serve", "demo", "admin-link", "slots", "member"),
+            new Group("Server", "serve", "demo", "admin-link", "slots"),
             new Group("Network", "servers", "join-token", "join", "drain", "state"),
             new Group("Repair", "fsck", "verify", "replicate", "sync-replicas", "directory"),
             new Group("Other"));
@@ -72,8 +74,7 @@ public final class ApiDriveCommand {
         commands.registerConverter(DrivePath.class, text -> convert(text, DrivePath::parse));
         commands.getCommandSpec().usageMessage().exitCodeList(exitCodes());
         GroupedHelp.groupCommands(commands.getCommandSpec(), COMMANDS);
-        commands.getSubcommands().values()
-                .forEach(command -> GroupedHelp.groupOptions(command.getCommandSpec(), OPTIONS));
+        groupOptions(commands);
         commands.setParameterExceptionHandler((error, arguments) -> {
             CommandLine command = error.getCommandLine();
             UnmatchedArgumentException.printSuggestions(error, command.getErr());
@@ -86,6 +87,13 @@ public final class ApiDriveCommand {
             return failure instanceof CommandFailure known ? known.exitCode() : ExitCode.FAILED;
         });
         return commands;
+    }
+
+    private static void groupOptions(CommandLine parent) {
+        for (CommandLine command : parent.getSubcommands().values()) {
+            GroupedHelp.groupOptions(command.getCommandSpec(), OPTIONS);
+            groupOptions(command);
+        }
     }
 
     private static <T> T convert(String text, Function<String, T> parser) {

@@ -8,7 +8,9 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 import apidrive.directory.PathLookup.Found;
@@ -52,6 +54,13 @@ public final class Catalog {
                           WHERE ? AND space = chosen.space AND entry = chosen.entry
                             AND (ends_at IS NULL OR ends_at > now())
                           ORDER BY name),
+                   (SELECT COALESCE(jsonb_object_agg(name, count), '{}')::text FROM (
+                        SELECT CASE WHEN kind = 'server' THEN '' ELSE store.name END AS name, count(*)
+                          FROM apidrive.version JOIN apidrive.piece_set USING (space, content)
+                          JOIN apidrive.piece USING (space, piece_set) JOIN apidrive.store USING (store)
+                         WHERE ? AND version.space = chosen.space AND version.entry = chosen.entry
+                           AND version.version = chosen.version AND state = 'active'
+                         GROUP BY 1) AS counts),
                    kept.*
               FROM (%s) AS chosen
               LEFT JOIN LATERAL (
@@ -136,16 +145,19 @@ public final class Catalog {
             }
             EntryDetails entry = entries.get(entries.size() - 1);
             if (!entry.path().isFolder()) {
-                entry.versions().add(FileRows.version(row, 7, entry.path().name()).version());
+                entry.versions().add(FileRows.version(row, 8, entry.path().name()).version());
             }
-        }, isOwner, base.space(), key, MAX_ROWS + 1);
+        }, isOwner, isOwner, base.space(), key, MAX_ROWS + 1);
         return entries;
     }
 
     private static EntryDetails withoutVersions(ResultSet row, Found base) throws SQLException {
+        Map<String, Long> pieces = new HashMap<>();
+        Format.JSON.readDocument(row.getString(7).getBytes(UTF_8)).members()
+                .forEach((store, count) -> pieces.put(store, ((Number) count).longValue()));
         return new EntryDetails(new EntryId(base.space(), row.getLong(1)), base.path().resolve(row.getString(2)),
                 Instants.instant(row, 3), List.of((String[]) row.getArray(5).getArray()),
                 Format.JSON.readDocument(row.getString(4).getBytes(UTF_8)),
-                List.of((String[]) row.getArray(6).getArray()), new ArrayList<>());
+                List.of((String[]) row.getArray(6).getArray()), pieces, new ArrayList<>());
     }
 }

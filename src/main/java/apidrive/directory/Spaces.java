@@ -17,7 +17,6 @@ import apidrive.directory.store.Stores;
 import apidrive.problem.ProblemException;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
-import apidrive.wire.Chunk;
 
 /**
  * The rows of {@code space}: creation, locks and quotas. A quota counts the bytes of all contents, including older
@@ -89,12 +88,12 @@ public final class Spaces {
                  UNION ALL SELECT size, 4 FROM chosen JOIN apidrive.part USING (space) WHERE upload IS NOT NULL)
             SELECT is_group, quota, sums.*
               FROM chosen, (SELECT sum(size) FILTER (WHERE use = 1), sum(size) FILTER (WHERE use = 2),
-                                   sum(size) FILTER (WHERE use = 3), sum(size) FILTER (WHERE use = 4),
-                                   sum(ceil(size::numeric / ?)) FROM sizes) AS sums""";
+                                   sum(size) FILTER (WHERE use = 3), sum(size) FILTER (WHERE use = 4)
+                              FROM sizes) AS sums""";
 
-    /** The quota of a space; the bytes of its files, older versions, trash and unfinished uploads; their chunks. */
+    /** The quota of a space, and the bytes of its files, older versions, trash and unfinished uploads. */
     public record Usage(String name, boolean isGroup, Optional<Long> quota, long files, long versions, long trash,
-            long uploads, long chunks) {
+            long uploads) {
         /** All bytes that count against the quota. */
         public long used() {
             return files + versions + trash + uploads;
@@ -111,7 +110,7 @@ public final class Spaces {
     public synchronized Usage usage(String name) {
         return database.autocommit(connection -> Sql.first(connection, USAGE, row -> new Usage(name, row.getBoolean(1),
                 Optional.ofNullable(row.getObject(2, Long.class)), row.getLong(3), row.getLong(4), row.getLong(5),
-                row.getLong(6), row.getLong(7)), name, Chunk.MAX_BYTES)).orElseThrow(() -> unknown(name));
+                row.getLong(6)), name)).orElseThrow(() -> unknown(name));
     }
 
     /** Returns the name of the account's own space, then those of its groups. */

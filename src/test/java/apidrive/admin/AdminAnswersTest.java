@@ -92,7 +92,7 @@ class AdminAnswersTest {
         for (String path
                 : List.of("session", "tokens", "node", "slots", "settings", "history", "jobs", "chunks?limit=1",
                 "chunks?id=" + chunk.substring(0, 3), "database", "network/repair", "network/partitions",
-                "network/heal", "shares", "storage",
+                "network/heal", "shares", "storage", "store-problems",
                 "network/risk", "network/unreachable-owners", "files", "spaces", "files/public", "hifadhi")) {
             done(done, admin.get(path));
         }

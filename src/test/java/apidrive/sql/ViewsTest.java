@@ -57,6 +57,10 @@ class ViewsTest {
             entry("files", "space text, path text, size int8, versions int8, media_type text, modified_at "
                     + "timestamptz"),
             entry("spaces", "name text, files int8, bytes int8, in_trash int8"),
+            entry("stores", "id uuid, name text, kind text, space text, zone text, is_draining bool, capacity int8, "
+                    + "used int8, pieces int8, bytes int8, failing_since timestamptz, error text"),
+            entry("incomplete_stripes", "space text, content uuid, piece_set uuid, stripe int4, needed int4, "
+                    + "available int4, wanted int4, space_number int4"),
             entry("peers", "id uuid, url text, zone text, group_name text, state text, since timestamptz, "
                     + "slots int8, weight int8, preferred bool, version text, sequence int8, is_this_node bool"));
     private static TestNode node;

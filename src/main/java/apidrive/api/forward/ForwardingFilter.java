@@ -23,7 +23,7 @@ import jakarta.servlet.http.HttpServletResponse;
 public record ForwardingFilter(DirectoryProxy proxy, RequestMetrics requestMetrics) implements Filter {
     private static final Set<String> ADMIN = Set.of("/api/admin/accounts", "/api/admin/spaces", "/api/admin/files",
             "/api/admin/sos", "/api/admin/dtfc", "/api/admin/hifadhi", "/api/admin/network/release",
-            "/api/admin/shares");
+            "/api/admin/shares", "/api/admin/store-problems");
 
     @Override
     public void doFilter(ServletRequest received, ServletResponse response, FilterChain chain)

@@ -22,8 +22,13 @@ public final class Prompt {
 
     /** Reads the first line of {@code file}, where "-" means standard input. If it is null, prompts without echo. */
     public static String password(String file) {
+        return secret("Password", "--password-file", file);
+    }
+
+    /** Reads a secret like {@link #password}. {@code option} is the option that names the file. */
+    public static String secret(String label, String option, String file) {
         if (file == null) {
-            return new String(requireAnswer(console("--password-file").readPassword("Password: ")));
+            return new String(requireAnswer(console(option).readPassword(label + ": ")));
         }
         try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
             return new String(in.readNBytes(MAX_FILE_BYTES), UTF_8).lines().findFirst().orElse("");

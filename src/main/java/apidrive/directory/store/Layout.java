@@ -12,6 +12,9 @@ import static apidrive.problem.Problem.MALFORMED;
 public record Layout(Location location, int data, int parity) {
     public static final int MAX_DATA = 16;
     public static final int MAX_PARITY = 7;
+    /** Erasure coding with 4 + 2 pieces survives as many losses as three copies, in half the space. */
+    public static final int DEFAULT_DATA = 4;
+    public static final int DEFAULT_PARITY = 2;
 
     /** Throws MALFORMED for numbers out of range. */
     public Layout {

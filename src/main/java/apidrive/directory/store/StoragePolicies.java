@@ -2,6 +2,7 @@ package apidrive.directory.store;
 
 import static apidrive.problem.Problem.TOO_FEW_STORES;
 
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -74,15 +75,25 @@ public final class StoragePolicies {
         Layout layout = policy.layout();
         database.inTransaction(connection -> {
             int number = Stores.ownSpace(connection, space, caller);
-            int stores = StoreRows.usableBy(connection, number, layout.location()).size();
-            if (stores < layout.requiredPieces(stores)) {
-                throw TOO_FEW_STORES.because("this policy needs " + layout.requiredPieces(stores) + " "
-                        + layout.location().description() + ", but the space can use only " + stores);
-            }
+            requireStores(connection, number, layout);
             Sql.run(connection, SET, number, layout.location().text(), layout.data(), layout.parity(),
                     policy.minBytes(), policy.minAge().toSeconds());
             Stores.audit(connection, caller, "set-storage-policy",
                     space + " " + layout.location().text() + " " + layout.data() + "+" + layout.parity());
+            return null;
+        });
+    }
+
+    /** Counts the stores in this location that a space may use. Throws NOT_FOUND unless the caller manages it. */
+    public int countStores(String space, Location location, Caller caller) {
+        return database.autocommit(connection ->
+                StoreRows.usableBy(connection, Stores.ownSpace(connection, space, caller), location).size());
+    }
+
+    /** Throws TOO_FEW_STORES if the space cannot use this layout, and NOT_FOUND unless the caller manages it. */
+    public void requireStores(String space, Layout layout, Caller caller) {
+        database.autocommit(connection -> {
+            requireStores(connection, Stores.ownSpace(connection, space, caller), layout);
             return null;
         });
     }
@@ -98,6 +109,14 @@ public final class StoragePolicies {
     public List<Candidate> candidates(OfSpace space, UUID after, int limit, Instant now) {
         return database.inTransactionByIndex(connection -> Sql.rows(connection, PAGE,
                 row -> candidate(row, space, now), space.space(), after, limit, space.space(), after, limit, limit));
+    }
+
+    private static void requireStores(Connection connection, int space, Layout layout) throws SQLException {
+        int stores = StoreRows.usableBy(connection, space, layout.location()).size();
+        if (stores < layout.requiredPieces(stores)) {
+            throw TOO_FEW_STORES.because("too few " + layout.location().description() + ": this needs "
+                    + layout.requiredPieces(stores) + ", and the space can use " + stores);
+        }
     }
 
     private static Candidate candidate(ResultSet row, OfSpace space, Instant now) throws SQLException {

@@ -14,8 +14,16 @@ public record StoragePolicy(Layout layout, long minBytes, Duration minAge) {
     /** One full piece. */
     public static final long DEFAULT_MIN_BYTES = 1 << 20;
     /** Three copies on servers. Contents that are chunks stay chunks. */
-    public static final StoragePolicy DEFAULT =
-            new StoragePolicy(Layout.copies(Location.SERVERS, 3), DEFAULT_MIN_BYTES, Duration.ZERO);
+    public static final StoragePolicy DEFAULT = of(Layout.copies(Location.SERVERS, 3));
+
+    /**
+     * Returns a policy with the default size and age. Erasure coding on servers waits a day, because chunks are faster
+     * to read and many files are soon replaced.
+     */
+    public static StoragePolicy of(Layout layout) {
+        boolean isCodedOnServers = layout.location() == Location.SERVERS && layout.data() > 1;
+        return new StoragePolicy(layout, DEFAULT_MIN_BYTES, isCodedOnServers ? Duration.ofDays(1) : Duration.ZERO);
+    }
 
     /**
      * Returns the layout that a content should move to; empty if it should stay as it is.

@@ -11,20 +11,26 @@ import java.util.UUID;
 import apidrive.directory.right.Caller;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
+import apidrive.wire.Chunk;
 
 /**
  * Where the contents of a space are now, and whether they are safe.
  *
- * @param stores      the space's own stores, the shared ones and the servers
- * @param chunkBytes  the size of the contents that are in the chunks of the network
- * @param movedBytes  the size of the contents that are in stores
+ * @param stores       the space's own stores, the shared ones and the servers
+ * @param layouts      the layouts of the contents that are in stores
+ * @param chunkBytes   the size of the contents that are in the chunks of the network
+ * @param chunks       the number of chunks that these bytes fill
+ * @param movedBytes   the size of the contents that are in stores
  * @param waitingBytes the size of the contents that the policy will move, now or when they are old enough
- * @param degraded    the number of stripes that lack a piece, but can be read
- * @param unreadable  the number of stripes that cannot be read until a store is back
- * @param error       why a move failed last; empty if none is failing
+ * @param degraded     the number of stripes that lack a piece, but can be read
+ * @param unreadable   the number of stripes that cannot be read until a store is back
+ * @param error        why a move failed last; empty if none is failing
  */
-public record StorageReport(List<Share> stores, long chunkBytes, long movedBytes, long waitingBytes, long degraded,
-        long unreadable, Optional<String> error) {
+public record StorageReport(List<Share> stores, List<Layout> layouts, long chunkBytes, long chunks, long movedBytes,
+        long waitingBytes, long degraded, long unreadable, Optional<String> error) {
+    private static final String LAYOUTS = """
+            SELECT DISTINCT location, data_pieces, parity_pieces FROM apidrive.piece_set
+             WHERE space = ? AND state = 'active'""";
     private static final String SHARES = """
             SELECT store, count(*), sum(size) FROM apidrive.piece WHERE space = ? AND store IS NOT NULL
              GROUP BY store""";
@@ -41,16 +47,13 @@ public record StorageReport(List<Share> stores, long chunkBytes, long movedBytes
                    sum(target.size) FILTER (WHERE CASE
                        WHEN state IS NULL THEN (target.location, target.data_pieces) <> ('servers', 1)
                        ELSE NOT is_fixed AND (target.location, target.data_pieces, target.parity_pieces)
-                                          <> (moved.location, moved.data_pieces, moved.parity_pieces) END)
+                                          <> (moved.location, moved.data_pieces, moved.parity_pieces) END),
+                   sum(ceil(target.size::numeric / ?)) FILTER (WHERE state IS NULL)
               FROM target LEFT JOIN apidrive.piece_set AS moved
                 ON moved.space = target.space AND moved.pin = target.pin AND state = 'active'""";
     private static final String STRIPES = """
-            SELECT count(*) FILTER (WHERE lacking <= parity_pieces), count(*) FILTER (WHERE lacking > parity_pieces)
-              FROM (SELECT parity_pieces, count(*) AS lacking
-                      FROM apidrive.piece JOIN apidrive.piece_set USING (space, piece_set)
-                     WHERE space = ? AND state = 'active'
-                       AND (is_damaged OR store IN (SELECT store FROM apidrive.store WHERE failing_since IS NOT NULL))
-                     GROUP BY piece_set, parity_pieces, stripe) AS stripes""";
+            SELECT count(*) FILTER (WHERE available >= needed), count(*) FILTER (WHERE available < needed)
+              FROM apidrive_view.incomplete_stripes WHERE space_number = ?""";
     private static final String ERROR = """
             SELECT error FROM apidrive.piece_set WHERE space = ? AND state = 'writing' AND error IS NOT NULL
              ORDER BY due_at DESC LIMIT 1""";
@@ -64,11 +67,13 @@ public record StorageReport(List<Share> stores, long chunkBytes, long movedBytes
         return database.autocommit(connection -> {
             int space = Stores.ownSpace(connection, name, caller);
             long[] bytes = Sql.first(connection, BYTES,
-                    row -> new long[] {row.getLong(1), row.getLong(2), row.getLong(3)}, space, space).orElseThrow();
+                    row -> new long[] {row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4)}, space, space,
+                    Chunk.MAX_BYTES).orElseThrow();
             long[] stripes = Sql.first(connection, STRIPES, row -> new long[] {row.getLong(1), row.getLong(2)}, space)
                     .orElseThrow();
-            return new StorageReport(shares(connection, space), bytes[0], bytes[1], bytes[2], stripes[0], stripes[1],
-                    Sql.first(connection, ERROR, row -> row.getString(1), space));
+            return new StorageReport(shares(connection, space),
+                    Sql.rows(connection, LAYOUTS, row -> PieceSet.layout(row, 1), space), bytes[0], bytes[3], bytes[1],
+                    bytes[2], stripes[0], stripes[1], Sql.first(connection, ERROR, row -> row.getString(1), space));
         });
     }
 

@@ -43,6 +43,7 @@ public final class Stores implements StoreSecrets {
     private static final String DRAIN_ALL = """
             UPDATE apidrive.store SET is_draining = true, space = NULL, name = 'store of a deleted space'
              WHERE space = (SELECT space FROM apidrive.space WHERE name = ?)""";
+    private static final String SIZE = "SELECT count(*), sum(size) FROM apidrive.piece WHERE store = ?";
     private static final String SECRETS = "SELECT secrets FROM apidrive.store WHERE store = ? AND secrets IS NOT NULL";
     private static final String SET_SECRETS = "UPDATE apidrive.store SET secrets = ? WHERE store = ?";
     private static final String REPLACE_SECRETS = """
@@ -94,6 +95,13 @@ public final class Stores implements StoreSecrets {
     /** Returns the stores that belong to the space, in the order of their names. Servers belong to no space. */
     public List<Store> list(Optional<String> space, Caller caller) {
         return database.autocommit(connection -> StoreRows.ownedBy(connection, owner(connection, space, caller)));
+    }
+
+    /** Returns the shared stores with the pieces of all spaces, in the order of their names. */
+    public List<StorageReport.Share> shared(Caller caller) {
+        return list(Optional.empty(), caller).stream().map(store -> database.autocommit(connection ->
+                Sql.first(connection, SIZE, row -> new StorageReport.Share(store, row.getLong(1), row.getLong(2)),
+                        store.id()).orElseThrow())).toList();
     }
 
     /** Returns a store of any space; empty if it is unknown. */

@@ -76,6 +76,9 @@ class RightsTableIT {
             account | POST storage/clouds, PUT storage/clouds/{id}/credentials
             account | GET account/uploads, DELETE account/uploads/{id}
             account | POST storage/members
+            account | GET storage/spaces/{space}, PUT storage/spaces/{space}/policy
+            account | DELETE storage/spaces/{space}/stores/{id}, POST storage/spaces/{space}/stores/{id}/verify
+            admin   | GET storage/shared, DELETE storage/shared/{id}, POST storage/shared/{id}/verify
             session | PUT account/password, GET account/sessions, DELETE account/sessions/{id}
             session | GET account/credentials, POST account/credentials, DELETE account/credentials/{id}""");
     private static final Map<ProtocolName, List<Row>> PROTOCOLS = Map.of(
@@ -111,6 +114,8 @@ class RightsTableIT {
                     nothing | GET /app/
                     read    | GET /api/v1/clouds/
                     account | POST /api/chunk/, PUT /api/chunk/chunk/, GET /api/chunk/{id}, DELETE /api/chunk/{id}
+                    account | POST /api/array/{id}, PUT /api/array/chunk/, GET /api/array/{id}, DELETE /api/array/{id}
+                    account | POST /api/cloud/{id}, PUT /api/cloud/chunk/, GET /api/cloud/{id}, DELETE /api/cloud/{id}
                     account | GET /api/filesystem/info, GET /api/filesystem/info/{id}, POST /api/filesystem/info/{id}
                     account | POST /api/filesystem/data, GET /api/filesystem/data/{id}, PUT /api/filesystem/file/{id}/
                     account | GET ~dirs/by-path:/:, POST ~dirs/by-path:/d:, DELETE ~dirs/by-uid:a:, GET ~dirs/by-tag:a:

@@ -1,6 +1,8 @@
 package apidrive.api.cloudstrype.files;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 import apidrive.directory.EntryDetails;
 import apidrive.directory.FilePath;
@@ -24,11 +26,10 @@ final class EntryDocuments {
         if (entry.path().isFolder()) {
             return document.with("mime", "application/x-directory");
         }
-        long chunks = (entry.current().object().size() + Chunk.MAX_BYTES - 1) / Chunk.MAX_BYTES;
         return withContent(document, entry.current()).with("extension", extension(entry.path().name()))
                 .with("version", version(entry, entry.current()))
                 .with("versions", entry.versions().stream().map(version -> version(entry, version)).toList())
-                .with("chunks", new Document().with(PROVIDER, chunks))
+                .with("chunks", chunks(entry))
                 .with("shared_with",
                         entry.sharedWith().stream().map(name -> new Document().with("username", name)).toList());
     }
@@ -47,6 +48,18 @@ final class EntryDocuments {
     static String extension(String name) {
         int dot = name.lastIndexOf('.');
         return dot > 0 ? name.substring(dot) : "";
+    }
+
+    /** Counts the pieces of the current version in each store, or else its chunks. */
+    private static Document chunks(EntryDetails file) {
+        Map<String, Long> counts = new TreeMap<>();
+        file.pieces().forEach((store, count) -> counts.merge(store.isEmpty() ? PROVIDER : store, count, Long::sum));
+        if (counts.isEmpty()) {
+            counts.put(PROVIDER, (file.current().object().size() + Chunk.MAX_BYTES - 1) / Chunk.MAX_BYTES);
+        }
+        Document document = new Document();
+        counts.forEach(document::with);
+        return document;
     }
 
     private static Document version(EntryDetails file, FileVersion version) {

@@ -20,18 +20,22 @@ import apidrive.directory.Shares;
 import apidrive.directory.Spaces;
 import apidrive.directory.Trash;
 import apidrive.directory.account.Accounts;
+import apidrive.directory.store.Location;
 import apidrive.drive.Files;
+import apidrive.drive.SpaceStorage;
+import apidrive.drive.piece.PieceMover;
 import apidrive.replication.ReplicatedChunks;
 
 /** Creates the protocol {@code cloudstrype-files}. */
 public final class FilesProtocol {
-    private static final Pattern PREFIXES = Pattern.compile(
-            "/app/$|/api/(filesystem|chunk|v1/clouds|v1/me/(dirs|files|tags|options|clouds|shares|trash))([/.]|$)");
+    private static final Pattern PREFIXES = Pattern.compile("/app/$|/api/(filesystem|chunk|array|cloud"
+            + "|v1/clouds|v1/me/(dirs|files|tags|options|clouds|shares|trash))([/.]|$)");
 
     /** The objects that the routes call. */
     public record Parts(Files files, Directory directory, Catalog catalog, Annotations annotations, Trash trash,
             Shares shares, Spaces spaces, Accounts accounts, ReplicatedChunks chunks, Supplier<NetworkSlots> slots,
-            ObjectResponder responder, StoreRateLimit rateLimit, Authenticator authenticator) {
+            SpaceStorage storage, PieceMover mover, ObjectResponder responder, StoreRateLimit rateLimit,
+            Authenticator authenticator) {
     }
 
     private FilesProtocol() {
@@ -41,15 +45,18 @@ public final class FilesProtocol {
         Locator locator = new Locator(parts.catalog());
         Transfers transfers = new Transfers(parts);
         Route app = Route.open("GET", "/app",
-                call -> Answer.of(302).with("Location", call.request().getContextPath() + "/"));
+                call -> Answer.of(302).with("Location", call.request().getContextPath() + "/drive/"));
         List<Route> routes = Stream.of(
                 new ChunkRoutes(parts, transfers).routes(),
+                new StoreChunkRoutes(parts, transfers, "array", Location.MEMBERS).routes(),
+                new StoreChunkRoutes(parts, transfers, "cloud", Location.CLOUDS).routes(),
                 new FilesystemRoutes(parts, locator, transfers).routes(),
                 new EntryRoutes(parts, locator, transfers).routes(),
                 new TagRoutes(parts.annotations(), parts.catalog(), locator).routes(),
                 new ShareRoutes(parts, locator).routes(),
                 new TrashRoutes(parts.trash(), parts.catalog(), locator).routes(),
-                new StorageRoutes(parts).routes(),
+                new OptionRoutes(parts).routes(),
+                new StatisticsRoutes(parts).routes(),
                 List.of(app)).flatMap(List::stream).toList();
         return new CloudstrypeProtocol(ProtocolName.CLOUDSTRYPE_FILES, PREFIXES, routes, parts.authenticator());
     }

@@ -36,7 +36,7 @@ class CloudstrypeCopiesIT {
             copiesById.put(store(ada, "encryption=aes256"), 2);
             copiesById.put(store(ada, "durability=raid1(3)"), 3);
             awaitCopies(network, copiesById);
-            assertThat(ada.get("/app/").header("Location")).isEqualTo("/");
+            assertThat(ada.get("/app/").header("Location")).isEqualTo("/drive/");
 
             String before = store(ada, "durability=raid1(2)");
             network.stop(3);

@@ -152,8 +152,8 @@ class CloudstrypeFilesIT {
     }
 
     @Test
-    void cs_25_redirects_the_app_to_the_start_page() {
-        assertThat(ada.get("/app/").is(302).header("Location")).isEqualTo("/");
+    void cs_25_redirects_the_app_to_the_file_browser() {
+        assertThat(ada.get("/app/").is(302).header("Location")).isEqualTo("/drive/");
     }
 
     @Test
@@ -268,11 +268,12 @@ class CloudstrypeFilesIT {
 
     @Test
     void cs_33_saves_the_options_of_one_user() {
-        bob.form("options/", "raid_level=3", "raid_replicas=4").is(200);
+        bob.form("options/", "raid_level=0", "raid_replicas=4").is(200);
+        bob.post("options/", "{'raid_level': 3}").is(409);  // one server is too few
         bob.post("options/", "{'raid_level': 2}").is(400);
         bob.post("options/", "{'raid_level': 0, 'raid_replicas': 8}").is(400);
 
-        assertThat(bob.get("options/").body()).isEqualTo("{\"raid_level\":3,\"raid_replicas\":4}");
+        assertThat(bob.get("options/").body()).isEqualTo("{\"raid_level\":0,\"raid_replicas\":4}");
         assertThat(ada.get("options/").body()).isEqualTo("{\"raid_level\":1,\"raid_replicas\":1}");
     }
 

@@ -1,0 +1,55 @@
+package apidrive.api.storage;
+
+import java.util.List;
+import java.util.Optional;
+
+import apidrive.api.account.Fields;
+import apidrive.api.auth.Authenticator;
+import apidrive.directory.right.Caller;
+import apidrive.directory.store.StoreVerification;
+import apidrive.directory.store.Stores;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+
+/** The stores that all spaces may use. Only administrators manage them. */
+@Path("/api/drive/storage/shared")
+@Produces(Format.JSON_TYPE)
+public final class SharedStoreResource {
+    private final Authenticator authenticator;
+    private final Stores stores;
+    private final StoreVerification verification;
+
+    public SharedStoreResource(Authenticator authenticator, Stores stores, StoreVerification verification) {
+        this.authenticator = authenticator;
+        this.stores = stores;
+        this.verification = verification;
+    }
+
+    @GET
+    public List<Document> list(@Context HttpServletRequest request) {
+        Caller caller = authenticator.requireCaller(request);
+        return StatusDocuments.stores(stores.shared(caller), caller);
+    }
+
+    @DELETE
+    @Path("{id}")
+    public void remove(@PathParam("id") String id, @Context HttpServletRequest request) {
+        Caller caller = authenticator.requireCaller(request);
+        stores.remove(Optional.empty(), Fields.id(id), caller);
+    }
+
+    @POST
+    @Path("{id}/verify")
+    public void verify(@PathParam("id") String id, @Context HttpServletRequest request) {
+        Caller caller = authenticator.requireCaller(request);
+        verification.request(Optional.empty(), Fields.id(id), caller);
+    }
+}

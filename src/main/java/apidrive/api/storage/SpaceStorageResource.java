@@ -1,0 +1,82 @@
+package apidrive.api.storage;
+
+import static apidrive.problem.Problem.FORBIDDEN;
+
+import java.util.Optional;
+
+import apidrive.api.account.Fields;
+import apidrive.api.auth.Authenticator;
+import apidrive.directory.right.Caller;
+import apidrive.directory.store.StoreVerification;
+import apidrive.directory.store.Stores;
+import apidrive.drive.SpaceStorage;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+
+/** The status, policy and stores of a private space, for its owner, the members of its group and administrators. */
+@Path("/api/drive/storage/spaces/{space}")
+@Produces(Format.JSON_TYPE)
+public final class SpaceStorageResource {
+    private final Authenticator authenticator;
+    private final SpaceStorage storage;
+    private final Stores stores;
+    private final StoreVerification verification;
+
+    public SpaceStorageResource(Authenticator authenticator, SpaceStorage storage, Stores stores,
+            StoreVerification verification) {
+        this.authenticator = authenticator;
+        this.storage = storage;
+        this.stores = stores;
+        this.verification = verification;
+    }
+
+    @GET
+    public Document status(@PathParam("space") String space, @Context HttpServletRequest request) {
+        Caller caller = manager(request);
+        return StatusDocuments.space(space, storage.status(space, caller), caller);
+    }
+
+    /** Replaces the whole policy, and returns the new status. */
+    @PUT
+    @Path("policy")
+    @Consumes(Format.JSON_TYPE)
+    public Document setPolicy(@PathParam("space") String space, Document body, @Context HttpServletRequest request) {
+        Caller caller = manager(request);
+        storage.setPolicy(space, PolicyDocuments.read(body), caller);
+        return StatusDocuments.space(space, storage.status(space, caller), caller);
+    }
+
+    @DELETE
+    @Path("stores/{id}")
+    public void remove(@PathParam("space") String space, @PathParam("id") String id,
+            @Context HttpServletRequest request) {
+        Caller caller = manager(request);
+        stores.remove(Optional.of(space), Fields.id(id), caller);
+    }
+
+    @POST
+    @Path("stores/{id}/verify")
+    public void verify(@PathParam("space") String space, @PathParam("id") String id,
+            @Context HttpServletRequest request) {
+        Caller caller = manager(request);
+        verification.request(Optional.of(space), Fields.id(id), caller);
+    }
+
+    private Caller manager(HttpServletRequest request) {
+        Caller caller = authenticator.requireCaller(request);
+        if (caller.account().isEmpty() && !caller.isAdministrator()) {
+            throw FORBIDDEN.because("this token has no account; sign in with one");
+        }
+        return caller;
+    }
+}

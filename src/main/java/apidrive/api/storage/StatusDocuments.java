@@ -1,0 +1,68 @@
+package apidrive.api.storage;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.TreeMap;
+
+import apidrive.directory.right.Caller;
+import apidrive.directory.store.Store;
+import apidrive.directory.store.StorageReport;
+import apidrive.drive.StorageStatus;
+import apidrive.wire.Document;
+
+/**
+ * Writes the status of spaces and stores as JSON. Settings and errors may reveal addresses and user names, so they are
+ * only for the owners of a store and for administrators.
+ */
+final class StatusDocuments {
+    private static final String HIDDEN_ERROR = "a server or shared store failed; an administrator can see why";
+
+    private StatusDocuments() {
+    }
+
+    static Document space(String name, StorageStatus status, Caller caller) {
+        StorageReport report = status.report();
+        return new Document().with("Space", name).with("State", status.state().name().toLowerCase(Locale.ROOT))
+                .with("Summary", status.summary()).with("Policy", PolicyDocuments.write(status.policy()))
+                .with("ChunkBytes", report.chunkBytes()).with("MovedBytes", report.movedBytes())
+                .with("WaitingBytes", report.waitingBytes())
+                .with("DegradedStripes", report.degraded()).with("UnreadableStripes", report.unreadable())
+                .with("Error", error(status, caller).orElse(null)).with("Stores", stores(report.stores(), caller));
+    }
+
+    static List<Document> stores(List<StorageReport.Share> shares, Caller caller) {
+        return shares.stream().map(share -> store(share, caller)).toList();
+    }
+
+    private static Document store(StorageReport.Share share, Caller caller) {
+        Store store = share.store();
+        Document document = new Document().with("Id", store.id().toString()).with("Name", store.name())
+                .with("Kind", store.address().kind().text()).with("IsShared", store.space().isEmpty())
+                .with("State", store.isDraining() ? "removing" : store.failure().isPresent() ? "failing" : "working")
+                .with("FailingSince", store.failure().map(Store.Failure::since).orElse(null))
+                .with("Capacity", store.usage().capacity().orElse(null)).with("Used", store.usage().used())
+                .with("Pieces", share.pieces()).with("Bytes", share.bytes());
+        if (!isManagedBy(store, caller)) {
+            return document;
+        }
+        Document settings = new Document();
+        new TreeMap<>(store.address().settings()).forEach(settings::with);
+        return document.with("Zone", store.zone()).with("Settings", settings)
+                .with("Error", store.failure().map(Store.Failure::error).orElse(null));
+    }
+
+    /** The error of a move may come from any store that the space reads from or writes to. */
+    private static Optional<String> error(StorageStatus status, Caller caller) {
+        boolean isVisible = status.report().stores().stream()
+                .filter(share -> share.pieces() > 0
+                        || status.policy().layout().location().includes(share.store().address().kind()))
+                .allMatch(share -> isManagedBy(share.store(), caller));
+        return status.report().error().map(error -> isVisible ? error : HIDDEN_ERROR);
+    }
+
+    /** A report contains no store of another space. */
+    private static boolean isManagedBy(Store store, Caller caller) {
+        return store.space().isPresent() || caller.isAdministrator();
+    }
+}

@@ -1,0 +1,74 @@
+package apidrive.client.storage;
+
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import apidrive.client.cli.ExitCode;
+import apidrive.wire.Document;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code storage policy}: chooses where a space stores its files. */
+@Command(name = "policy", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
+    "Chooses where your files are stored, and how many losses they survive.",
+    "The server then moves them in the background. They stay readable meanwhile."}, footer = {
+    "  apidrive storage policy members --copies 2",
+    "  apidrive storage policy servers --pieces 4+2 --min-age P7D",
+    "  apidrive storage policy servers --copies 3"})
+final class PolicyCommand implements Callable<Integer> {
+    private static final Pattern PIECES = Pattern.compile("(\\d{1,3})\\+(\\d{1,3})");
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = "LOCATION", description = "servers, members (your computers), clouds, or external "
+            + "(members and clouds).")
+    private String location;
+
+    @Option(names = "--copies", paramLabel = "N", description = "Store N whole copies, 1 to 8.")
+    private Integer copies;
+
+    @Option(names = "--pieces", paramLabel = "DATA+PARITY", description = "Use erasure coding, which needs DATA + "
+            + "PARITY stores and survives the loss of PARITY of them. Default without --copies: 4+2.")
+    private String pieces;
+
+    @Option(names = "--min-bytes", paramLabel = "N", description = "Store smaller files as copies instead of pieces. "
+            + "Default: 1048576.")
+    private Long minBytes;
+
+    @Option(names = "--min-age", paramLabel = "TIME", description = "Move only files that are older than this, such "
+            + "as PT1H or P7D. Default: P1D for pieces on servers, otherwise P0D.")
+    private String minAge;
+
+    @Mixin
+    private SpaceOptions options;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Document policy = layout().with("Location", location).with("MinBytes", minBytes).with("MinAge", minAge);
+        StatusText.printSpace(options.authenticated().send("PUT", options.spaceUrl("/policy"), policy),
+                spec.commandLine().getOut());
+        return ExitCode.DONE;
+    }
+
+    private Document layout() {
+        if (pieces == null) {
+            return new Document().with("Copies", copies);
+        }
+        if (copies != null) {
+            throw new ParameterException(spec.commandLine(), "use either --copies or --pieces");
+        }
+        Matcher numbers = PIECES.matcher(pieces);
+        if (!numbers.matches()) {
+            throw new ParameterException(spec.commandLine(), "--pieces needs two numbers, such as 4+2");
+        }
+        return new Document().with("DataPieces", Integer.parseInt(numbers.group(1)))
+                .with("ParityPieces", Integer.parseInt(numbers.group(2)));
+    }
+}

@@ -1,0 +1,51 @@
+package apidrive.client.storage;
+
+import java.net.URI;
+import java.util.List;
+
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+import apidrive.client.http.ServerResponse;
+import apidrive.client.http.ServerUrl;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
+import picocli.CommandLine.Option;
+
+/** The options that say whose stores a command works on: those of a space, or the shared ones. */
+final class StoreOptions extends SpaceOptions {
+    private static final String SHARED = "storage/shared";
+
+    @Option(names = "--shared", description = "For administrators: the stores that all spaces may use.")
+    private boolean isShared;
+
+    boolean isShared() {
+        if (isShared && isSpaceGiven()) {
+            throw new CommandFailure(ExitCode.USAGE, "use either --shared or --space");
+        }
+        return isShared;
+    }
+
+    List<Document> sharedStores() throws InterruptedException {
+        return authenticated().get(server().api(SHARED), answer -> Format.JSON.readDocuments(answer.body()));
+    }
+
+    /** Adds a cloud store, which the server tests first. */
+    void add(Document cloud) throws InterruptedException {
+        authenticated().send("POST", server().api("storage/clouds"),
+                isShared() ? cloud.with("IsShared", true) : cloud.with("Space", space()));
+    }
+
+    /** Returns the URL of the store with this name, followed by {@code suffix}. Throws a {@link CommandFailure}. */
+    URI storeUrl(String name, String suffix) throws InterruptedException {
+        List<Document> stores = isShared() ? sharedStores()
+                : ServerResponse.documents(authenticated().get(spaceUrl("")), "Stores");
+        String id = stores.stream()
+                .filter(store -> store.get("IsShared", Boolean.class).orElse(false) == isShared)
+                .filter(store -> !store.text("State").orElse("").equals("removing"))
+                .filter(store -> store.text("Name").orElse("").equals(name))
+                .findFirst().flatMap(store -> store.text("Id")).map(ServerUrl::encoded)
+                .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, "you have no store '" + name
+                        + "', or it is being removed; apidrive storage status lists the stores"));
+        return isShared ? server().api(SHARED + "/" + id + suffix) : spaceUrl("/stores/" + id + suffix);
+    }
+}

@@ -1,0 +1,90 @@
+package apidrive.directory.store;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+import apidrive.job.Job;
+import apidrive.sql.Database;
+import apidrive.sql.Instants;
+import apidrive.sql.Sql;
+
+/**
+ * Counts the failing stores and incomplete stripes of all spaces, for the admin page and the metrics. This is a job
+ * because the count reads all pieces of the failing stores, which may take too long for a request. Thread-safe.
+ */
+public final class StoreProblemsJob implements Job {
+    private static final Duration MIN_INTERVAL = Duration.ofSeconds(5);
+    private static final int PAUSE_FACTOR = 20;  // the job runs at most 5 % of the time
+    /** A server without pieces is left out: the network reports that it is down. */
+    private static final String FAILING = """
+            SELECT store.name, kind, space.name, failing_since, error
+              FROM apidrive.store LEFT JOIN apidrive.space USING (space)
+             WHERE failing_since IS NOT NULL
+               AND (kind <> 'server' AND NOT is_draining
+                    OR EXISTS (SELECT FROM apidrive.piece WHERE piece.store = store.store))
+             ORDER BY failing_since, store""";
+    private static final String STRIPES = """
+            SELECT count(*) FILTER (WHERE available >= needed), count(*) FILTER (WHERE available < needed)
+              FROM apidrive_view.incomplete_stripes""";
+
+    /** A store whose last health check failed. {@code space} is empty for a server or a shared store. */
+    public record FailingStore(String name, String kind, Optional<String> space, Store.Failure failure) {
+    }
+
+    /**
+     * The problems of all spaces.
+     *
+     * @param stores     the one that has failed for the longest time is first
+     * @param degraded   the number of stripes that lack a piece, but can be read
+     * @param unreadable the number of stripes that cannot be read until a store is back
+     */
+    public record Problems(List<FailingStore> stores, long degraded, long unreadable) {
+    }
+
+    private final Database database;
+    private volatile Optional<Problems> latest = Optional.empty();
+
+    public StoreProblemsJob(Database database) {
+        this.database = database;
+    }
+
+    @Override
+    public String name() {
+        return "store-problems";
+    }
+
+    @Override
+    public String description() {
+        return "Counts the stores that fail and the stripes that lack pieces, for the overview and the metrics";
+    }
+
+    @Override
+    public Duration step(Instant now) {
+        long begun = System.nanoTime();
+        try {
+            latest = Optional.of(count());
+        } catch (RuntimeException e) {
+            latest = Optional.empty();
+            throw e;
+        }
+        return MIN_INTERVAL.plusNanos(PAUSE_FACTOR * (System.nanoTime() - begun));
+    }
+
+    /** Returns the result of the last step; empty before the first one, and after one that failed. */
+    public Optional<Problems> latest() {
+        return latest;
+    }
+
+    /** Counts the problems now. */
+    public Problems count() {
+        return database.autocommit(connection -> {
+            List<FailingStore> stores = Sql.rows(connection, FAILING, row -> new FailingStore(row.getString(1),
+                    row.getString(2), Optional.ofNullable(row.getString(3)),
+                    new Store.Failure(Instants.instant(row, 4), row.getString(5))));
+            return Sql.first(connection, STRIPES, row -> new Problems(stores, row.getLong(1), row.getLong(2)))
+                    .orElseThrow();
+        });
+    }
+}

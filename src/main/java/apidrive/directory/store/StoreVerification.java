@@ -1,0 +1,24 @@
+package apidrive.directory.store;
+
+import static apidrive.problem.Problem.NOT_FOUND;
+
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.directory.right.Caller;
+import apidrive.sql.Database;
+
+/** Lets the owner of a store ask for all its pieces to be verified now. Thread-safe. */
+public record StoreVerification(Database database, Stores stores, Pieces pieces, InstantSource clock) {
+    /** Makes the pieces due for the scrub, which reads them in the background. Throws like {@link Stores#remove}. */
+    public void request(Optional<String> space, UUID id, Caller caller) {
+        Store store = stores.list(space, caller).stream().filter(one -> one.id().equals(id)).findFirst()
+                .orElseThrow(() -> NOT_FOUND.because("there is no such store"));
+        database.inTransaction(connection -> {
+            Stores.audit(connection, caller, "verify-store", space.orElse("all spaces") + " " + store.name());
+            return null;
+        });
+        pieces.verifySoon(id, clock.instant());
+    }
+}

@@ -1,0 +1,203 @@
+package apidrive.api.storage;
+
+import static apidrive.api.account.Person.FILES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import apidrive.TestNode;
+import apidrive.api.account.Person;
+import apidrive.api.object.Web;
+import apidrive.client.Cli;
+import apidrive.client.http.ServerResponse;
+import apidrive.store.cloud.TestBucket;
+import apidrive.wire.Document;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The routes for policies and stores, and {@code apidrive storage}, with real buckets and WebDAV folders. */
+class StorageIT {
+    private static final String STORAGE = "/api/drive/storage/";
+    private static final byte[] DATA = Web.random(100_000);
+
+    @TempDir
+    private static Path folder;
+    private static TestNode node;
+    private static TestBucket bucket;
+    private static Person admin;
+    private static Person ada;
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start(TestBucket.SETTINGS);
+        bucket = new TestBucket(node);
+        admin = Person.administrator(node);
+        ada = admin.invite("ada");
+        await(() -> assertThat(stores(ada, "ada")).hasSize(1));  // the row of the server
+    }
+
+    @AfterAll
+    static void stop() {
+        bucket.close();
+        node.close();
+    }
+
+    @Test
+    void a_lone_server_does_not_claim_three_copies() {
+        Document status = status(ada, "ada");
+
+        assertThat(status.text("State")).hasValue("unprotected");
+        assertThat(status.text("Summary").orElseThrow()).startsWith("Files are stored as 1 copy on this server.");
+    }
+
+    @Test
+    void copies_on_servers_are_the_copies_setting_of_the_space() {
+        Person ben = admin.invite("ben");
+
+        ben.ok("PUT", STORAGE + "spaces/ben/policy", "Location", "servers", "Copies", 5);
+        assertThat(ben.ok("GET", "/api/drive/account/spaces/ben").number("Copies")).hasValue(5);
+        ben.ok("PUT", "/api/drive/account/spaces/ben", "Copies", 2);
+
+        assertThat(policy(status(ben, "ben")).number("ParityPieces")).hasValue(1);
+    }
+
+    @Test
+    void erasure_coding_defaults_to_four_plus_two_pieces() {
+        Person cleo = admin.invite("cleo");
+        Stream.of("a", "b", "c", "d", "e").forEach(name -> bucket.addTo(cleo, "cleo", name));
+        String url = STORAGE + "spaces/cleo/policy";
+        assertThat(Web.text(cleo.json("PUT", url, "Location", "clouds")))
+                .contains("too-few-stores", "this needs 6, and the space can use 5");
+        bucket.addTo(cleo, "cleo", "f");
+
+        Document policy = policy(cleo.ok("PUT", url, "Location", "clouds"));
+
+        assertThat(policy.members().toString())
+                .isEqualTo("{Location=clouds, DataPieces=4, ParityPieces=2, MinBytes=1048576, MinAge=P0D}");
+        assertThat(policy(cleo.ok("PUT", url, "Location", "clouds", "MinAge", "PT12H")).text("MinAge"))
+                .hasValue("PT12H");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Location,moon", "Copies,9", "Copies,0", "DataPieces,2", "MinBytes,-1", "MinAge,soon", "MinAge,-P1D",
+        "MinAge,P99999D", "Copys,2"})
+    void refuses_a_malformed_policy(String member, String value) {
+        assertThat(ada.json("PUT", STORAGE + "spaces/ada/policy", "Location", "servers", "Copies", 1, member,
+                value.matches("-?\\d") ? (Object) Integer.valueOf(value) : value).statusCode()).isEqualTo(400);
+    }
+
+    @Test
+    void others_can_neither_see_nor_change_the_storage_of_a_space() {
+        UUID store = bucket.addTo(admin.invite("dora"), "dora", "private");
+
+        for (String space : List.of("dora", "public", "unknown", "%00")) {
+            String url = STORAGE + "spaces/" + space;
+            assertThat(ada.status("GET", url)).as(space).isIn(400, 404);
+            assertThat(ada.with("Content-Type", "application/json").write(url + "/policy",
+                    "{\"Location\":\"servers\",\"Copies\":1}")).isIn(400, 404);
+        }
+        for (String url : List.of("spaces/dora/stores/", "spaces/ada/stores/")) {
+            assertThat(ada.json("DELETE", STORAGE + url + store).statusCode()).isEqualTo(404);
+            assertThat(ada.json("POST", STORAGE + url + store + "/verify").statusCode()).isEqualTo(404);
+        }
+        assertThat(ada.read(STORAGE + "spaces/ada")).doesNotContain(store.toString());
+    }
+
+    @Test
+    void only_administrators_see_the_settings_and_errors_of_a_shared_store() {
+        String id = admin.ok("POST", STORAGE + "clouds", bucket.request("IsShared", true, "Name", "common"))
+                .text("Id").orElseThrow();
+        await(() -> {  // the first health check may clear the error again
+            node.database().execute("UPDATE apidrive.store SET failing_since = now(), error = 'inside' "
+                    + "WHERE name = 'common'");
+            assertThat(ada.read(STORAGE + "spaces/ada")).contains("common", "failing")
+                    .doesNotContain("inside", bucket.name());
+            assertThat(Web.text(admin.json("GET", STORAGE + "shared"))).contains("inside", bucket.name())
+                    .doesNotContain(bucket.s3().key().secretAccessKey());
+        });
+
+        assertThat(ada.status("DELETE", STORAGE + "spaces/ada/stores/" + id)).isEqualTo(404);
+        assertThat(ada.status("POST", STORAGE + "spaces/ada/stores/" + id + "/verify")).isEqualTo(404);
+        admin.ok("POST", STORAGE + "shared/" + id + "/verify");
+        admin.ok("DELETE", STORAGE + "shared/" + id);
+        await(() -> assertThat(admin.read(STORAGE + "shared")).isEqualTo("[]"));
+    }
+
+    @Test
+    void the_command_adds_uses_verifies_and_removes_stores() throws IOException {
+        Person eve = admin.invite("eve");
+        Path token = file(eve.ok("POST", "/api/drive/account/credentials", "Kind", "token", "Name", "cli")
+                .text("Secret").orElseThrow());
+        Path password = file(ada.ok("POST", "/api/drive/account/credentials", "Kind", "app-password", "Name", "nas")
+                .text("Secret").orElseThrow());
+        eve.call("PUT", FILES + "eve/data", DATA);
+        try (TestBucket own = new TestBucket(node)) {
+            storage(token, "add-s3", "my bucket", "--url", own.url(), "--bucket", own.name(), "--access-key",
+                    own.s3().key().accessKeyId(), "--secret-key-file", file(own.s3().key().secretAccessKey()));
+            assertThat(run(token, "policy", "clouds", "--pieces", "1+1").err()).contains("too few cloud stores");
+            assertThat(storage(token, "policy", "clouds", "--copies", 1)).contains("1 copy in your cloud storage");
+            await(() -> assertThat(storage(token, "status")).contains("Files are stored as 1 copy in your cloud")
+                    .containsPattern("s3 +working +9\\d\\.\\d KiB +- +- +my bucket"));
+
+            storage(token, "add-webdav", "nas", "--url", node.uri("/dav/ada/"), "--user", "ada", "--password-file",
+                    password);
+            storage(token, "remove", "my bucket");
+            await(() -> assertThat(storage(token, "status")).containsPattern("webdav +working +9\\d\\.\\d KiB"));
+            assertThat(run(token, "verify", "my bucket").err()).contains("you have no store 'my bucket'");
+            assertThat(eve.call("GET", FILES + "eve/data", null).body()).isEqualTo(DATA);
+
+            assertThat(ada.status("DELETE", FILES + "ada/apidrive-" + storeId(eve, "nas") + "/?recursive"))
+                    .isEqualTo(204);
+            storage(token, "verify", "nas");
+            await(() -> assertThat(storage(token, "status", "--json")).contains("\"State\":\"unreadable\""));
+        }
+    }
+
+    private static String storeId(Person owner, String name) {
+        return stores(owner, "eve").stream().filter(store -> store.text("Name").orElseThrow().equals(name))
+                .findFirst().flatMap(store -> store.text("Id")).orElseThrow();
+    }
+
+    private static Path file(String text) throws IOException {
+        return Files.writeString(Files.createTempFile(folder, "secret", ""), text + "\n");
+    }
+
+    private static String storage(Path token, Object... arguments) {
+        Cli.Run run = run(token, arguments);
+        assertThat(run.code()).as(run.err()).isZero();
+        return run.out();
+    }
+
+    private static Cli.Run run(Path token, Object... arguments) {
+        return Cli.run(Stream.of(List.of("storage"), List.of(arguments),
+                List.of("--server", node.uri(""), "--token-file", token)).flatMap(List::stream).toArray());
+    }
+
+    private static Document status(Person person, String space) {
+        return person.ok("GET", STORAGE + "spaces/" + space);
+    }
+
+    private static List<Document> stores(Person person, String space) {
+        return ServerResponse.documents(status(person, space), "Stores");
+    }
+
+    private static Document policy(Document status) {
+        return status.get("Policy", Document.class).orElseThrow();
+    }
+
+    private static void await(ThrowingRunnable assertion) {
+        Awaitility.await().atMost(Duration.ofSeconds(90)).untilAsserted(assertion);
+    }
+}

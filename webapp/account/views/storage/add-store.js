@@ -1,0 +1,90 @@
+// The dialogs that add a store or renew its credentials. Their `owner` is {scope, providers, refresh}: `scope` is
+// {Space} or {IsShared: true}, and `providers` are those that this server offers.
+
+import { copyWithFeedback } from '../../../page/copy.js';
+import { el } from '../../../page/dom.js';
+import { button, field, form, openDialog, submit, VERBATIM } from '../../../page/forms.js';
+import { drive, send } from '../../../page/http.js';
+import { icon, iconTile } from '../../../page/icons.js';
+
+const ROOT = new URL('../../../', import.meta.url).href;
+const CLOUDS = drive('storage/clouds');
+const text = (label, name, attributes = {}) => field(label, { name, required: true, ...VERBATIM, ...attributes });
+const secret = (label, name) => text(label, name, { type: 'password', autocomplete: 'new-password' });
+const columns = (...fields) => el('div', { class: 'columns' }, fields);
+const KINDS = {
+  s3: {
+    example: 'My bucket',
+    address: () => [text('Endpoint', 'Url', { type: 'url', placeholder: 'https://s3.eu-west-1.amazonaws.com' }),
+      columns(text('Bucket', 'Bucket'),
+        text('Region (optional)', 'Region', { required: false, placeholder: 'us-east-1' }))],
+    credentials: () => columns(text('Key ID', 'AccessKey'), secret('Secret key', 'SecretKey')),
+  },
+  webdav: {
+    example: 'My NAS',
+    address: () => [text('Address of a folder', 'Url', { type: 'url', placeholder: 'https://nas.example.org/dav' })],
+    credentials: () => columns(text('User name', 'User'), secret('Password', 'Password')),
+  },
+};
+
+export function addStore({ scope, providers, refresh }) {
+  const dialog = openDialog(scope.IsShared ? 'Add shared storage' : 'Add storage');
+  const addCloud = (kind) => dialog.show(form([
+    text('Name in this list', 'Name', { maxlength: 64, placeholder: KINDS[kind].example }),
+    ...KINDS[kind].address(), KINDS[kind].credentials(),
+  ], [button('Back', choose), submit('Test and add')], async (values) => {
+    await send('POST', CLOUDS, { ...scope, ...values, Kind: kind, Region: values.Region || undefined });
+    dialog.close();
+    await refresh();
+  }));
+  function choose() {
+    dialog.show(el('p', {}, 'Storage that you add gets only encrypted data, without file names.'),
+      el('div', { class: 'kinds' },
+        choice('screen', 'A computer', () => dialog.show(...computer(scope, choose))),
+        choice('bucket', 'An S3 bucket', () => addCloud('s3')),
+        choice('globe', 'A WebDAV server', () => addCloud('webdav')),
+        providers.map((provider) => choice('cloud', provider.Name, () => connect(provider, scope)))));
+  }
+  choose();
+}
+
+export const canReconnect = ({ Kind }, { providers }) => Kind in KINDS || providers.some((one) => one.Kind === Kind);
+
+/** Asks for new credentials of a store, or sends the browser to its provider. */
+export function reconnect({ Id, Kind, Name }, { scope, providers, refresh }) {
+  if (!(Kind in KINDS)) {
+    connect(providers.find((one) => one.Kind === Kind), scope);
+    return;
+  }
+  const dialog = openDialog(`Sign in to “${Name}” again`);
+  dialog.show(form([KINDS[Kind].credentials()], [button('Cancel', dialog.close), submit('Test and save')],
+    async (values) => {
+      await send('PUT', `${CLOUDS}/${Id}/credentials`, { ...scope, ...values });
+      dialog.show(el('p', {}, 'That works. The list shows it within a minute.'),
+        el('div', { class: 'buttons' }, button('Done', dialog.close)));
+      await refresh();
+    }));
+}
+
+const choice = (picture, label, click) => el('button', { type: 'button', class: 'choose', click },
+  iconTile(picture), el('span', { class: 'named' }, label), icon('right'));
+
+/** Goes to the provider for consent. The server sends the browser back to this page. */
+function connect({ Url }, { Space, IsShared }) {
+  const query = new URLSearchParams({ ...IsShared ? { shared: true } : { space: Space },
+    next: location.pathname + location.hash });
+  location.assign(`${Url}?${query}`);
+}
+
+function computer({ Space, IsShared }, back) {
+  const commands = [`apidrive login ${ROOT.replace(/\/$/, '')}`,
+    `apidrive member ${IsShared ? '--shared' : `--space ${Space}`} --size 100GB --path apidrive-member`];
+  const copy = ({ currentTarget }) => copyWithFeedback(currentTarget, commands.join(' && '));
+  return [
+    el('p', {}, 'Run these commands on the computer, with the size and folder that you want to lend. The computer '
+      + 'appears in the list, and stores files for as long as the second command runs.'),
+    el('pre', { class: 'commands' }, commands.map((command) => el('span', {}, command))),
+    el('p', {}, el('a', { href: `${ROOT}docs/members.html`, target: '_blank' }, 'More about lending disk space')),
+    el('div', { class: 'buttons' }, button('Back', back), button('Copy commands', copy, 'primary')),
+  ];
+}

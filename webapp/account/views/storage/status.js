@@ -1,0 +1,108 @@
+// Where the files of a space are and whether they are safe, and the stores that all spaces share.
+
+import { el } from '../../../page/dom.js';
+import { lifetime, plural, portion, sentence } from '../../../page/format.js';
+import { button } from '../../../page/forms.js';
+import { drive, send } from '../../../page/http.js';
+import { addStore } from './add-store.js';
+import { choosePolicy } from './policy.js';
+import { storeList } from './stores.js';
+
+const INTERVAL = 3_000; // ms
+const PAUSE_FACTOR = 10; // an answer that takes one second is followed by a pause of ten
+const STATES = {
+  safe: ['good', 'Safe'],
+  unprotected: ['', 'No spare copy'],
+  degraded: ['warn', 'At risk'],
+  unreadable: ['bad', 'Unreadable'],
+};
+
+/** Returns the part of a space's card that shows its storage. `title` names the space for screen readers. */
+export function spaceStorage(space, title, providers) {
+  const url = drive(`storage/spaces/${encodeURIComponent(space)}`);
+  const repair = repairProgress();
+  const owner = { scope: { Space: space }, providers, url: `${url}/stores` };
+  return live(url, 'placement', (status, refresh) => [
+    el('p', { class: 'verdict' }, el('span', { class: `badge ${STATES[status.State][0]}` }, STATES[status.State][1]),
+      el('span', {}, status.Summary)),
+    status.WaitingBytes > 0 && moveProgress(status),
+    repair(status.DegradedStripes),
+    status.Error && el('p', { class: 'error' }, `Moving is stuck. ${sentence(status.Error)}`),
+    storeList(status.Stores, { ...owner, refresh, policy: status.Policy }),
+    el('div', { class: 'buttons' },
+      button('Choose where files go', () => choosePolicy(status, `${url}/policy`, refresh), '', title),
+      button('Add storage', () => addStore({ ...owner, refresh }), '', title)),
+  ]);
+}
+
+/** Returns the section in which administrators manage the shared stores. */
+export function sharedStores(providers) {
+  const url = drive('storage/shared');
+  const owner = { scope: { IsShared: true }, providers, url };
+  return live(url, 'part', (stores, refresh) => [
+    el('div', { class: 'head' },
+      el('div', {}, el('h2', {}, 'Shared storage'),
+        el('p', {}, 'Every account and group may use these. Only administrators manage them.')),
+      button('Add shared storage', () => addStore({ ...owner, refresh }))),
+    storeList(stores, { ...owner, refresh }),
+  ]);
+}
+
+function moveProgress({ ChunkBytes, MovedBytes, WaitingBytes, Policy: { MinAge } }) {
+  const all = ChunkBytes + MovedBytes;
+  return progress(MinAge === 'P0D' ? 'Moving files' : `Moving files once they are older than ${lifetime(MinAge)}`,
+    all - WaitingBytes, all, portion(all - WaitingBytes, all));
+}
+
+/** Returns a function that shows how many stripes are left, of the most that it has seen since there were none. */
+function repairProgress() {
+  let peak = 0;
+  return (left) => {
+    peak = left === 0 ? 0 : Math.max(peak, left);
+    return left > 0 && progress(left < peak ? 'Repairing' : 'Waiting for repair', peak - left, peak,
+      `${plural(left, 'part')} of files`);
+  };
+}
+
+const progress = (label, value, max, text) => el('div', { class: 'advance' },
+  el('p', {}, el('b', {}, label), el('span', {}, text)),
+  value > 0 && el('progress', { value, max, 'aria-label': label }));
+
+/** Returns an element that shows `draw(answer, refresh)`, and reads `url` again for as long as it is on the page. */
+async function live(url, kind, draw) {
+  const content = el('div');
+  const stale = el('p', { class: 'error', role: 'status' });
+  const element = el('div', { class: kind }, stale, content);
+  let shown = null;
+  const refresh = async () => {
+    const answer = await send('GET', url);
+    stale.textContent = '';
+    if (JSON.stringify(answer) !== shown) {
+      shown = JSON.stringify(answer);
+      redraw(content, draw(answer, refresh));
+    }
+  };
+  const poll = async () => {
+    const startedAt = performance.now();
+    if (element.isConnected && !document.hidden) {
+      await refresh().catch((failure) => {
+        stale.textContent = `This may be out of date. ${sentence(failure.message)}`;
+      });
+    }
+    if (element.isConnected) {
+      setTimeout(poll, Math.max(INTERVAL, PAUSE_FACTOR * (performance.now() - startedAt)));
+    }
+  };
+  await refresh();
+  setTimeout(poll, INTERVAL);
+  return element;
+}
+
+/** Replaces the children. If a button had the focus, the new button with the same label gets it. */
+function redraw(parent, children) {
+  const focused = parent.contains(document.activeElement) ? labelOf(document.activeElement) : null;
+  parent.replaceChildren(...children.filter(Boolean));
+  [...parent.querySelectorAll('button')].find((one) => labelOf(one) === focused)?.focus({ preventScroll: true });
+}
+
+const labelOf = (control) => control.ariaLabel ?? control.textContent;
