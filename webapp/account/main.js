@@ -5,7 +5,7 @@ import { faceTile, icon } from '../page/icons.js';
 import { router, errorCard } from '../page/parts.js';
 import { loadSession, signOut } from '../page/session.js';
 import { consentForm } from './consent.js';
-import { passwordLinkForm, registrationForm, signInForm } from './sign-in.js';
+import { passwordLinkForm, providerFailure, registrationForm, signInForm } from './sign-in.js';
 import { apps } from './views/apps.js';
 import { security } from './views/security.js';
 import { storage } from './views/storage.js';
@@ -19,10 +19,13 @@ const show = router(async () => {
   const [wanted, ...rest] = location.hash.slice(1).split('/');
   const isPasswordLink = wanted.startsWith('apidrive_');
   const isSignedIn = session.Account !== null && !isPasswordLink;
-  byId('side').hidden = !isSignedIn || wanted === 'authorize';
+  byId('side').hidden = !isSignedIn || ['authorize', 'provider-failed'].includes(wanted);
   byId('sign-out').hidden = !isSignedIn;
   if (isPasswordLink) {
     return passwordLinkForm(wanted, startOver);
+  }
+  if (wanted === 'provider-failed') {
+    return providerFailure(rest[0], isSignedIn);
   }
   if (!isSignedIn) {
     return wanted === 'register' && session.Registration ? registrationForm(startOver) : signInForm(session, show);

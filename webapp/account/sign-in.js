@@ -8,13 +8,40 @@ import { signIn, startSession } from '../page/session.js';
 
 const ASK_AGAIN = 'Ask your administrator for a new one.';
 
-export function signInForm(session, done) {
+export async function signInForm(session, done) {
+  const providers = await send('GET', drive('storage/providers'));
   return pageCard('Sign in', 'Keep files private, and share them with people or by link.',
     form([
       field('Name', { name: 'name', required: true, ...VERBATIM, autocomplete: 'username' }),
       field('Password', { name: 'password', type: 'password', required: true, autocomplete: 'current-password' }),
     ], [submit('Sign in')], ({ name, password }) => signIn(name, password).then(done)),
+    providers.length > 0 && providerLinks(providers),
     el('p', { class: 'note' }, help(session)));
+}
+
+/** After a provider has been asked, the browser comes back to this address. */
+function providerLinks(providers) {
+  const query = new URLSearchParams({ next: location.pathname + location.hash });
+  return el('div', { class: 'providers' }, el('p', {}, 'Or sign in with'),
+    providers.map(({ Name, Url }) => el('a', { class: 'button', href: `${Url}?${query}` }, Name)));
+}
+
+/** Explains why a cloud account could not be connected, or did not sign the visitor in. */
+export function providerFailure(reason, isSignedIn) {
+  const reasons = new Map(Object.entries({
+    denied: 'The provider did not give access to the account.',
+    forbidden: isSignedIn ? 'You may not add more storage to this space.'
+      : 'No account here signs in with this cloud account. Sign in with your password, then connect it under Storage.',
+    malformed: `The attempt took too long, or began in another browser.${isSignedIn ? ''
+      : ' If you already have an account with this e-mail address, sign in with your password first.'}`,
+    unauthenticated: 'Sign in at this address first, then connect the account.',
+    not_found: 'This provider or space is not available.',
+    store_check_failed: 'A test file could not be stored in the cloud account. Is it full?',
+    store_unavailable: 'The provider did not answer, or did not grant all the access that is needed.',
+  }));
+  return pageCard(isSignedIn ? 'The account was not connected' : 'You are not signed in',
+    reasons.get(reason) ?? 'Try again later.',
+    el('a', { class: 'button', href: isSignedIn ? '#storage' : '#' }, isSignedIn ? 'Back to Storage' : 'Sign in'));
 }
 
 function help(session) {

@@ -115,6 +115,11 @@ final class AccessModule implements AutoCloseable {
         return new Stores(database, masterKey);
     }
 
+    /** Signs what a browser must remember while it is at a cloud provider. */
+    JwtSigner providerSignInSigner() {
+        return masterKey.signer("provider sign-in", clock);
+    }
+
     Authenticator authenticator() {
         return authenticator;
     }

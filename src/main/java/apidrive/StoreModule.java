@@ -7,8 +7,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import apidrive.api.storage.CloudResource;
+import apidrive.api.storage.ProviderListResource;
+import apidrive.api.storage.ProviderSignIn;
+import apidrive.api.storage.ProviderSignInResource;
+import apidrive.config.NodeConfig;
+import apidrive.directory.account.Sessions;
+import apidrive.directory.store.CloudAccounts;
 import apidrive.directory.store.Stores;
 import apidrive.peer.transport.PeerRoute;
+import apidrive.sql.Database;
 import apidrive.store.ByteStore;
 import apidrive.store.StoreAddress;
 import apidrive.store.StoreConnector;
@@ -38,9 +45,9 @@ final class StoreModule implements AutoCloseable {
                 network.view(), network.client());
         this.peerRoutes = network.isClosed() ? PieceRoutes.of(localPieces) : List.of();
         connectors.put(StoreKind.SERVER, servers);
-        this.clouds = new Clouds(context.config().clouds(), stores);
+        this.clouds = new Clouds(context.config().clouds(), stores, context.clock());
         Stream.of(StoreKind.values()).filter(StoreKind::isCloud).forEach(kind -> connectors.put(kind, clouds));
-        resources.add(new CloudResource(access.authenticator(), stores, clouds));
+        resources.addAll(cloudResources(context, access));
         this.members = new MemberModule(context, stores);
         connectors.put(StoreKind.MEMBER, members.connector());
         resources.add(members.resource(access.authenticator()));
@@ -79,5 +86,16 @@ final class StoreModule implements AutoCloseable {
     public void close() {
         members.close();
         clouds.close();
+    }
+
+    private List<Object> cloudResources(NodeContext context, AccessModule access) {
+        NodeConfig config = context.config();
+        Database directory = context.directoryDatabase();
+        ProviderSignIn signIn = new ProviderSignIn(access.authenticator(), clouds,
+                new CloudAccounts(directory, stores, context.clock()), new Sessions(directory),
+                config.access().isRegistrationOpen());
+        return List.of(new CloudResource(access.authenticator(), stores, clouds),
+                new ProviderListResource(clouds.providers(), config.url()),
+                new ProviderSignInResource(signIn, stores, access.providerSignInSigner(), config.url()));
     }
 }

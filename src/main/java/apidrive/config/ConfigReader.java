@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -39,6 +40,7 @@ final class ConfigReader {
     private static final Pattern SIZE = Pattern.compile("(\\d{1,15}) *(KiB|MiB|GiB)?");
     private static final Pattern PORT_PROTOCOL = Pattern.compile("(\\d{1,5}) *= *([a-z0-9-]+)");
     private static final Pattern COPY_RULE = Pattern.compile("([^=\\s]+) *= *([1-9])");
+    private static final Pattern ENDPOINT = Pattern.compile("(authorize|token|api|content) *= *(\\S+)");
     private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9._-]{1,64}");
     private static final Pattern ROLE_NAME = Pattern.compile("[A-Za-z0-9._@-]{1,63}");
     private static final Pattern ORIGIN = Pattern.compile("\\*|[a-z][a-z0-9+.-]*://[\\w.:\\[\\]-]+");
@@ -108,7 +110,35 @@ final class ConfigReader {
     }
 
     private CloudConfig clouds() {
-        return new CloudConfig(flag(ALLOW_PRIVATE_CLOUDS));
+        Map<String, CloudConfig.App> apps = new HashMap<>();
+        app(DROPBOX_CLIENT_ID, DROPBOX_CLIENT_SECRET, DROPBOX_URLS, "").ifPresent(app -> apps.put("dropbox", app));
+        app(ONEDRIVE_CLIENT_ID, ONEDRIVE_CLIENT_SECRET, ONEDRIVE_URLS, settings.text(ONEDRIVE_SCOPE))
+                .ifPresent(app -> apps.put("onedrive", app));
+        app(GOOGLE_CLIENT_ID, GOOGLE_CLIENT_SECRET, GOOGLE_URLS, "").ifPresent(app -> apps.put("google", app));
+        app(BOX_CLIENT_ID, BOX_CLIENT_SECRET, BOX_URLS, "").ifPresent(app -> apps.put("box", app));
+        return new CloudConfig(flag(ALLOW_PRIVATE_CLOUDS), Map.copyOf(apps));
+    }
+
+    private Optional<CloudConfig.App> app(Setting id, Setting secret, Setting urls, String scope) {
+        Map<CloudConfig.Endpoint, URI> endpoints = endpoints(urls);
+        if (settings.text(id).isEmpty() != settings.text(secret).isEmpty()) {
+            errors.add(name(id) + " and " + name(secret) + " must be set together");
+        }
+        return settings.text(id).isEmpty() ? Optional.empty() : Optional.of(new CloudConfig.App(settings.text(id),
+                settings.text(secret), endpoints, Optional.of(scope).filter(text -> !text.isEmpty())));
+    }
+
+    private Map<CloudConfig.Endpoint, URI> endpoints(Setting setting) {
+        Map<CloudConfig.Endpoint, URI> urls = new HashMap<>();
+        for (String text : list(setting)) {
+            Matcher pair = ENDPOINT.matcher(text);
+            Optional<URI> url = pair.matches() ? httpUrl(pair.group(2)) : Optional.empty();
+            if (url.isEmpty()) {
+                return reject(setting, "must list authorize=URL, token=URL, api=URL or content=URL", Map.of());
+            }
+            urls.put(CloudConfig.Endpoint.valueOf(pair.group(1).toUpperCase(Locale.ROOT)), url.get());
+        }
+        return Map.copyOf(urls);
     }
 
     private NodeConfig.Clients clients() {

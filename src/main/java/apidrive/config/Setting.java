@@ -110,6 +110,20 @@ public enum Setting {
     SMTP_FROM("", "Sender address of outgoing e-mails"),
     ALLOW_PRIVATE_CLOUDS("false", "Whether users may add clouds with loopback and private addresses, or without TLS; "
             + "they can then make this node send requests to its own network"),
+    DROPBOX_CLIENT_ID("", "Client id of your app at Dropbox; empty: Dropbox is not offered"),
+    DROPBOX_CLIENT_SECRET("", "Client secret of that app"),
+    DROPBOX_URLS("", "Other addresses than the usual ones, comma-separated: authorize=URL, token=URL, api=URL, "
+            + "content=URL"),
+    ONEDRIVE_CLIENT_ID("", "Client id of your app at OneDrive; empty: OneDrive is not offered"),
+    ONEDRIVE_CLIENT_SECRET("", "Client secret of that app"),
+    ONEDRIVE_URLS("", "Other addresses of OneDrive, written like DROPBOX_URLS"),
+    ONEDRIVE_SCOPE("", "OAuth scope that users grant; empty: offline_access User.Read Files.ReadWrite.AppFolder"),
+    GOOGLE_CLIENT_ID("", "Client id of your app at Google Drive; empty: Google Drive is not offered"),
+    GOOGLE_CLIENT_SECRET("", "Client secret of that app"),
+    GOOGLE_URLS("", "Other addresses of Google Drive, written like DROPBOX_URLS"),
+    BOX_CLIENT_ID("", "Client id of your app at Box; empty: Box is not offered"),
+    BOX_CLIENT_SECRET("", "Client secret of that app"),
+    BOX_URLS("", "Other addresses of Box, written like DROPBOX_URLS"),
     RATE_CHUNKS("1000000", "Chunks that one address (IPv6: one /64) may store in a period, 0 for no limit"),
     RATE_PERIOD("P1D", "Period of RATE_CHUNKS, PT1S to P366D"),
     TRUSTED_PROXIES("", "Addresses or CIDR ranges of proxies, comma-separated; only their X-Forwarded-For is trusted"),
@@ -178,7 +192,7 @@ public enum Setting {
 
     /** Whether the value must not be shown. */
     public boolean isSecret() {
-        return this == HIFADHI_SHARD_KEY || this == HIFADHI_PASSWORD;
+        return this == HIFADHI_SHARD_KEY || this == HIFADHI_PASSWORD || name().endsWith("_CLIENT_SECRET");
     }
 
     static boolean isEnvironmentKey(String key) {

@@ -45,6 +45,7 @@ public final class Settings {
     public static Settings of(Properties systemProperties, Map<String, String> environment) {
         Settings settings = new Settings();
         settings.readHifadhiVariables(environment);
+        settings.readCloudstrypeVariables(environment);
         environment.forEach(settings::readVariable);
         systemProperties.stringPropertyNames()
                 .forEach(name -> settings.readProperty(name, systemProperties.getProperty(name)));
@@ -90,6 +91,15 @@ public final class Settings {
             }
             HIFADHI_VARIABLES.forEach((name, setting) -> Optional.ofNullable(environment.get(name))
                     .ifPresent(text -> put(setting, text, Origin.ENVIRONMENT)));
+        }
+    }
+
+    /** Cloudstrype names the client ids and secrets without our prefix, such as BOX_CLIENT_ID. */
+    private void readCloudstrypeVariables(Map<String, String> environment) {
+        for (Setting setting : Setting.values()) {
+            if (setting.name().matches("\\w+_CLIENT_(ID|SECRET)") && environment.containsKey(setting.name())) {
+                put(setting, environment.get(setting.name()), Origin.ENVIRONMENT);
+            }
         }
     }
 

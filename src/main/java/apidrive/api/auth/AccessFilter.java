@@ -22,7 +22,7 @@ public final class AccessFilter extends HttpFilter {
     /** The routes of accounts, shares, search and storage. */
     public static final Set<String> ACCOUNTS = Set.of("/api/drive/session", "/api/drive/jwt",
             "/api/drive/registration", "/api/drive/password-link", "/api/drive/account", "/api/drive/people",
-            "/api/drive/shares", "/api/drive/search", "/api/drive/storage");
+            "/api/drive/shares", "/api/drive/search", "/api/drive/storage", "/accounts/login");
     /** The routes of files, whose rights the directory checks. */
     public static final Set<String> FILES = Set.of("/api/drive/files", "/s");
 

@@ -124,17 +124,22 @@ public final class Authenticator {
 
     /** Returns a Set-Cookie header for a path below the context. An empty value deletes the cookie. */
     public String cookie(HttpServletRequest request, String name, String value, String path) {
-        return cookie(request, name, value, path, "; HttpOnly");
+        return cookie(request, name, value, path, "; HttpOnly; SameSite=Strict");
+    }
+
+    /** Returns a Set-Cookie header for a cookie that the browser also sends when it comes from another site. */
+    public String laxCookie(HttpServletRequest request, String name, String value, String path) {
+        return cookie(request, name, value, path, "; HttpOnly; SameSite=Lax");
     }
 
     /** Returns a Set-Cookie header without HttpOnly, so scripts on all our pages can read the cookie. */
     public String readableCookie(HttpServletRequest request, String name, String value) {
-        return cookie(request, name, value, "/", "");
+        return cookie(request, name, value, "/", "; SameSite=Strict");
     }
 
     private String cookie(HttpServletRequest request, String name, String value, String path, String flags) {
         return name + "=" + value + "; Path=" + request.getContextPath() + path + "; Max-Age="
-                + (value.isEmpty() ? 0 : Sessions.BROWSER_LIFETIME.toSeconds()) + flags + "; SameSite=Strict"
+                + (value.isEmpty() ? 0 : Sessions.BROWSER_LIFETIME.toSeconds()) + flags
                 + (isSecure(request) ? "; Secure" : "");
     }
 

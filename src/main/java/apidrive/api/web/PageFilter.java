@@ -38,7 +38,7 @@ public final class PageFilter extends HttpFilter {
             "/lib/pdfjs/cmaps/", List.of("pdfjs-dist", "cmaps/"));
     private static final String JAR = "META-INF/maven/org.webjars.npm/%s/pom.properties";
     private static final String FILE = "META-INF/resources/webjars/%s/%s/%s";
-    private static final Set<String> API = Set.of("api", "health", "metrics");
+    private static final Set<String> API = Set.of("api", "accounts", "health", "metrics");
     private static final String LINKS = "/s/";
     private static final String LINK_PAGE = "/link/";
     private static final Set<String> PAGES = Set.of("/", "/index.html", "/style.css", "/favicon.svg");
@@ -122,7 +122,7 @@ public final class PageFilter extends HttpFilter {
     }
 
     /** Browsers accept XHTML when a person opens an address; scripts and other clients do not ask for it. */
-    private static boolean wantsPage(HttpServletRequest request) {
+    public static boolean wantsPage(HttpServletRequest request) {
         return isRead(request)
                 && Objects.requireNonNullElse(request.getHeader("Accept"), "").contains("application/xhtml+xml");
     }

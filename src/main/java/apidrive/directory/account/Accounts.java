@@ -116,8 +116,7 @@ public final class Accounts {
         if (draft.isGroup() && draft.isAdministrator()) {
             throw MALFORMED.because("a group cannot be an administrator");
         }
-        boolean isReserved = FilePath.isPublic(name) || List.of(Subjects.EVERYBODY, HifadhiSpace.NAME).contains(name);
-        Optional<UUID> id = isReserved ? Optional.empty()
+        Optional<UUID> id = isReserved(name) ? Optional.empty()
                 : Sql.first(connection, INSERT, row -> row.getObject(1, UUID.class), name,
                         Account.label(draft.displayName().filter(text -> !text.isBlank()).orElse(name)),
                         draft.isGroup(), draft.isAdministrator());
@@ -126,6 +125,11 @@ public final class Accounts {
         Audit.recordSuccess(connection, actor, draft.isGroup() ? "create-group" : "create-account",
                 name + (draft.isAdministrator() ? " administrator" : ""));
         return lock(connection, name);
+    }
+
+    /** Whether no account may have this name. */
+    static boolean isReserved(String name) {
+        return FilePath.isPublic(name) || List.of(Subjects.EVERYBODY, HifadhiSpace.NAME).contains(name);
     }
 
     /**

@@ -43,6 +43,12 @@ public final class Passwords {
             DELETE FROM apidrive.credential WHERE account = ? AND kind IN ('password', 'link') AND id <> ?""";
     private static final String DELETE_LINKS = "DELETE FROM apidrive.credential WHERE account = ? AND kind = 'link'";
     private static final String DELETE_ALL = "DELETE FROM apidrive.credential WHERE account = ?";
+    /** A session from a cloud provider has no credential, whose deletion would end it. */
+    private static final String END_PROVIDER_SESSIONS = """
+            DELETE FROM apidrive.session WHERE account = ? AND credential IS NULL""";
+    private static final String END_PROVIDER_SIGN_IN = """
+            UPDATE apidrive.store SET allows_sign_in = false
+             WHERE allows_sign_in AND space IN (SELECT space FROM apidrive.space WHERE account = ?)""";
 
     /** An invitation, or a link that resets a password. */
     public record Link(TokenText token, Instant endsAt) {
@@ -124,6 +130,7 @@ public final class Passwords {
             Sessions.lock(connection, identity.session().orElseThrow());
             UUID id = insert(connection, account, hash);
             Sql.run(connection, MOVE_SESSION, id, identity.session().orElseThrow());
+            Sql.run(connection, END_PROVIDER_SESSIONS, account.id());
             Audit.recordSuccess(connection, new Audit.Actor(account.name(), client), "change-password",
                     account.name());
             return Sql.run(connection, DELETE_OLD, account.id(), id);
@@ -166,9 +173,11 @@ public final class Passwords {
                 throw linkEnded();
             }
             // Deleting the password ends its sessions, and blocks until any tokens that they are creating are
-            // committed. The second statement then deletes those tokens too.
+            // committed. DELETE_ALL then deletes those tokens too.
             Sql.run(connection, DELETE_OLD, account.id(), link.id());
+            Sql.run(connection, END_PROVIDER_SESSIONS, account.id());
             Sql.run(connection, DELETE_ALL, account.id());
+            Sql.run(connection, END_PROVIDER_SIGN_IN, account.id());
             Audit.recordSuccess(connection, new Audit.Actor(account.name(), device.client()), "set-password",
                     account.name());
             return open(connection, account, hash, device);

@@ -78,16 +78,7 @@ public final class Stores implements StoreSecrets {
     /** Adds a store, without contacting it. Throws NAME_TAKEN, or FORBIDDEN if the space has too many. */
     public void add(Optional<String> space, Draft draft, Caller caller) {
         database.inTransaction(connection -> {
-            Optional<Integer> owner = owner(connection, space, caller);
-            if (StoreRows.ownedBy(connection, owner).size() >= MAX_PER_SPACE) {
-                throw FORBIDDEN.because("a space can have at most " + MAX_PER_SPACE + " stores");
-            }
-            StoreAddress address = draft.address();
-            if (Sql.run(connection, INSERT, address.id(), owner.orElse(null), draft.name(), address.kind().text(),
-                    draft.zone(), StoreRows.json(address.settings()), encrypt(draft.secrets())) == 0) {
-                throw NAME_TAKEN.because("there is already a store with the name '" + draft.name() + "'");
-            }
-            audit(connection, caller, "add-store", space.orElse("all spaces") + " " + draft.name());
+            add(connection, space, draft, caller);
             return null;
         });
     }
@@ -128,10 +119,7 @@ public final class Stores implements StoreSecrets {
     /** Saves credentials that have been checked. The store counts as healthy until its next health check. */
     public void replaceSecrets(Optional<String> space, UUID id, Map<String, String> secrets, Caller caller) {
         database.inTransaction(connection -> {
-            String name = Sql.first(connection, REPLACE_SECRETS, row -> row.getString(1), encrypt(secrets), id,
-                    owner(connection, space, caller).orElse(null))
-                    .orElseThrow(() -> NOT_FOUND.because("there is no such store"));
-            audit(connection, caller, "change-store-credentials", space.orElse("all spaces") + " " + name);
+            replaceSecrets(connection, space, id, secrets, caller);
             return null;
         });
     }
@@ -161,6 +149,27 @@ public final class Stores implements StoreSecrets {
         Sql.run(connection, DRAIN_ALL, space);
     }
 
+    void add(Connection connection, Optional<String> space, Draft draft, Caller caller) throws SQLException {
+        Optional<Integer> owner = owner(connection, space, caller);
+        if (StoreRows.ownedBy(connection, owner).size() >= MAX_PER_SPACE) {
+            throw FORBIDDEN.because("a space can have at most " + MAX_PER_SPACE + " stores");
+        }
+        StoreAddress address = draft.address();
+        if (Sql.run(connection, INSERT, address.id(), owner.orElse(null), draft.name(), address.kind().text(),
+                draft.zone(), StoreRows.json(address.settings()), encrypt(draft.secrets())) == 0) {
+            throw NAME_TAKEN.because("there is already a store with the name '" + draft.name() + "'");
+        }
+        audit(connection, caller, "add-store", space.orElse("all spaces") + " " + draft.name());
+    }
+
+    void replaceSecrets(Connection connection, Optional<String> space, UUID id, Map<String, String> secrets,
+            Caller caller) throws SQLException {
+        String name = Sql.first(connection, REPLACE_SECRETS, row -> row.getString(1), encrypt(secrets), id,
+                owner(connection, space, caller).orElse(null))
+                .orElseThrow(() -> NOT_FOUND.because("there is no such store"));
+        audit(connection, caller, "change-store-credentials", space.orElse("all spaces") + " " + name);
+    }
+
     /** Returns the number of a private space that the caller manages. Throws NOT_FOUND. */
     static int ownSpace(Connection connection, String name, Caller caller) throws SQLException {
         return Sql.first(connection, OWN_SPACE, row -> row.getInt(1), name, caller.isAdministrator(),
@@ -172,7 +181,7 @@ public final class Stores implements StoreSecrets {
         Audit.recordSuccess(connection, new Audit.Actor(caller.name(), caller.client()), action, subject);
     }
 
-    private static Optional<Integer> owner(Connection connection, Optional<String> space, Caller caller)
+    static Optional<Integer> owner(Connection connection, Optional<String> space, Caller caller)
             throws SQLException {
         if (space.isEmpty() && !caller.isAdministrator()) {
             throw FORBIDDEN.because("only administrators manage shared stores");

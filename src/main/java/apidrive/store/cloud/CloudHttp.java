@@ -38,13 +38,14 @@ import org.apache.hc.core5.util.Timeout;
 
 import apidrive.peer.transport.PeerAddress;
 import apidrive.peer.transport.PeerFailure;
+import apidrive.problem.ProblemException;
 
 /**
  * Sends requests to clouds. Connects only to addresses that {@link PeerAddress} allows, follows no redirects, and
  * limits the size and duration of every answer. Thread-safe.
  */
 final class CloudHttp implements AutoCloseable {
-    private static final int MAX_ANSWER_BYTES = 8 << 20;  // a WebDAV listing of about 20,000 pieces
+    private static final int MAX_ANSWER_BYTES = 2 << 20;  // a piece, or a page of a listing
     private static final int MAX_HEADER_BYTES = 16 << 10;
     private static final int MAX_HEADERS = 100;
     private static final int MAX_CONNECTIONS = 256;
@@ -84,11 +85,16 @@ final class CloudHttp implements AutoCloseable {
 
     /** Returns an answer of any status, after up to three attempts if it is busy. Throws STORE_UNAVAILABLE. */
     CloudReply send(CloudRequest request) {
+        return send(request, MAX_ANSWER_BYTES);
+    }
+
+    /** Sends a request whose answer has another limit than the usual 2 MiB. */
+    CloudReply send(CloudRequest request, int maxBytes) {
         if (!allowsPrivate && !"https".equals(request.url().getScheme())) {
             throw STORE_UNAVAILABLE.because("the URL of a cloud must begin with https://");
         }
         for (int attempt = 1; ; attempt++) {
-            CloudReply reply = exchange(request);
+            CloudReply reply = exchange(request, maxBytes);
             Duration pause = reply.header("Retry-After").filter(text -> text.matches("\\d{1,9}"))
                     .map(text -> Duration.ofSeconds(Long.parseLong(text))).orElse(DEFAULT_PAUSE.multipliedBy(attempt));
             if (!TEMPORARY.contains(reply.status()) || attempt == MAX_ATTEMPTS || pause.compareTo(MAX_PAUSE) > 0) {
@@ -104,7 +110,7 @@ final class CloudHttp implements AutoCloseable {
         client.close(CloseMode.IMMEDIATE);
     }
 
-    private CloudReply exchange(CloudRequest request) {
+    private CloudReply exchange(CloudRequest request, int maxBytes) {
         String host = request.url().getHost();
         HttpUriRequestBase sent = new HttpUriRequestBase(request.method(), request.url());
         request.headers().forEach(sent::setHeader);
@@ -113,19 +119,21 @@ final class CloudHttp implements AutoCloseable {
         }
         Future<?> deadline = timer.schedule(sent::cancel, timeout.toMillis(), TimeUnit.MILLISECONDS);
         try {
-            return client.execute(sent, answer -> read(host, sent, answer));
-        } catch (IOException | IllegalStateException e) {  // the pool throws the latter for a cancelled request
+            return client.execute(sent, answer -> read(host, sent, answer, maxBytes));
+        } catch (ProblemException e) {
+            throw e;
+        } catch (IOException | RuntimeException e) {  // the library throws unchecked for some malformed answers
             throw STORE_UNAVAILABLE.because(host + (sent.isCancelled() ? " does not answer in time" : describe(e)), e);
         } finally {
             deadline.cancel(false);
         }
     }
 
-    private static CloudReply read(String host, HttpUriRequestBase sent, ClassicHttpResponse answer)
+    private static CloudReply read(String host, HttpUriRequestBase sent, ClassicHttpResponse answer, int maxBytes)
             throws IOException {
         HttpEntity entity = answer.getEntity();
-        byte[] body = entity == null ? new byte[0] : entity.getContent().readNBytes(MAX_ANSWER_BYTES + 1);
-        if (body.length > MAX_ANSWER_BYTES) {
+        byte[] body = entity == null ? new byte[0] : entity.getContent().readNBytes(maxBytes + 1);
+        if (body.length > maxBytes) {
             sent.cancel();  // otherwise the library reads the rest
             throw STORE_UNAVAILABLE.because(host + " sends an answer that is too long");
         }

@@ -23,8 +23,16 @@ record CloudReply(String host, int status, Map<String, String> headers, byte[] b
         return Optional.ofNullable(headers.get(name.toLowerCase(Locale.ROOT)));
     }
 
-    /** Returns the body as a piece. Throws STORE_UNAVAILABLE if it is too long for one. */
+    /** Returns the body of a download. Throws STORE_UNAVAILABLE for an error, and for a web page. */
     byte[] piece() {
+        if (status != HttpStatus.SC_OK || header("Content-Type").orElse("").startsWith("text/html")) {
+            throw unexpected();
+        }
+        return pieceOfAnyType();
+    }
+
+    /** Returns the body. Throws STORE_UNAVAILABLE if it is too long for a piece. */
+    byte[] pieceOfAnyType() {
         if (body.length > ByteStore.MAX_BYTES) {
             throw failure("sends more bytes than a piece can have");
         }

@@ -8,8 +8,11 @@ import java.net.URLEncoder;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 import apidrive.net.Hosts;
+import apidrive.wire.Document;
+import apidrive.wire.Format;
 
 /** An HTTP request to a cloud. {@link #toString()} hides the URL, header fields and body, which may be secret. */
 record CloudRequest(String method, URI url, Map<String, String> headers, byte[] body) {
@@ -36,6 +39,12 @@ record CloudRequest(String method, URI url, Map<String, String> headers, byte[] 
         return URLEncoder.encode(value, UTF_8).replace("+", "%20");
     }
 
+    /** Writes a query or a form. */
+    static String encode(Map<String, String> parameters) {
+        return parameters.entrySet().stream().map(one -> one.getKey() + "=" + encode(one.getValue()))
+                .collect(Collectors.joining("&"));
+    }
+
     CloudRequest with(String header, String value) {
         Map<String, String> all = new HashMap<>(headers);
         all.put(header, value);
@@ -44,6 +53,10 @@ record CloudRequest(String method, URI url, Map<String, String> headers, byte[] 
 
     CloudRequest withBody(String type, byte[] bytes) {
         return new CloudRequest(method, url, headers, bytes).with("Content-Type", type);
+    }
+
+    CloudRequest withJson(Document document) {
+        return withBody(Format.JSON_TYPE, Format.JSON.write(document));
     }
 
     @Override

@@ -1,9 +1,9 @@
 package apidrive.store.cloud;
 
-import static apidrive.problem.Problem.STORE_UNAVAILABLE;
-
 import java.net.InetAddress;
+import java.net.URI;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -14,22 +14,28 @@ import apidrive.config.CloudConfig;
 import apidrive.store.ByteStore;
 import apidrive.store.StoreAddress;
 import apidrive.store.StoreConnector;
+import apidrive.store.StoreKind;
 import apidrive.store.StoreSecrets;
 
-/** Opens and checks the stores of all kinds of clouds. Thread-safe. */
+/** Opens and checks the stores of all kinds of clouds, and gets grants from providers. Thread-safe. */
 public final class Clouds implements StoreConnector, AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);  // enough for a piece at 35 KB/s
     private static final int MAX_CHECKS = 8;  // each blocks a thread of the web server
 
     private final CloudHttp http;
+    private final Providers providers;
     private final StoreSecrets secrets;
     private final Bulkhead checks = new Bulkhead(MAX_CHECKS, MAX_CHECKS, "too many clouds are being checked", TIMEOUT);
+    /** Separate, so that slow buckets of users cannot keep others from signing in. */
+    private final Bulkhead signIns = new Bulkhead(MAX_CHECKS, MAX_CHECKS, "too many people are signing in", TIMEOUT);
 
-    public Clouds(CloudConfig config, StoreSecrets secrets) {
+    public Clouds(CloudConfig config, StoreSecrets secrets, InstantSource clock) {
         this.http = new CloudHttp(config.allowsPrivate(), InetAddress::getAllByName, TIMEOUT);
+        this.providers = new Providers(config, http, clock);
         this.secrets = secrets;
     }
 
+    /** Throws STORE_UNAVAILABLE for the store of a provider that this node has no client id for. */
     @Override
     public ByteStore open(StoreAddress address) {
         return open(address, secrets);
@@ -37,7 +43,12 @@ public final class Clouds implements StoreConnector, AutoCloseable {
 
     /** Writes, reads and deletes a test piece in a new store. Throws STORE_CHECK_FAILED and BUSY. */
     public void checkNew(StoreAddress address, Map<String, String> credentials) {
-        check(address, credentials, StoreCheck::checkNew);
+        check(open(address, new UnsavedSecrets(credentials)), StoreCheck::checkNew);
+    }
+
+    /** Writes, reads and deletes a test piece in the new store of a grant. Throws STORE_CHECK_FAILED and BUSY. */
+    public void checkNew(Grant grant) {
+        check(open(grant.address(), grant.tokens()), StoreCheck::checkNew);
     }
 
     /**
@@ -45,7 +56,34 @@ public final class Clouds implements StoreConnector, AutoCloseable {
      * store may be full. Throws STORE_CHECK_FAILED and BUSY.
      */
     public void checkAgain(StoreAddress address, Map<String, String> credentials, List<UUID> pieces) {
-        check(address, credentials, store -> store.checkAgain(pieces));
+        check(open(address, new UnsavedSecrets(credentials)), store -> store.checkAgain(pieces));
+    }
+
+    /** The providers that this node has a client id for. */
+    public List<Provider> providers() {
+        return providers.configured();
+    }
+
+    /** Returns the provider's page that asks the user for consent. */
+    public URI consentPage(Authorization request) {
+        return providers.client(request.provider().kind()).consentPage(request);
+    }
+
+    /**
+     * Exchanges the code from the consent page for tokens, and asks whose account it is. Throws MALFORMED for a wrong
+     * code, STORE_UNAVAILABLE and BUSY.
+     */
+    public Grant redeem(Authorization request, String code) {
+        return signIns.run(() -> {
+            StoreKind kind = request.provider().kind();
+            StoreSecrets tokens = new UnsavedSecrets(providers.client(kind).redeem(request, code));
+            UUID id = UUID.randomUUID();
+            AccountStore store = providers.open(new StoreAddress(id, kind, Map.of()), tokens);
+            store.usage();  // a user may consent to the profile only; such tokens must not replace ones that work
+            Profile profile = store.profile();
+            return new Grant(request.provider(), profile, new StoreAddress(id, kind, Map.of(Grant.UID, profile.uid())),
+                    tokens);
+        });
     }
 
     @Override
@@ -53,10 +91,10 @@ public final class Clouds implements StoreConnector, AutoCloseable {
         http.close();
     }
 
-    private void check(StoreAddress address, Map<String, String> credentials, Consumer<StoreCheck> steps) {
+    private void check(ByteStore store, Consumer<StoreCheck> steps) {
         Bulkhead.Permit permit = checks.acquire();
         try (permit) {
-            steps.accept(new StoreCheck(open(address, new UnsavedSecrets(credentials))));
+            steps.accept(new StoreCheck(store));
         }
     }
 
@@ -64,7 +102,7 @@ public final class Clouds implements StoreConnector, AutoCloseable {
         return switch (address.kind()) {
             case S3 -> new S3Store(http, address, () -> source.read(address.id()));
             case WEBDAV -> new WebDavStore(http, address, () -> source.read(address.id()));
-            default -> throw STORE_UNAVAILABLE.because("this node cannot use " + address.kind().text());
+            default -> providers.open(address, source);
         };
     }
 }

@@ -28,20 +28,26 @@ final class PieceNames {
         return "apidrive-" + store;
     }
 
-    /**
-     * Reads all pages of a listing, and passes the names that are keys to {@code keys}. {@code read} gets an empty
-     * cursor for the first page. Throws STORE_UNAVAILABLE if the listing does not end.
-     */
+    /** Reads a listing with {@link #readPages}, and passes the names that are keys to {@code keys}. */
     static void list(Function<Optional<String>, Page> read, Consumer<List<UUID>> keys) {
+        readPages(read, names -> {
+            List<UUID> found = names.stream().filter(KEY.asMatchPredicate()).distinct().map(UUID::fromString).toList();
+            for (int from = 0; from < found.size(); from += PAGE_SIZE) {
+                keys.accept(found.subList(from, Math.min(found.size(), from + PAGE_SIZE)));
+            }
+        });
+    }
+
+    /**
+     * Passes each page of a listing to {@code names}. {@code read} gets an empty cursor for the first page. Throws
+     * STORE_UNAVAILABLE if the listing does not end.
+     */
+    static void readPages(Function<Optional<String>, Page> read, Consumer<List<String>> names) {
         long start = System.nanoTime();
         Optional<String> cursor = Optional.empty();
         do {
             Page page = read.apply(cursor);
-            List<UUID> found = page.names().stream().filter(KEY.asMatchPredicate()).distinct().map(UUID::fromString)
-                    .toList();
-            for (int from = 0; from < found.size(); from += PAGE_SIZE) {
-                keys.accept(found.subList(from, Math.min(found.size(), from + PAGE_SIZE)));
-            }
+            names.accept(page.names());
             boolean isLate = System.nanoTime() - start > MAX_LISTING.toNanos();
             if (page.next().isPresent() && (isLate || page.next().equals(cursor))) {
                 throw STORE_UNAVAILABLE.because("the cloud's list of pieces does not end");

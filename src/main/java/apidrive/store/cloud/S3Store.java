@@ -71,8 +71,7 @@ final class S3Store implements ByteStore {
         if (isMissing(reply)) {
             return Optional.empty();
         }
-        boolean isPage = reply.header("Content-Type").orElse("").startsWith("text/html");
-        if (reply.status() != SC_OK || reply.header("ETag").isEmpty() || isPage) {
+        if (reply.status() != SC_OK || reply.header("ETag").isEmpty()) {
             throw failure(reply);
         }
         return Optional.of(reply.piece());

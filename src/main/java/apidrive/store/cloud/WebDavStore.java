@@ -38,6 +38,8 @@ final class WebDavStore implements ByteStore {
             <?xml version="1.0" encoding="utf-8"?><propfind xmlns="DAV:"><prop>%s</prop></propfind>""";
     private static final String TYPE = "<resourcetype/>";
     private static final String QUOTA = "<quota-used-bytes/><quota-available-bytes/>";  // RFC 4331
+    private static final int MAX_LISTING_BYTES = 8 << 20;  // about 20,000 pieces in one of 256 folders
+    private static final int MAX_PROPERTY_BYTES = 64 << 10;
     private static final Set<Integer> STORED = Set.of(SC_OK, SC_CREATED, SC_NO_CONTENT);
     private static final Set<Integer> REFUSED = Set.of(SC_UNAUTHORIZED, SC_INSUFFICIENT_STORAGE);
 
@@ -82,7 +84,7 @@ final class WebDavStore implements ByteStore {
         if (!reply.header("Content-Type").orElse("").startsWith(CloudRequest.BYTES_TYPE)) {
             requireWebDav();  // some servers guess the type, so another one does not prove that this is an error page
         }
-        return Optional.of(reply.piece());
+        return Optional.of(reply.pieceOfAnyType());
     }
 
     @Override
@@ -137,8 +139,9 @@ final class WebDavStore implements ByteStore {
     }
 
     private CloudReply propfind(String url, int depth, String properties) {
-        return send(CloudRequest.of("PROPFIND", url).with("Depth", Integer.toString(depth))
-                .withBody("application/xml; charset=utf-8", PROPFIND.formatted(properties).getBytes(UTF_8)));
+        CloudRequest request = CloudRequest.of("PROPFIND", url).with("Depth", Integer.toString(depth))
+                .withBody("application/xml; charset=utf-8", PROPFIND.formatted(properties).getBytes(UTF_8));
+        return http.send(authorize(request), depth == 0 ? MAX_PROPERTY_BYTES : MAX_LISTING_BYTES);
     }
 
     private static Xml multistatus(CloudReply reply) {
@@ -155,8 +158,12 @@ final class WebDavStore implements ByteStore {
     }
 
     private CloudReply send(CloudRequest request) {
+        return http.send(authorize(request));
+    }
+
+    private CloudRequest authorize(CloudRequest request) {
         Map<String, String> login = secrets.get();
         byte[] pair = (login.get(USER) + ":" + login.get(PASSWORD)).getBytes(UTF_8);
-        return http.send(request.with("Authorization", "Basic " + Base64.getEncoder().encodeToString(pair)));
+        return request.with("Authorization", "Basic " + Base64.getEncoder().encodeToString(pair));
     }
 }

@@ -1,0 +1,55 @@
+package apidrive.api.storage;
+
+import static apidrive.problem.Problem.FORBIDDEN;
+import static apidrive.problem.Problem.UNAUTHENTICATED;
+
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.api.auth.Authenticator;
+import apidrive.directory.account.Sessions;
+import apidrive.directory.right.Caller;
+import apidrive.directory.store.CloudAccounts;
+import apidrive.store.cloud.Clouds;
+import apidrive.store.cloud.Grant;
+import jakarta.servlet.http.HttpServletRequest;
+
+/**
+ * Turns the code from a provider into a store, a session, or a new account with both.
+ *
+ * @param isRegistrationOpen whether a visitor with an unknown provider account gets an account
+ */
+public record ProviderSignIn(Authenticator authenticator, Clouds clouds, CloudAccounts accounts, Sessions sessions,
+        boolean isRegistrationOpen) {
+    /** Connects the provider account for the session that began the request. Throws UNAUTHENTICATED if it ended. */
+    void connect(PendingSignIn pending, String code, HttpServletRequest request) {
+        UUID id = pending.session().orElseThrow();
+        // Browsers do not send the cookie of the session when they come from another site.
+        boolean isOther = authenticator.find(request).filter(now -> !now.session().equals(pending.session()))
+                .isPresent();
+        Sessions.Session session = sessions.find(id).filter(any -> !isOther)
+                .orElseThrow(() -> UNAUTHENTICATED.because("the session that began to connect the account has ended"));
+        Caller caller = authenticator.caller(request, Optional.of(session.identity()), Optional.empty());
+        Grant grant = clouds.redeem(pending.authorization(), code);
+        if (!accounts.isConnected(pending.space(), grant, caller)) {
+            clouds.checkNew(grant);
+        }
+        accounts.connect(pending.space(), grant, caller, id);
+    }
+
+    /** Signs a visitor in. Throws FORBIDDEN if the provider account is unknown and registration is closed. */
+    Sessions.Opened signIn(PendingSignIn pending, String code, HttpServletRequest request) {
+        Sessions.Device device = authenticator.device(request, Sessions.Kind.BROWSER);
+        Grant grant = clouds.redeem(pending.authorization(), code);
+        return accounts.signIn(grant, device).orElseGet(() -> register(grant, device));
+    }
+
+    private Sessions.Opened register(Grant grant, Sessions.Device device) {
+        if (!isRegistrationOpen) {
+            throw FORBIDDEN.because("no account here signs in with this " + grant.provider().title()
+                    + " account; sign in with your password first, then connect it");
+        }
+        clouds.checkNew(grant);
+        return accounts.register(grant, device);
+    }
+}
