@@ -29,6 +29,7 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.lock, apidrive.dead_properties 
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.multipart_upload, apidrive.part TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.store, apidrive.storage_policy, apidrive.piece_set, apidrive.piece,
       apidrive.piece_deletion TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.account_key, apidrive.space_key TO "${runner}";
 GRANT USAGE ON SEQUENCE apidrive.entry_entry_seq TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.peer TO "${runner}";
 GRANT UPDATE (sequence, declared, started_at, directory) ON apidrive.node TO "${runner}";

@@ -23,6 +23,8 @@
       <item name="Sharing" href="sharing.html"/>
       <item name="Desktop members" href="members.html"/>
       <item name="Storage" href="storage.html"/>
+      <item name="Encrypted spaces" href="encryption.html"/>
+      <item name="Encryption format" href="encryption-format.html"/>
       <item name="Deleted files" href="deletion.html"/>
     </menu>
     <menu name="Run a node">

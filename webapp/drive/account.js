@@ -3,6 +3,7 @@
 import { allShares, isFolder, nameOf } from '../account/shares.js';
 import { drive, send } from '../page/http.js';
 import { parentOf } from './address.js';
+import { isEncrypted, loadKeys } from './crypto/keyring.js';
 
 export const PUBLIC = 'public';
 
@@ -11,7 +12,7 @@ export const account = { name: null, spaces: [], shares: [], received: [] };
 
 export async function loadAccount() {
   const [{ Spaces }, shares, received] = await Promise.all([send('GET', drive('account')), allShares('shares'),
-    allShares('shares/received')]);
+    allShares('shares/received'), loadKeys()]);
   account.spaces = Spaces;
   account.shares = shares.filter((share) => !share.IsInTrash);
   account.received = received.filter((share) => !share.IsInTrash);
@@ -19,6 +20,8 @@ export async function loadAccount() {
 
 /** Whether the item is in the space of the account or of one of its groups. */
 export const isOwn = ({ Space }) => account.spaces.some(({ Name }) => Name === Space);
+
+export const mayShare = (item) => isOwn(item) && !isEncrypted(item);
 
 export const isReceived = (item) => !isOwn(item) && item.Space !== PUBLIC;
 

@@ -1,13 +1,16 @@
 // What can be done with files and folders. Menus, the selection bar and keys offer the same actions in the same order.
 
+import { isFolder } from '../account/shares.js';
 import { el } from '../page/dom.js';
 import { sentence } from '../page/format.js';
 import { toast } from '../page/toast.js';
-import { foldersAbove, isOwn, isSame, may } from './account.js';
+import { foldersAbove, isSame, may, mayShare } from './account.js';
 import { hashInParent, parentOf } from './address.js';
 import { downloadUrl } from './api.js';
 import { copy, deleteForever, move, rename, restore, share, trash } from './changes.js';
+import { isEncrypted } from './crypto/keyring.js';
 import { openDetails } from './details.js';
+import { saveDecrypted } from './encrypted.js';
 
 /** Returns groups of {label, icon, run, shortcut, isMenuOnly} for one or more items of a view. */
 export function actionsFor(items, view) {
@@ -19,9 +22,10 @@ export function actionsFor(items, view) {
   const isOne = items.length === 1;
   const allow = (...rights) => items.every((item) => item.Path !== '' && rights.every((right) => may(right, item)));
   const isOneDownload = items.every((item) => may('read', item) && isSame(parentOf(item), parentOf(first)));
+  const save = isEncrypted(first) ? !items.some(isFolder) && saveEach : download; // only the server makes zips
   return [[
-    isOneDownload && { label: 'Download', icon: 'download', run: () => download(items) },
-    isOne && isOwn(first) && { label: 'Share', icon: 'link', run: () => share(first) },
+    isOneDownload && save && { label: 'Download', icon: 'download', run: () => save(items) },
+    isOne && mayShare(first) && { label: 'Share', icon: 'link', run: () => share(first) },
     isOne && !view.folder && foldersAbove(first).length > 0
       && { label: 'Show in folder', icon: 'folder', isMenuOnly: true, run: () => location.assign(hashInParent(first)) },
   ], [
@@ -33,6 +37,12 @@ export function actionsFor(items, view) {
   ], [
     allow('delete') && { label: 'Delete', icon: 'delete', shortcut: 'Delete', run: () => trash(items) },
   ]].map((group) => group.filter(Boolean));
+}
+
+async function saveEach(files) {
+  for (const file of files) {
+    await saveDecrypted(file);
+  }
 }
 
 async function download(items) {

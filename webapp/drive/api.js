@@ -5,6 +5,9 @@ import { isFolder, urlOf } from '../account/shares.js';
 import { withoutFinderFiles } from '../page/finder.js';
 import { send } from '../page/http.js';
 import { keyInParent, parentOf } from './address.js';
+import { plainSize } from './crypto/content.js';
+import { isEncrypted } from './crypto/keyring.js';
+import { decryptEntries, stored } from './encrypted.js';
 
 const FOLDER_PAGE = 10_000; // entries; the most that the server sends at once
 const TRASH_PAGE = 1_000;
@@ -13,40 +16,47 @@ const THUMBNAIL_TYPES = /^image\/(jpeg|png|gif)\b/;
 export const fileUrl = (item, query) => `${urlOf(item)}?${Object.entries(query)
   .map(([name, value]) => (value === true ? name : `${name}=${encodeURIComponent(value)}`)).join('&')}`;
 
-/** Null if the server makes no thumbnails of this type. */
-export const thumbnailUrl = (file, size) => (THUMBNAIL_TYPES.test(file.MediaType)
+const request = async (method, item, query) => send(method, fileUrl(await stored(item), query));
+
+/** Whether the server can copy and move between two places. It cannot encrypt or decrypt. */
+export const canTransfer = (from, to) => from.Space === to.Space || !(isEncrypted(from) || isEncrypted(to));
+
+/** Null if the server makes no thumbnail of this file. */
+export const thumbnailUrl = (file, size) => (!isEncrypted(file) && THUMBNAIL_TYPES.test(file.MediaType)
   ? fileUrl(file, { thumbnail: size, tag: file.ETag.replaceAll('"', '') }) : null);
 
 export const childOf = ({ Space, Path }, name, asFolder) => ({ Space, Path: Path + name + (asFolder ? '/' : '') });
 
-/** Returns {items, Rights}. */
+/** Returns {items, Rights, unreadable}; the last counts the names that cannot be decrypted. */
 export async function listFolder(folder) {
   const { Entries, Rights } = await allPages(folder, { limit: FOLDER_PAGE });
-  const items = withoutFinderFiles(Entries);
+  const readable = await decryptEntries(folder, Entries, 'Name');
+  const items = withoutFinderFiles(readable);
   for (const item of items) {
     const key = item.Kind === 'folder' ? `${item.Name}/` : item.Name;
     Object.assign(item, { key, Space: folder.Space, Path: folder.Path + key, Rights });
   }
-  return { items, Rights };
+  return { items, Rights, unreadable: Entries.length - readable.length };
 }
 
 export async function listTrash(Space) {
   const { Entries } = await allPages({ Space, Path: '' }, { trash: true, limit: TRASH_PAGE });
-  return Entries.map((entry) => ({ ...entry, Space }));
+  return (await decryptEntries({ Space }, Entries, 'Path')).map((entry) => ({ ...entry, Space }));
 }
 
-export const info = (file) => send('GET', fileUrl(file, { info: true }));
+export const info = (file) => request('GET', file, { info: true });
 
-export const versions = async (file) => (await send('GET', fileUrl(file, { versions: true }))).Entries;
+export const versions = async (file) => (await request('GET', file, { versions: true })).Entries
+  .map((version) => (isEncrypted(file) ? { ...version, Size: plainSize(version.Size) } : version));
 
-export const move = (item, to) => send('POST', fileUrl(item, { move: to.Path, space: to.Space }));
+export const move = async (item, to) => request('POST', item, { move: (await stored(to)).Path, space: to.Space });
 
-export const copy = (item, to) => send('POST', fileUrl(item, { copy: to.Path, space: to.Space }));
+export const copy = async (item, to) => request('POST', item, { copy: (await stored(to)).Path, space: to.Space });
 
-export const restoreVersion = (file, version) => send('POST',
-  fileUrl(file, { copy: file.Path, version, overwrite: true }));
+export const restoreVersion = async (file, version) => request('POST', file,
+  { copy: (await stored(file)).Path, version, overwrite: true });
 
-export const trash = (item) => send('POST', fileUrl(item, { trash: true }));
+export const trash = (item) => request('POST', item, { trash: true });
 
 export const restore = (item) => send('POST', fileUrl({ ...item, Path: '' }, { restore: item.Number }));
 
@@ -63,10 +73,10 @@ export async function downloadUrl(items) {
 }
 
 async function allPages(folder, query) {
-  let page = await send('GET', fileUrl(folder, query));
+  let page = await request('GET', folder, query);
   const { Entries } = page;
   while (page.Next !== null) {
-    page = await send('GET', fileUrl(folder, { ...query, after: page.Next }));
+    page = await request('GET', folder, { ...query, after: page.Next });
     Entries.push(...page.Entries);
   }
   return { ...page, Entries };

@@ -6,9 +6,11 @@ import { el } from '../page/dom.js';
 import { bytes, plural, sentence } from '../page/format.js';
 import { button, iconButton } from '../page/forms.js';
 import { icon } from '../page/icons.js';
-import { PUBLIC, account, contains, isOwn, isSame, locationOf, may, titleOf } from './account.js';
+import { PUBLIC, account, contains, isOwn, isSame, locationOf, may, mayShare, titleOf } from './account.js';
 import { fileUrl, info, thumbnailUrl, versions } from './api.js';
 import { restoreVersion, share } from './changes.js';
+import { isEncrypted } from './crypto/keyring.js';
+import { saveDecrypted } from './encrypted.js';
 
 const PICTURE_SIZE = 640; // px
 const SHARES_SHOWN = 3;
@@ -51,7 +53,8 @@ export function closeDetails() {
 
 async function draw(item) {
   shown = item;
-  const load = () => Promise.all([may('read', item) ? info(item).then(checksums) : [], versions(item)]);
+  const hasChecksums = may('read', item) && !isEncrypted(item);
+  const load = () => Promise.all([hasChecksums ? info(item).then(checksums) : [], versions(item)]);
   const sections = isFolder(item) ? about(item) : await load().then(
     ([digests, all]) => [...versionList(item, all), ...about(item), ...digests],
     (failure) => [el('p', { class: 'notice' }, sentence(failure.message)), button('Try again', () => draw(item))]);
@@ -75,7 +78,7 @@ function access(item) {
     termsOf(one) + (isSame(one, item) ? '' : ` · set on the folder “${titleOf(one)}”`),
     one.Url && isSame(one, item) && copyButton('Copy link', item.Name, one.Url));
   return [el('div', { class: 'heading' }, el('h3', {}, 'Who has access'),
-    isOwn(item) && button('Share', () => share(item))),
+    mayShare(item) && button('Share', () => share(item))),
   el('ul', {}, line(ownerOf(item, shares.length > 0)), shares.slice(0, SHARES_SHOWN).map(shareLine)),
   shares.length > SHARES_SHOWN && el('details', {}, el('summary', {}, `${shares.length - SHARES_SHOWN} more`),
     el('ul', {}, shares.slice(SHARES_SHOWN).map(shareLine)))];
@@ -93,8 +96,9 @@ function ownerOf(item, isShared) {
 
 function versionList(file, all) {
   const buttons = (version) => [
-    el('a', { class: 'button only', href: fileUrl(file, { version, download: true }), download: true,
-      title: 'Download', 'aria-label': `Download: version ${version}` }, icon('download')),
+    isEncrypted(file) ? iconButton('download', 'Download', `version ${version}`, () => saveDecrypted(file, version))
+      : el('a', { class: 'button only', href: fileUrl(file, { version, download: true }), download: true,
+        title: 'Download', 'aria-label': `Download: version ${version}` }, icon('download')),
     may('change', file) && button('Restore', () => restoreVersion(file, version), '', `version ${version}`)];
   return [el('h3', {}, 'Versions'), el('ul', {}, all.sort((one, other) => other.Version - one.Version)
     .map((entry, index) => line(timeOf(entry),

@@ -8,9 +8,11 @@ import { faceTile, icon } from '../page/icons.js';
 import { empty } from '../page/parts.js';
 import { signOut } from '../page/session.js';
 import { toast } from '../page/toast.js';
-import { account, foldersAbove, isOwn, isReceived, may, titleOf, topFolders } from './account.js';
+import { account, foldersAbove, isOwn, isReceived, may, mayShare, titleOf, topFolders } from './account.js';
 import { folderHash, trashHash } from './address.js';
 import { createFolder, deleteForever, share } from './changes.js';
+import { isEncrypted } from './crypto/keyring.js';
+import { encrypt, openKeys } from './locked.js';
 import { openMenu } from './menu.js';
 
 const byId = (id) => document.getElementById(id);
@@ -44,6 +46,13 @@ export function showFrame(currentView, uploads) {
   fill('tabs', view.isTrash && trashTabs(view));
   fill('placeholder', view.items.length === 0 && placeholder(view, uploads));
   byId('total').textContent = total(view.items);
+  allowSearch(!isEncrypted({ Space: view.folder?.Space ?? view.lockedSpace ?? view.space }));
+}
+
+/** In an encrypted space, a search would find nothing, and would send the server a name that it should not know. */
+function allowSearch(isAllowed) {
+  Object.assign(byId('search'), { disabled: !isAllowed,
+    placeholder: isAllowed ? 'Search all files' : 'No search here' });
 }
 
 /** Leaves elements that have not changed in place, so that they keep the focus. */
@@ -54,17 +63,18 @@ function fill(id, ...children) {
   }
 }
 
-function places({ folder, hash, isTrash }) {
+function places({ lockedSpace, folder = lockedSpace && { Space: lockedSpace }, hash, isTrash }) {
   const top = folder && (isReceived(folder) ? '#received' : folderHash({ ...folder, Path: '' }));
   const current = isTrash ? '#trash' : top ?? hash;
   const link = (href, picture, text) => el('a', { href, 'aria-current': href === current && 'page' },
     icon(picture), text);
   const [own, ...groups] = topFolders();
   const publicFiles = groups.pop();
-  return [link(folderHash(own), 'folder', titleOf(own)), link('#received', 'people', 'Shared with me'),
+  return [link(folderHash(own), isEncrypted(own) ? 'lock' : 'folder', titleOf(own)),
+    link('#received', 'people', 'Shared with me'),
     link('#shared', 'link', 'Shared by me'), link(folderHash(publicFiles), 'globe', titleOf(publicFiles)),
     link('#trash', 'delete', 'Trash'), groups.length > 0 && el('p', {}, 'Groups'),
-    ...groups.map((group) => link(folderHash(group), 'people', titleOf(group)))];
+    ...groups.map((group) => link(folderHash(group), isEncrypted(group) ? 'lock' : 'people', titleOf(group)))];
 }
 
 function trashTabs({ space }) {
@@ -97,7 +107,9 @@ function folderButtons(currentView, uploads) {
   const chooseUpload = ({ currentTarget }) => openMenu(currentTarget, 'Upload', [[
     { label: 'Files', icon: 'file', run: () => uploads.chooseFiles() },
     { label: 'A folder', icon: 'folder', run: () => uploads.chooseFolder() }]]);
-  return [isOwn(folder) && folder.Path !== '' && terse('Share folder', 'link', share),
+  return [mayShare(folder) && folder.Path !== '' && terse('Share folder', 'link', share),
+    isEncrypted(folder) && terse('Encryption', 'key',
+      (current) => openKeys(current, current.Path === '' && currentView().items.length === 0)),
     may('add', folder) && may('see', folder) && terse('New folder', 'newFolder', createFolder),
     may('add', folder) && el('button', { type: 'button', class: items.length > 0 ? 'button primary' : 'button',
       'aria-haspopup': 'menu', click: chooseUpload }, icon('upload'), 'Upload')];
@@ -110,6 +122,10 @@ function placeholder(view, uploads) {
   card.append(el('div', { class: 'actions' }, view.nextStep, takesUploads && [
     button('Choose files', () => uploads.chooseFiles(), 'primary'),
     button('Choose a folder', () => uploads.chooseFolder())]));
+  if (view.folder?.Path === '' && isOwn(view.folder) && !isEncrypted(view.folder)) {
+    card.append(el('button', { type: 'button', class: 'button quiet', 'data-space': view.folder.Space,
+      click: () => encrypt(view.folder) }, icon('lock'), 'Encrypt this space'));
+  }
   return card;
 }
 

@@ -26,7 +26,7 @@ export const listedItems = () => items;
 
 /** Shows a view. If it is the same one as before, selection and focus stay. */
 export function showList(next, nextUploads) {
-  const isSameView = view?.hash === next.hash;
+  const isSameView = view?.hash === next.hash && view.column.title === next.column.title;
   view = next;
   items = sorted(view.items);
   const stillSelected = isSameView ? selectedItems() : [];

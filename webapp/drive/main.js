@@ -93,7 +93,7 @@ function show(next) {
   if (previous && document.activeElement === document.body) {
     focusList();
   }
-  if (view.hash !== previous?.hash) {
+  if (view.hash !== previous?.hash || (previous.lockedSpace && !view.lockedSpace)) {
     arrive(currentAddress());
   }
 }

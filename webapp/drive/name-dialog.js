@@ -6,6 +6,7 @@ import { VERBATIM, button, field, form, openDialog, submit } from '../page/forms
 import { exchange, withMessages } from '../page/http.js';
 import { windowsWarning } from '../page/names.js';
 import { childOf } from './api.js';
+import { stored } from './encrypted.js';
 
 const TAKEN = 'This name is already used in this folder. Choose another one.';
 
@@ -34,7 +35,7 @@ export function askName({ title, label, name = '' }, act) {
 export function askNewFolder(parent) {
   return askName({ title: 'New folder', label: 'Create' }, async (name) => {
     const folder = childOf(parent, name, true);
-    if ((await exchange('PUT', urlOf(folder))).status !== 201) {
+    if ((await exchange('PUT', urlOf(await stored(folder)))).status !== 201) {
       throw new Error(TAKEN);
     }
     return folder;

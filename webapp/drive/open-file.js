@@ -5,6 +5,8 @@ import { openViewer } from '../page/preview.js';
 import { toast } from '../page/toast.js';
 import { may } from './account.js';
 import { currentAddress, previewHash } from './address.js';
+import { isEncrypted } from './crypto/keyring.js';
+import { viewable } from './encrypted.js';
 import { listedItems, reveal } from './list.js';
 
 let viewer = null;
@@ -24,7 +26,8 @@ export async function openFile(key, cameFromList) {
     toast('This file is no longer here. It may have been renamed, moved or deleted.', { stays: true });
     return;
   }
-  const opened = openViewer(files.map((file) => ({ ...file, url: urlOf(file) })), index, { onMove: (next) => {
+  const sources = files.map((file) => (isEncrypted(file) ? viewable(file) : { ...file, url: urlOf(file) }));
+  const opened = openViewer(sources, index, { onMove: (next) => {
     index = next;
     history.replaceState(null, '', previewHash(files[index]));
   } });

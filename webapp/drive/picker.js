@@ -7,7 +7,7 @@ import { button, iconButton, openDialog } from '../page/forms.js';
 import { folderTile, icon } from '../page/icons.js';
 import { PUBLIC, account, contains, foldersAbove, may, titleOf, topFolders } from './account.js';
 import { parentOf } from './address.js';
-import { listFolder } from './api.js';
+import { canTransfer, listFolder } from './api.js';
 import { askNewFolder } from './name-dialog.js';
 import { byName } from './sorting.js';
 
@@ -22,6 +22,7 @@ export function pickFolder({ title, label, items, isAllowed = () => true, warnin
   let chosen = null;
   let wanted = null;
 
+  const isReachable = (folder) => items.every((item) => canTransfer(item, folder));
   const choice = (folder) => el('button', { type: 'button', class: 'choose', click: () => showFolder(folder) },
     folderTile(), el('span', { class: 'named' }, titleOf(folder)), icon('right'));
   const choices = (folders) => {
@@ -38,7 +39,10 @@ export function pickFolder({ title, label, items, isAllowed = () => true, warnin
 
   function showTop() {
     dialog.show(el('p', { class: 'place' }, 'All files'), el('div', { class: 'choices' },
-      choices([...topFolders(), ...account.received.filter(isFolder).filter(takesFiles)])), buttons(null));
+      choices([...topFolders(), ...account.received.filter(isFolder).filter(takesFiles)].filter(isReachable))),
+    !topFolders().every(isReachable)
+      && el('p', { class: 'soft' }, 'To bring files into or out of an encrypted space, download and upload them.'),
+    buttons(null));
   }
 
   async function showFolder(folder) {

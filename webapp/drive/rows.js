@@ -5,7 +5,7 @@ import { el } from '../page/dom.js';
 import { bytes, date } from '../page/format.js';
 import { button, iconButton } from '../page/forms.js';
 import { icon } from '../page/icons.js';
-import { isOwn, may } from './account.js';
+import { may, mayShare } from './account.js';
 import { folderHash, previewHash } from './address.js';
 import { thumbnailUrl } from './api.js';
 import { restore, share } from './changes.js';
@@ -39,7 +39,7 @@ export function itemRow(item, view, { onSelect, onMenu }) {
     cell('size', item.Size >= 0 && bytes(item.Size)),
     cell('changed', item.ModifiedAt && el('time', { datetime: item.ModifiedAt }, date(item.ModifiedAt))),
     cell('actions', view.isTrash ? button('Restore', () => restore([item]), '', item.Name)
-      : isOwn(item) && iconButton('link', 'Share', item.Name, () => share(item)), menuButton));
+      : mayShare(item) && iconButton('link', 'Share', item.Name, () => share(item)), menuButton));
 }
 
 /** `stored` is the item that already has the name of the upload, if there is one. */

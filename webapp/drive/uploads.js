@@ -9,6 +9,7 @@ import { portion, sentence } from '../page/format.js';
 import { pathWarning } from '../page/names.js';
 import { cleanUp } from '../page/unfinished.js';
 import { PUBLIC, account } from './account.js';
+import { uploadEncryption } from './encrypted.js';
 import { createTray, isUnfinished, total } from './tray.js';
 
 const MAX_CONCURRENT = 5; // a browser opens six connections to a server; one is for the page
@@ -59,8 +60,9 @@ export function createUploads({ tray, currentFolder, knownTag, onChange, onStore
       return;
     }
     const target = { url: urlOf({ Space: item.space, Path: '' }), isPublic: item.space === PUBLIC, mayResume: true,
-      keepsBoth: true };
-    const upload = new FileUpload(item, target, ({ done, waiting }) => update(item, { sent: done, waiting }));
+      keepsBoth: true, encrypt: uploadEncryption({ Space: item.space }) };
+    const upload = new FileUpload(item, target, ({ done, waiting }) => update(item,
+      { sent: Math.min(done, item.size), waiting })); // encryption adds a few bytes
     running.set(item, upload);
     update(item, { state: 'busy' });
     update(item, await upload.run().then(() => ({ state: 'done', sent: item.size, note: noteOf(item, upload) }),

@@ -7,6 +7,8 @@ import { plural } from '../page/format.js';
 import { HttpError, drive, send } from '../page/http.js';
 import { PUBLIC, account, contains, isReceived, isSame, locationOf, may, titleOf, topFolders } from './account.js';
 import { info, listFolder, listTrash } from './api.js';
+import { isEncrypted } from './crypto/keyring.js';
+import { lockedView } from './locked.js';
 
 const MOST_RESULTS = 50;
 const LOCATION = { title: 'Location', text: locationOf };
@@ -40,15 +42,26 @@ async function files(accountLoaded, [space, ...names]) {
     throw new HttpError(404, 'There is no such folder.');
   }
   const folder = { Space: space || account.name, Path: names.join('/').replace(/[^/]$/, '$&/') };
+  if (account.spaces.length === 0 || isEncrypted(folder)) {
+    await accountLoaded; // no name is sent before it is known whether it must be encrypted
+  }
   const [listing] = await Promise.allSettled([listFolder(folder), accountLoaded]);
+  const locked = await lockedView(folder.Space);
+  if (locked) {
+    return locked;
+  }
   const isAddOnly = !may('see', folder) && may('add', folder);
   if (listing.reason && !isAddOnly) {
     throw listing.reason;
   }
   folder.Rights = listing.value?.Rights;
   return { title: titleOf(folder), folder, items: listing.value?.items ?? [], empty: emptyFolder(folder),
-    column: isReceived(folder) ? SHARED_BY : SHARED_WITH, about: audienceOf(folder) };
+    column: isReceived(folder) ? SHARED_BY : SHARED_WITH, about: isEncrypted(folder)
+      ? aboutEncrypted(listing.value.unreadable) : audienceOf(folder) };
 }
+
+const aboutEncrypted = (unreadable) => `Encrypted in your browser. The server cannot read these files.${unreadable > 0
+  ? ` ${plural(unreadable, 'name')} cannot be decrypted; the server has changed them.` : ''}`;
 
 /** Says who else can see what is in the folder, because a row shows only its own shares. */
 function audienceOf(folder) {
@@ -66,7 +79,7 @@ function emptyFolder(folder) {
   if (!may('see', folder)) {
     return ['upload', 'Add files to this folder', 'You can add files, but you cannot see what is in the folder.'];
   }
-  return isSame(folder, topFolders()[0])
+  return isSame(folder, topFolders()[0]) && !isEncrypted(folder)
     ? ['upload', 'Upload your first files', 'Choose them, or drop them here. They stay private until you share them.']
     : ['upload', 'This folder is empty', 'Choose files, or drop them here.'];
 }
@@ -77,7 +90,8 @@ async function search(accountLoaded, names) {
   return { title: `Results for “${text}”`, column: LOCATION,
     items: withoutFinderFiles(found.Entries).map((entry) => ({ ...entry, key: keyOf(entry) })),
     about: !found.IsComplete && 'There may be more. Type more of the name to find them.',
-    empty: ['search', 'Nothing found', 'Try another part of the name. The trash is not searched.'] };
+    empty: ['search', 'Nothing found', 'Try another part of the name. The trash is not searched.'
+      + (topFolders().some(isEncrypted) ? ' Neither are encrypted files.' : '')] };
 }
 
 async function received(accountLoaded) {
@@ -105,6 +119,10 @@ async function trash(accountLoaded, [name]) {
   const space = name || account.name;
   if (!topFolders().some(({ Space }) => Space === space)) {
     throw new HttpError(404, 'There is no such trash.');
+  }
+  const locked = await lockedView(space);
+  if (locked) {
+    return { ...locked, title: 'Trash', isTrash: true, space };
   }
   const entries = await listTrash(space);
   const about = 'Deleted files and folders can be restored for 30 days.'

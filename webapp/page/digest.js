@@ -21,7 +21,7 @@ export async function fileDigest(file, signal) {
   const hash = globalThis.sha256.create();
   for (let offset = 0; offset < file.size; offset += PART_BYTES) {
     signal.throwIfAborted();
-    hash.update(await file.slice(offset, offset + PART_BYTES).arrayBuffer());
+    hash.update(await (await file.slice(offset, offset + PART_BYTES)).arrayBuffer());
   }
   return hash.hex();
 }

@@ -18,6 +18,7 @@ export class FileUpload {
   other = null;
   #gate = new Gate();
   #item;
+  #file; // what the server gets
   #target;
   #onProgress;
   #tag;
@@ -35,13 +36,13 @@ export class FileUpload {
    *   isPublic   whether files are stored there without encryption
    *   mayResume  whether the server takes resumable uploads from this browser
    *   keepsBoth  whether to choose a numbered name if another file has the name, instead of failing with 412
+   *   encrypt    in an encrypted space, {file, path}: functions that return what the server gets
    */
   constructor(item, target, onProgress) {
     this.#target = target;
     this.#item = item;
     this.#onProgress = onProgress;
     this.#tag = item.tag;
-    this.#isResumable = target.mayResume && item.file.size > MAX_SINGLE_REQUEST_BYTES;
   }
 
   /** The path at which the file is stored. */
@@ -56,6 +57,12 @@ export class FileUpload {
 
   /** Resolves once the file is stored. Throws HttpError, Failure or Cancelled. */
   async run() {
+    this.#file = this.#item.file;
+    if (this.#target.encrypt && !this.path.endsWith('/')) {
+      await requireReadable(this.#file);
+      this.#file = await this.#target.encrypt.file(this.#file, this.path, this.#gate.signal);
+    }
+    this.#isResumable = this.#target.mayResume && this.#file.size > MAX_SINGLE_REQUEST_BYTES;
     for (let isStored = false; !isStored;) {
       isStored = await this.#write().then(() => true, (refusal) => this.#adapt(refusal))
         .catch((problem) => this.#backOff(problem));
@@ -66,7 +73,7 @@ export class FileUpload {
   }
 
   async #write() {
-    const { file } = this.#item;
+    const file = this.#file;
     if (this.path.endsWith('/')) {
       return this.#send('PUT', '');
     }
@@ -77,7 +84,8 @@ export class FileUpload {
       await this.#send('PUT', `?check&size=${file.size}`, headers);
     }
     if (!this.#isResumable) {
-      return this.#send('PUT', '', headers, file, { progress: (done) => this.#onProgress({ done, waiting: null }) });
+      return this.#send('PUT', '', headers, file instanceof Blob ? file : await file.slice(),
+        { progress: (done) => this.#onProgress({ done, waiting: null }) });
     }
     this.#uploaded ??= await this.#sendResumably();
     const { object, key } = this.#uploaded;
@@ -85,10 +93,11 @@ export class FileUpload {
       null, { workMs: file.size / HASHED_BYTES_PER_MS });
   }
 
-  #sendResumably() {
-    const { file, path } = this.#item;
+  async #sendResumably() {
+    const path = await this.#storedPath(this.#item.path);
+    this.#gate.signal.throwIfAborted();
     const options = this.#target.isPublic ? { lifetime: 'P1D' } : { private: '' };
-    this.#resumable = new Upload(file, this.#onProgress, options, this.#target.url + path);
+    this.#resumable = new Upload(this.#file, this.#onProgress, options, this.#target.url + path);
     return this.#resumable.run();
   }
 
@@ -104,7 +113,7 @@ export class FileUpload {
     }
     const other = await this.#send('GET', '?info').then(JSON.parse,
       (failure) => ([403, 404].includes(failure.status) ? null : Promise.reject(failure)));
-    const { file } = this.#item;
+    const file = this.#file;
     if (other?.Size === file.size && other.ETag === `"${await fileDigest(file, this.#gate.signal)}"`) {
       return true;
     }
@@ -131,8 +140,12 @@ export class FileUpload {
     }));
   }
 
+  async #storedPath(path) {
+    return this.#target.encrypt?.path(path) ?? path;
+  }
+
   async #send(method, query, headers = {}, body = null, options = {}) {
-    const url = this.#target.url + encodePath(this.path) + query;
+    const url = this.#target.url + encodePath(await this.#storedPath(this.path)) + query;
     const request = await transmit(method, url, { Accept: 'application/json', ...headers }, body,
       { signal: this.#gate.signal, ...options });
     if (TRANSIENT.includes(request.status)) {

@@ -15,11 +15,14 @@ const CANNOT_SHOW = 'This file cannot be shown here. Download it to open it.';
 
 let current = new AbortController(); // a page shows one preview at a time
 
-/** Returns an element that shows a file, given as {Name, Size, MediaType, url}. Stops the previous preview. */
+/**
+ * Returns an element that shows a file, given as {Name, Size, MediaType, url}. Stops the previous preview. In place of
+ * `url`, a file may have `load(signal)`, which returns a URL, and `save()`, which downloads it.
+ */
 export async function preview(file) {
   current.abort();
   current = new AbortController();
-  const content = await contentOf(file, current.signal).catch(() => placeholder(CANNOT_SHOW));
+  const content = await contentOf(file, current.signal).catch(({ notice }) => placeholder(notice ?? CANNOT_SHOW));
   const box = el('div', { class: 'file-preview' }, content);
   box.addEventListener('error', () => box.replaceChildren(placeholder(CANNOT_SHOW)), { capture: true });
   return box;
@@ -31,14 +34,19 @@ export function openViewer(files, index, { onMove } = {}) {
   let stage = el('div');
   const name = el('h2', { id: 'viewer-name' });
   const about = el('small');
-  const download = el('a', { class: 'button only', title: 'Download', 'aria-label': 'Download' }, icon('download'));
+  const download = el('a', { class: 'button only', title: 'Download', 'aria-label': 'Download', click: (event) => {
+    if (files[position].save) {
+      event.preventDefault();
+      files[position].save();
+    }
+  } }, icon('download'));
   const show = async () => {
     const file = files[position];
     const own = el('div', { class: 'viewer-stage' }, el('p', { class: 'no-preview' }, 'Loading …'));
     name.textContent = file.Name;
     about.textContent = bytes(file.Size)
       + (files.length > 1 ? ` · ${count(position + 1)} of ${count(files.length)}` : '');
-    download.href = `${file.url}${file.url.includes('?') ? '&' : '?'}download`;
+    download.href = file.save ? '#' : `${file.url}${file.url.includes('?') ? '&' : '?'}download`;
     download.download = file.Name;
     stage.replaceWith(own);
     stage = own;
@@ -79,21 +87,24 @@ export function openViewer(files, index, { onMove } = {}) {
 async function contentOf(file, signal) {
   const type = file.MediaType.toLowerCase();
   const [kind] = type.split('/');
+  const url = async () => file.url ?? file.load(signal).catch((failure) => {
+    throw Object.assign(new Error('not loaded', { cause: failure }), { notice: failure.message });
+  });
   if (file.Size === 0) {
     return placeholder('This file is empty.');
   }
   if (kind === 'video' || kind === 'audio') {
     const player = el(kind, { controls: true, preload: 'metadata', playsinline: true, 'aria-label': file.Name,
-      src: file.url });
+      src: await url() });
     return kind === 'audio' ? [el('div', { class: 'cover' }, icon('music')), player] : player;
   }
   if (kind === 'image') { // the scripts of an SVG do not run in an img element
-    return zoomable(el('img', { alt: file.Name, src: file.url, draggable: 'false' }), 'Picture');
+    return zoomable(el('img', { alt: file.Name, src: await url(), draggable: 'false' }), 'Picture');
   }
   if (type.startsWith('application/pdf') || /\.pdf$/i.test(file.Name)) {
-    return zoomable(await pdfPages(file.url, signal), 'Pages');
+    return zoomable(await pdfPages(await url(), signal), 'Pages');
   }
-  return TEXT_TYPE.test(type) || TEXT_NAME.test(file.Name) ? text(file, signal)
+  return TEXT_TYPE.test(type) || TEXT_NAME.test(file.Name) ? text({ ...file, url: await url() }, signal)
     : placeholder('No preview for this type of file.');
 }
 

@@ -18,7 +18,7 @@ export function retryDelay(failures, seconds) {
 /** Checks that the file is still readable: the browser reports a changed file like a broken connection. */
 export async function requireReadable(file) {
   try {
-    await file.slice(0, 1).arrayBuffer();
+    await (await file.slice(0, 1)).arrayBuffer();
   } catch (cause) {
     throw new Failure(
       'This cannot be read: it is a folder, or the file was changed or moved. Choose the file again.', { cause });
@@ -37,6 +37,7 @@ export class Upload {
 
   /**
    * Calls `onProgress` with {done, waiting}: the bytes sent, and {reason, until} before a retry, otherwise null.
+   * `file.slice` may return a promise.
    * `options` is metadata, such as a lifetime. `target` tells apart uploads of the same file to several places.
    */
   constructor(file, onProgress, options, target) {
@@ -94,7 +95,7 @@ export class Upload {
       }
       remember(this.#key, this.#url, status.until);
       const from = status.offset;
-      status = await send(this.#url, from, this.file.slice(from, from + this.#partSize), this.#signal(),
+      status = await send(this.#url, from, await this.file.slice(from, from + this.#partSize), this.#signal(),
         (sent) => this.#report(Math.min(this.file.size, from + sent)));
     }
   }

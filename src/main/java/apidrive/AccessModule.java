@@ -18,6 +18,7 @@ import apidrive.access.Secret;
 import apidrive.admin.AccountAdminResource;
 import apidrive.admin.ShareAdminResource;
 import apidrive.api.account.AccountResource;
+import apidrive.api.account.EncryptionResource;
 import apidrive.api.account.ShareResource;
 import apidrive.api.account.SignInResource;
 import apidrive.api.account.UnfinishedUploadResource;
@@ -42,6 +43,7 @@ import apidrive.config.NodeConfig;
 import apidrive.config.ProtocolName;
 import apidrive.config.PublicAccess;
 import apidrive.directory.Directory;
+import apidrive.directory.EncryptedSpaces;
 import apidrive.directory.Listing;
 import apidrive.directory.Multiparts;
 import apidrive.directory.Search;
@@ -49,6 +51,7 @@ import apidrive.directory.Shares;
 import apidrive.directory.Spaces;
 import apidrive.directory.account.AccessKeys;
 import apidrive.directory.account.AccessTokens;
+import apidrive.directory.account.AccountKeys;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Applications;
 import apidrive.directory.account.Credentials;
@@ -149,6 +152,7 @@ final class AccessModule implements AutoCloseable {
                 new AccountResource(authenticator, accounts, passwords, sessions, credentials, accessKeys(database),
                         spaces, clock),
                 new UnfinishedUploadResource(authenticator, new Multiparts(directory, database)),
+                new EncryptionResource(authenticator, new AccountKeys(database), new EncryptedSpaces(database)),
                 new ShareResource(authenticator, shares, accounts, config.url(), clock),
                 new SearchResource(authenticator, new Search(database)),
                 new AccountAdminResource(accounts, passwords, spaces, config.url()));

@@ -81,7 +81,7 @@ class PackagesTest {
             .that().resideInAPackage("apidrive.client..")
             .should().onlyDependOnClassesThat().resideInAnyPackage("apidrive.client..", "apidrive.manifest..",
                     "apidrive.placement..", "apidrive.wire..", "apidrive.net..", "apidrive.problem..", "java..",
-                    "javax.net..", "javax.xml.stream..", "picocli..", "com.fasterxml.jackson..");
+                    "javax.crypto..", "javax.net..", "javax.xml.stream..", "picocli..", "com.fasterxml.jackson..");
 
     @ArchTest
     static final ArchRule THE_LAUNCHER_IMPORTS_LITTLE_OF_A_NODE = noClasses()

@@ -10,6 +10,7 @@ import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.GroupedHelp;
 import apidrive.client.cli.GroupedHelp.Group;
 import apidrive.client.cli.Version;
+import apidrive.client.crypto.EncryptionCommand;
 import apidrive.client.drive.CatCommand;
 import apidrive.client.drive.CpCommand;
 import apidrive.client.drive.DrivePath;
@@ -42,6 +43,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         subcommands = {LoginCommand.class, LogoutCommand.class, CpCommand.class, SyncCommand.class, LsCommand.class,
             MvCommand.class, RmCommand.class, RestoreCommand.class, MkdirCommand.class, CatCommand.class,
             SpacesCommand.class, ShareCommand.class, SharesCommand.class, UnshareCommand.class, StorageCommand.class,
+            EncryptionCommand.class,
             PutCommand.class, GetCommand.class, VerifyCommand.class, RenewCommand.class, ReplicateCommand.class,
             SlotsCommand.class, ServersCommand.class, JoinCommand.class, StateCommand.class, DrainCommand.class,
             SyncReplicasCommand.class, FsckCommand.class, VersionCommand.class, CommandsCommand.class,
@@ -50,6 +52,7 @@ public final class ApiDriveCommand {
     /** Includes the commands that the launcher adds. */
     private static final List<Group> COMMANDS = List.of(
             new Group("Files", "login", "logout", "cp", "sync", "ls", "cat", "mv", "mkdir", "rm", "restore", "spaces"),
+            new Group("Encryption", "encryption"),
             new Group("Links and sharing", "share", "shares", "unshare", "get"),
             new Group("Storage", "storage", "member"),
             new Group("Files without a path", "put", "renew"),

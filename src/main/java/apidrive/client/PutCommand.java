@@ -33,6 +33,7 @@ import apidrive.client.transfer.NetworkServers;
 import apidrive.client.transfer.ObjectPut;
 import apidrive.client.transfer.PutJournal;
 import apidrive.client.transfer.TransferOptions;
+import apidrive.client.transfer.UploadSource;
 import apidrive.manifest.ChunkedFile;
 import apidrive.manifest.Manifest;
 import apidrive.manifest.ManifestReader;
@@ -171,7 +172,8 @@ final class PutCommand implements Callable<Integer> {
                 Optional.ofNullable(lifetime), false);
         ObjectPut.Done done;
         try (Progress progress = transfer.progress("put " + file.getFileName(), Files.size(file), 0)) {
-            done = new ObjectPut(http, servers.get(0), options, transfer.retryTimeout()).put(file, journal, progress);
+            done = new ObjectPut(http, servers.get(0), options, transfer.retryTimeout())
+                    .put(new UploadSource.Plain(file), journal, progress);
         }
         Files.delete(journal);
         String link = servers.get(0).view(done.root()).toString();

@@ -41,14 +41,16 @@ final class Change {
     private final Caller caller;
     private final Instant now;
     private final Instant releaseAt;
+    private final EncryptionRule encryption;
     private long addedBytes;
 
     /** Pins of deleted contents are released at {@code releaseAt}. */
-    Change(Connection connection, Caller caller, Instant now, Instant releaseAt) {
+    Change(Connection connection, Caller caller, Instant now, Instant releaseAt, EncryptionRule encryption) {
         this.connection = connection;
         this.caller = caller;
         this.now = now;
         this.releaseAt = releaseAt;
+        this.encryption = encryption;
     }
 
     Connection connection() {
@@ -78,6 +80,7 @@ final class Change {
     }
 
     void addContent(int space, VersionDraft draft) throws SQLException {
+        encryption.requireContent(draft);
         FileRows.insertContent(connection, space, draft, now);
         addedBytes += draft.object().size();
     }
@@ -105,7 +108,9 @@ final class Change {
         }
     }
 
+    /** Adds a row to the log of changes. Throws SPACE_ENCRYPTED for an action that an encrypted space lacks. */
     void log(int space, String action, String path) throws SQLException {
+        encryption.requireAction(action);
         ChangeTable.add(connection, space, caller, now, action, path);
     }
 
@@ -116,6 +121,7 @@ final class Change {
 
     /** Returns a folder, creating it and its parents if they are missing. */
     Found folder(FilePath path) throws SQLException {
+        encryption.requireNames(path);
         Found found = PathLookup.find(connection, path, caller);
         if (found.exists()) {
             return found;
@@ -160,6 +166,7 @@ final class Change {
      * {@code condition} throws.
      */
     WrittenVersion write(Found folder, String key, VersionDraft draft, Precondition condition) throws SQLException {
+        encryption.requireNames(folder.path().child(key));
         Optional<EntryRows.Locked> existing = EntryRows.lock(connection, folder.space(), folder.last(), key);
         if (existing.isPresent()) {
             Rights rights = folder.inherited().has(Right.CHANGE) ? folder.inherited()
@@ -198,6 +205,7 @@ final class Change {
      */
     Found destinationFolder(FilePath path) throws SQLException {
         PathLookup.find(connection, path, caller).require(Right.SEE);
+        encryption.requireNames(path);
         return folder(path.parent());
     }
 

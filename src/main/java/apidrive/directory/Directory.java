@@ -25,8 +25,8 @@ import apidrive.wire.NodeId;
  * and adds a row to the log of changes. If several clients change a file at the same time with the precondition that
  * it is unchanged, exactly one of them succeeds. Thread-safe.
  *
- * <p>Methods throw FILE_NOT_FOUND, FORBIDDEN, FILE_LOCKED, QUOTA_EXCEEDED, MALFORMED, and any error from the
- * precondition.
+ * <p>Methods throw FILE_NOT_FOUND, FORBIDDEN, FILE_LOCKED, QUOTA_EXCEEDED, SPACE_ENCRYPTED, MALFORMED, and any error
+ * from the precondition.
  */
 public final class Directory {
     private static final String OWNER = "SELECT id FROM apidrive.node";
@@ -76,6 +76,7 @@ public final class Directory {
     public long requirePut(FilePath path, Caller caller, Precondition condition) {
         requireFile(path);
         return database.inTransactionByIndex(connection -> {
+            EncryptionRule.check(connection, path, caller);
             Found found = PathLookup.find(connection, path, caller);
             if (found.isVisible()) {
                 condition.require(Optional.of(FileLookup.current(connection, found).version()));
@@ -253,7 +254,8 @@ public final class Directory {
         return database.inTransaction(connection -> {
             Spaces.lock(connection, path.space(), isExclusive);
             Instant now = clock.instant();
-            Change change = new Change(connection, caller, now, now.plus(restoreWindow));
+            Change change = new Change(connection, caller, now, now.plus(restoreWindow),
+                    EncryptionRule.check(connection, path, caller));
             T result = work.on(change);
             Spaces.addUsed(connection, path.space(), change.addedBytes());
             return result;

@@ -24,7 +24,7 @@ import apidrive.sql.Sql;
 
 /**
  * Finds files and folders by a part of their name: in the caller's own and group spaces, in the shares that the caller
- * has received, and in {@code public}. Thread-safe.
+ * has received, and in {@code public}. It leaves out encrypted spaces. Thread-safe.
  *
  * <p>It scans the names, in parallel if there are many. A trigram index would be faster, but every installation and
  * backup would need the extension pg_trgm, and inserting an entry would take over four times as long.
@@ -34,7 +34,8 @@ public final class Search {
     private static final String SETTINGS = """
             SELECT set_config('plan_cache_mode', 'force_custom_plan', true), set_config('jit', 'off', true)""";
     private static final String SPACES = """
-            SELECT name FROM apidrive.space WHERE 'account ' || account = ANY (?) ORDER BY account <> ?::uuid, name""";
+            SELECT name FROM apidrive.space WHERE 'account ' || account = ANY (?) AND key_id IS NULL
+             ORDER BY account <> ?::uuid, name""";
     private static final String SHARES = Share.SELECT + "WHERE subject = ANY (?) AND top = '/' ORDER BY id";
     /**
      * Going up from each match gives its path, and shows whether it is in the trash. With the operator {@code ~}

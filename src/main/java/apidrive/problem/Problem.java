@@ -13,6 +13,8 @@ public enum Problem {
     MALFORMED(400, "Malformed request"),
     UNAUTHENTICATED(401, "Sign in first"),
     FORBIDDEN(403, "Not allowed"),
+    /** The request would store plain text in an encrypted space, or needs a feature that such a space lacks. */
+    SPACE_ENCRYPTED(403, "The space is encrypted"),
     FOREIGN_NETWORK(403, "Different network"),
     PARTITION_MISMATCH(403, "Different number of partitions"),
     /** The call is not signed by its sender, or not with the shared key of its closed network. */
@@ -40,6 +42,8 @@ public enum Problem {
     FILE_EXISTS(409, "A file or folder of this name exists"),
     NAME_TAKEN(409, "The name is in use"),
     NO_MEMBER_PORT(409, "The server has no port for this desktop member"),
+    /** A key exists already, is still needed, or is not the one that the request names. */
+    KEY_CONFLICT(409, "The request does not fit the stored keys"),
     FOLDER_NOT_EMPTY(409, "The folder is not empty"),
     TOO_FEW_STORES(409, "Too few stores for this storage policy"),
     /** Only for WebDAV; the other protocols create missing folders. */

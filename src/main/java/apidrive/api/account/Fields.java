@@ -60,6 +60,12 @@ public record Fields(Document document) {
                 .findFirst(), "a whole number from " + min + " to " + max);
     }
 
+    /** Reads a required member with {@code min} to {@code max} bytes in base64. */
+    byte[] bytes(String name, int min, int max) {
+        return document.bytes(name).filter(bytes -> bytes.length >= min && bytes.length <= max).orElseThrow(() ->
+                MALFORMED.because(name + " must be " + (min == max ? "" : min + " to ") + max + " bytes in base64"));
+    }
+
     Optional<List<String>> texts(String name) {
         return typed(name, document.get(name, List.class), "a list")
                 .map(values -> ((List<?>) values).stream().map(String::valueOf).toList());

@@ -21,6 +21,7 @@ import jakarta.servlet.http.HttpServletResponse;
 public final class AccessFilter extends HttpFilter {
     /** The routes of accounts, shares, search and storage. */
     public static final Set<String> ACCOUNTS = Set.of("/api/drive/session", "/api/drive/jwt",
+            "/api/drive/encryption",
             "/api/drive/registration", "/api/drive/password-link", "/api/drive/account", "/api/drive/people",
             "/api/drive/shares", "/api/drive/search", "/api/drive/storage", "/accounts/login");
     /** The routes of files, whose rights the directory checks. */

@@ -54,8 +54,9 @@ public final class PageFilter extends HttpFilter {
             "bcmap", "application/octet-stream");
     private static final Map<String, String> SECURITY_HEADERS = Map.of(
             POLICY,
-            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; media-src 'self'; "
-                    + "connect-src 'self'; worker-src 'self'; font-src 'self'; frame-ancestors 'none'; "
+            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob:; "
+                    + "media-src 'self' blob:; connect-src 'self' blob:; "  // previews of decrypted files
+                    + "worker-src 'self'; font-src 'self'; frame-ancestors 'none'; "
                     + "base-uri 'none'; form-action 'self'",
             "X-Content-Type-Options", "nosniff",
             "Referrer-Policy", "no-referrer",

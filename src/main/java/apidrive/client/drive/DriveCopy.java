@@ -25,7 +25,8 @@ final class DriveCopy {
     /** Copies a file. Returns false if the {@code existing} file at the target already has the same bytes. */
     boolean copyFile(DrivePath source, DriveFile file, DrivePath target, Optional<DriveFile> existing)
             throws InterruptedException {
-        if (existing.filter(other -> !other.isFolder() && other.sha256().equals(file.sha256())).isPresent()) {
+        if (existing.filter(other -> !other.isFolder() && other.storedSha256().equals(file.storedSha256()))
+                .isPresent()) {
             return false;
         }
         DriveFiles.requireSuccess(target, files.copy(source, target));

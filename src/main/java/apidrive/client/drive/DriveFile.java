@@ -10,12 +10,21 @@ import java.util.Map;
 import java.util.Optional;
 
 import apidrive.client.cli.Table;
+import apidrive.client.crypto.EncryptedDownload;
 import apidrive.client.transfer.FileDigest;
 import apidrive.wire.Digest;
 import apidrive.wire.Document;
 
-/** A file or folder of the drive, as a server describes it. */
-record DriveFile(Document document) {
+/**
+ * A file or folder of the drive, as a server describes it.
+ *
+ * @param encrypted the content of a file in an encrypted space; the document then has the plain name and size
+ */
+record DriveFile(Document document, Optional<EncryptedDownload> encrypted) {
+    DriveFile(Document document) {
+        this(document, Optional.empty());
+    }
+
     /** The path relative to the listed folder, without a trailing slash. */
     String name() {
         return document.text("Name").orElse("");
@@ -35,7 +44,7 @@ record DriveFile(Document document) {
     }
 
     /** Whether this is a file with the same bytes as the local one. */
-    boolean hasBytesOf(Path local) throws IOException {
+    boolean hasBytesOf(Path local) throws IOException, InterruptedException {
         return !isFolder() && Files.size(local) == size() && FileDigest.of(local).equals(sha256());
     }
 
@@ -47,11 +56,16 @@ record DriveFile(Document document) {
 
     /** The headers that make a request fail if the file has other bytes by now. */
     Map<String, String> ifUnchanged() {
-        return Map.of("If-Match", '"' + sha256() + '"');
+        return Map.of("If-Match", '"' + storedSha256() + '"');
     }
 
-    /** The digest of a file's bytes in lower-case hexadecimal digits. Throws MALFORMED. */
-    String sha256() {
+    /** The digest of a file's plain bytes in lower-case hexadecimal digits. An encrypted file needs a request. */
+    String sha256() throws IOException, InterruptedException {
+        return encrypted.isPresent() ? encrypted.get().sha256() : storedSha256();
+    }
+
+    /** The digest of the bytes that the server has. Throws MALFORMED. */
+    String storedSha256() {
         return document.text("ETag").flatMap(tag -> Digest.parse(tag.replace("\"", ""))).map(Digest::toString)
                 .orElseThrow(() -> MALFORMED.because("the server gives no SHA-256 of '"
                         + Table.printable(name()) + "'"));

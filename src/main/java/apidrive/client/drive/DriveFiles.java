@@ -6,6 +6,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandler;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.function.Consumer;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Table;
+import apidrive.client.crypto.SpaceKey;
 import apidrive.client.http.Http;
 import apidrive.client.http.RequestFailure;
 import apidrive.client.http.ServerResponse;
@@ -31,7 +33,7 @@ import apidrive.wire.Format;
 
 /**
  * The files and folders of all spaces on one server. Methods throw a {@link CommandFailure} if the server refuses or
- * does not answer.
+ * does not answer. All paths are plain; this class encrypts those of an encrypted space as it sends them.
  */
 final class DriveFiles {
     static final String PUBLIC = "public";
@@ -45,6 +47,7 @@ final class DriveFiles {
     private final ServerUrl server;
     private final Optional<String> defaultSpace;
     private final Optional<String> secret;
+    private final SpaceKeys keys;
 
     /** {@code secret} proves which files belong to the caller. */
     DriveFiles(Http http, ServerUrl server, Optional<String> defaultSpace, Optional<String> secret) {
@@ -52,6 +55,7 @@ final class DriveFiles {
         this.server = server;
         this.defaultSpace = defaultSpace;
         this.secret = secret;
+        this.keys = new SpaceKeys(http, server);
     }
 
     Http http() {
@@ -66,6 +70,11 @@ final class DriveFiles {
     String space(DrivePath path) {
         return path.space().or(() -> defaultSpace).orElseThrow(() -> new CommandFailure(ExitCode.USAGE,
                 "your login is not for " + server + "; log in there, or write drive:@public/ for its public files"));
+    }
+
+    /** The key of the path's space; empty if it is not encrypted. Throws a {@link CommandFailure} if it is locked. */
+    Optional<SpaceKey> key(DrivePath path) {
+        return keys.of(space(path));
     }
 
     boolean isPrivate(DrivePath path) {
@@ -85,7 +94,8 @@ final class DriveFiles {
         if (!path.isFolder()) {
             ServerResponse answer = send("HEAD", path, "");
             if (answer.status() != NOT_FOUND && answer.status() != FORBIDDEN) {  // a folder may have other rights
-                return Optional.of(file(path.name(), requireSuccess(path, answer)));
+                DriveFile stored = file(path.name(), requireSuccess(path, answer));
+                return Optional.of(decryption(path).map(one -> one.file(path, path.name(), stored)).orElse(stored));
             }
         }
         ServerResponse answer = send("GET", path.asFolder(), "?limit=1");
@@ -105,6 +115,14 @@ final class DriveFiles {
 
     /** Passes all files and folders in a folder to {@code entries}; {@code isRecursive} includes its subfolders. */
     void list(DrivePath folder, boolean isRecursive, Consumer<DriveFile> entries) throws InterruptedException {
+        Optional<Decryption> decryption = decryption(folder);
+        List<DriveFile> stored = new ArrayList<>();
+        listStored(folder, isRecursive, decryption.isPresent() ? stored::add : entries);
+        decryption.ifPresent(one -> one.list(folder, stored, entries));
+    }
+
+    private void listStored(DrivePath folder, boolean isRecursive, Consumer<DriveFile> entries)
+            throws InterruptedException {
         Optional<String> after = Optional.of("");
         while (after.isPresent()) {
             String query = "?limit=1000&after=" + ServerUrl.encoded(after.get()) + (isRecursive ? "&recursive" : "");
@@ -140,7 +158,8 @@ final class DriveFiles {
 
     /** Copies a file to an unused path in its space. Throws {@link FileChanged} if it changed since the listing. */
     void copyIfUnchanged(DrivePath from, DriveFile listed, DrivePath to) throws InterruptedException {
-        requireSuccess(from, send("POST", from, "?copy=" + ServerUrl.encoded(to.path()), listed.ifUnchanged()));
+        requireSuccess(from, send("POST", from, "?copy=" + ServerUrl.encoded(stored(to).path()),
+                listed.ifUnchanged()));
     }
 
     void moveToTrash(DrivePath path) throws InterruptedException {
@@ -163,7 +182,9 @@ final class DriveFiles {
         while (after.isPresent()) {
             Document page = requireSuccess(top,
                     send("GET", top, "?trash&limit=1000&after=" + after.get())).document();
-            ServerResponse.documents(page, "Entries").forEach(items);
+            for (Document item : ServerResponse.documents(page, "Entries")) {
+                decryption(top).map(one -> one.trashItem(item)).orElse(Optional.of(item)).ifPresent(items);
+            }
             after = page.text("Next");
         }
     }
@@ -219,9 +240,13 @@ final class DriveFiles {
     }
 
     private ServerResponse transfer(String operation, DrivePath from, DrivePath to) throws InterruptedException {
-        String query = "?overwrite&" + operation + "=" + ServerUrl.encoded(to.path());
+        String query = "?overwrite&" + operation + "=" + ServerUrl.encoded(stored(to).path());
         if (space(from).equals(space(to))) {
             return send("POST", from, query);
+        }
+        if (key(from).isPresent() || key(to).isPresent()) {
+            throw new CommandFailure(ExitCode.FAILED, "the server cannot copy or move files into or out of an "
+                    + "encrypted space; copy them to this computer first");
         }
         URI url = url(from, query + "&space=" + ServerUrl.encoded(space(to)));
         return await(http.slowExchange("POST", url, headers(Map.of()), MAX_ANSWER_BYTES));
@@ -246,7 +271,16 @@ final class DriveFiles {
     }
 
     private URI url(DrivePath path, String query) {
-        return server.files(space(path), path, query);
+        return server.files(space(path), stored(path), query);
+    }
+
+    /** The path as the server knows it. */
+    private DrivePath stored(DrivePath path) {
+        return key(path).map(key -> new DrivePath(path.space(), key.encryptPath(path.path()))).orElse(path);
+    }
+
+    private Optional<Decryption> decryption(DrivePath path) {
+        return key(path).map(key -> new Decryption(this, key));
     }
 
     private Map<String, String> headers(Map<String, String> extra) {

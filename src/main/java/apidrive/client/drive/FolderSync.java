@@ -75,7 +75,7 @@ final class FolderSync<S, T> {
         tasks.run("sync", transfer, report);
     }
 
-    private void addFile(String path, S file, Optional<T> existing) throws IOException {
+    private void addFile(String path, S file, Optional<T> existing) throws IOException, InterruptedException {
         if (!request.isDryRun()) {
             tasks.add(inSource(path), inTarget(path), direction.size(file),
                     progress -> copy(path, file, existing, progress));
@@ -102,7 +102,7 @@ final class FolderSync<S, T> {
     }
 
     /** Decides about a file that both sides list. Throws a {@link CommandFailure} if only the target changed. */
-    private Action compare(String path, String sourceDigest, T existing) throws IOException {
+    private Action compare(String path, String sourceDigest, T existing) throws IOException, InterruptedException {
         Optional<String> targetDigest = direction.targetDigest(existing);
         if (targetDigest.isEmpty()) {
             return Action.ADD;

@@ -30,12 +30,23 @@ final class RemoteFileReader {
     /** Writes the bytes from {@code position} on. Throws a {@link CommandFailure} if the file changes meanwhile. */
     void read(DrivePath path, DriveFile file, long position, StreamedBody.Sink sink)
             throws IOException, InterruptedException {
+        if (file.encrypted().isPresent()) {
+            file.encrypted().get().read((from, to, stored) -> readStored(path, file, from, to, stored), position,
+                    sink);
+        } else {
+            readStored(path, file, position, file.size(), sink);
+        }
+    }
+
+    /** Writes the bytes that the server has, from {@code position} up to, but excluding, {@code end}. */
+    void readStored(DrivePath path, DriveFile file, long position, long end, StreamedBody.Sink sink)
+            throws IOException, InterruptedException {
         RetryPolicy retry = new RetryPolicy(retryTimeout);
         long next = position;
-        while (next < file.size()) {
-            long length = Math.min(PART_BYTES, file.size() - next);
+        while (next < end) {
+            long length = Math.min(PART_BYTES, end - next);
             StreamedBody body = new StreamedBody(length, sink);
-            RequestFailure failure = readRange(path, file.sha256(), next, length, body);
+            RequestFailure failure = readRange(path, file.storedSha256(), next, length, body);
             long written = body.finish();
             next += written;
             if (written > 0) {

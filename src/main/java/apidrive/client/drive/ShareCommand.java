@@ -79,6 +79,10 @@ public final class ShareCommand implements Callable<Integer> {
                 .with("EndsAt", ends == null ? null : end().toString());
         try (Http http = drive.http()) {
             DriveFiles files = drive.files(http);
+            if (files.key(path).isPresent()) {
+                throw new CommandFailure(ExitCode.FAILED, "files in an encrypted space cannot be shared one by one; "
+                        + "to work together, use the encrypted space of a group");
+            }
             DrivePath found = files.require(path).isFolder() ? path.asFolder() : path;
             request.with("Space", files.space(found)).with("Path", found.path());
         }

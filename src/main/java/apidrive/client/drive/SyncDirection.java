@@ -24,10 +24,10 @@ interface SyncDirection<S, T> {
     SyncState loadState() throws IOException;
 
     /** Returns the SHA-256 of a file of the source. */
-    String sourceDigest(S file) throws IOException;
+    String sourceDigest(S file) throws IOException, InterruptedException;
 
     /** Returns the SHA-256 of a file of the target; empty if it is gone or not a regular file. */
-    Optional<String> targetDigest(T existing) throws IOException;
+    Optional<String> targetDigest(T existing) throws IOException, InterruptedException;
 
     /**
      * Copies a file; returns false if the target has its bytes already. If the target has a file other than

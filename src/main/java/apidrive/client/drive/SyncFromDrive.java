@@ -70,7 +70,7 @@ final class SyncFromDrive implements SyncDirection<DriveFile, LocalFile> {
     }
 
     @Override
-    public String sourceDigest(DriveFile file) {
+    public String sourceDigest(DriveFile file) throws IOException, InterruptedException {
         return file.sha256();
     }
 

@@ -63,7 +63,7 @@ final class SyncToDrive implements SyncDirection<LocalFile, DriveFile> {
     }
 
     @Override
-    public Optional<String> targetDigest(DriveFile existing) {
+    public Optional<String> targetDigest(DriveFile existing) throws IOException, InterruptedException {
         return Optional.of(existing.sha256());
     }
 

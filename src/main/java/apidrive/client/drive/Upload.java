@@ -15,11 +15,13 @@ import java.util.concurrent.ExecutionException;
 
 import apidrive.client.cli.Progress;
 import apidrive.client.cli.UserFolders;
+import apidrive.client.crypto.EncryptedUpload;
+import apidrive.client.crypto.SpaceKey;
 import apidrive.client.http.RequestFailure;
 import apidrive.client.http.RetryPolicy;
 import apidrive.client.http.ServerResponse;
-import apidrive.client.transfer.FileDigest;
 import apidrive.client.transfer.ObjectPut;
+import apidrive.client.transfer.UploadSource;
 import apidrive.problem.Problem;
 
 /**
@@ -50,26 +52,31 @@ final class Upload {
             progress.advance(size);
             return false;
         }
-        if (size <= MAX_SINGLE_REQUEST_BYTES && tryPut(source, target, condition)) {
+        Optional<SpaceKey> key = files.key(target);
+        UploadSource bytes = key.isPresent() ? EncryptedUpload.of(key.get(), source, target.path())
+                : new UploadSource.Plain(source);
+        long storedSize = bytes.size();
+        if (size <= MAX_SINGLE_REQUEST_BYTES && tryPut(bytes, target, condition)) {
             progress.advance(size);
             return true;
         }
         DriveFiles.requireSuccess(target, new RetryPolicy(retryTimeout).send(files.server(), () ->
-                files.put(target, "?check&size=" + size, BodyPublishers.noBody(), condition)));
-        putResumably(source, target, condition, progress);
+                files.put(target, "?check&size=" + storedSize, BodyPublishers.noBody(), condition)));
+        putResumably(source, bytes, target, condition, progress);
+        progress.advance(size - storedSize);  // the total does not count what encryption adds
         return true;
     }
 
-    private void putResumably(Path source, DrivePath target, Map<String, String> condition, Progress progress)
-            throws IOException, InterruptedException {
+    private void putResumably(Path source, UploadSource bytes, DrivePath target, Map<String, String> condition,
+            Progress progress) throws IOException, InterruptedException {
         boolean isPrivate = files.isPrivate(target);
         Path journal = UserFolders.resumeFile(isPrivate ? "private upload" : "upload", files.server().toString(),
                 source.toRealPath().toString(), target.toString());
         Files.createDirectories(journal.getParent());
         ObjectPut.Options options = new ObjectPut.Options("", Optional.of(LIFETIME), isPrivate);
         ObjectPut upload = new ObjectPut(files.http(), files.server(), options, retryTimeout);
-        ObjectPut.Done object = upload.put(source, journal, progress);
-        Map<String, String> headers = headers(source, object.sha256(), condition);
+        ObjectPut.Done object = upload.put(bytes, journal, progress);
+        Map<String, String> headers = headers(bytes, object.sha256(), condition);
         object.key().ifPresent(key -> headers.put(ObjectPut.KEY, key));
         ServerResponse answer = new RetryPolicy(retryTimeout).send(files.server(), () ->
                 files.link(target, object.root(), headers));
@@ -83,10 +90,10 @@ final class Upload {
     }
 
     /** Sends the file in one request; returns false after a failure that is worth a retry. */
-    private boolean tryPut(Path source, DrivePath target, Map<String, String> condition)
+    private boolean tryPut(UploadSource source, DrivePath target, Map<String, String> condition)
             throws IOException, InterruptedException {
-        Map<String, String> headers = headers(source, FileDigest.of(source), condition);
-        BodyPublisher body = BodyPublishers.ofFile(source);
+        Map<String, String> headers = headers(source, source.sha256(), condition);
+        BodyPublisher body = ObjectPut.body(source, 0, source.size());
         try {
             ServerResponse answer = files.put(target, "", body, headers).get();
             if (!answer.isSuccess() && RetryPolicy.isTransient(RequestFailure.of(answer))) {
@@ -99,12 +106,12 @@ final class Upload {
         }
     }
 
-    private static Map<String, String> headers(Path source, String sha256, Map<String, String> condition)
+    private static Map<String, String> headers(UploadSource source, String sha256, Map<String, String> condition)
             throws IOException {
         Map<String, String> headers = new HashMap<>(condition);
         byte[] digest = HexFormat.of().parseHex(sha256);
         headers.put("Repr-Digest", "sha-256=:" + Base64.getEncoder().encodeToString(digest) + ":");
-        Optional.ofNullable(Files.probeContentType(source)).ifPresent(type -> headers.put("Content-Type", type));
+        source.mediaType().ifPresent(type -> headers.put("Content-Type", type));
         return headers;
     }
 }

@@ -7,6 +7,7 @@ import java.util.concurrent.Callable;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
+import apidrive.client.crypto.Keyring;
 import apidrive.client.http.NodeQuery;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -14,13 +15,14 @@ import picocli.CommandLine.Spec;
 
 /** {@code logout}: revokes and deletes the token of the login. */
 @Command(name = "logout", mixinStandardHelpOptions = true,
-    description = "Revokes the token of your login, and deletes it from this computer.")
+    description = "Revokes the token of your login, and deletes it from this computer. Locks all encrypted spaces.")
 public final class LogoutCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        Keyring.lockAll();
         Optional<Login> login = Login.read();
         if (login.isEmpty()) {
             spec.commandLine().getOut().println("You are not logged in.");

@@ -2,6 +2,7 @@ package apidrive.client.transfer;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -24,6 +25,10 @@ public final class FileDigest {
             }
         }
         return finish(sha256);
+    }
+
+    public static String ofText(String text) {
+        return HexFormat.of().formatHex(begin().digest(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     public static MessageDigest begin() {

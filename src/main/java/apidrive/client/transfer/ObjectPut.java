@@ -7,8 +7,6 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,9 +75,9 @@ public final class ObjectPut {
      *
      * @param journal records the URL of the upload; the caller deletes it when the object is stored
      */
-    public Done put(Path file, Path journal, Progress progress) throws IOException, InterruptedException {
-        long length = Files.size(file);
-        String state = length + " " + Files.getLastModifiedTime(file).toMillis();
+    public Done put(UploadSource file, Path journal, Progress progress) throws IOException, InterruptedException {
+        long length = file.size();
+        String state = file.state();
         RetryPolicy retry = new RetryPolicy(retryTimeout);
         URI upload = readJournal(journal, state);
         ServerResponse uploadStatus = upload == null ? null : uploadStatus(upload, retry);
@@ -129,10 +127,10 @@ public final class ObjectPut {
         }
     }
 
-    private URI createUpload(Path file, long length, RetryPolicy retry) throws IOException, InterruptedException {
-        String type = Files.probeContentType(file);
-        String metadata = "filename " + base64(file.getFileName().toString())
-                + (type == null ? "" : ",filetype " + base64(type))
+    private URI createUpload(UploadSource file, long length, RetryPolicy retry)
+            throws IOException, InterruptedException {
+        String metadata = "filename " + base64(file.name())
+                + file.mediaType().map(type -> ",filetype " + base64(type)).orElse("")
                 + options.lifetime().map(text -> ",lifetime " + base64(text)).orElse("")
                 + (options.isPrivate() ? ",private" : "");
         URI url = server.upload(options.query());
@@ -151,7 +149,7 @@ public final class ObjectPut {
     }
 
     /** Sends one part and returns a response with the server's offset. After a failure, gets the offset with HEAD. */
-    private ServerResponse sendPart(Path file, URI upload, long offset, long length, RetryPolicy retry)
+    private ServerResponse sendPart(UploadSource file, URI upload, long offset, long length, RetryPolicy retry)
             throws IOException, InterruptedException {
         RequestFailure failure;
         try {
@@ -179,13 +177,13 @@ public final class ObjectPut {
         return uploadStatus;
     }
 
-    private Done done(URI upload, ServerResponse answer, long length, Path file, Path journal)
+    private Done done(URI upload, ServerResponse answer, long length, UploadSource file, Path journal)
             throws IOException, InterruptedException {
         URI url = readLocation(server.upload(""), answer, "Object-Location");
         String path = url.getPath();
         ChunkId root = ChunkId.parse(path.substring(path.lastIndexOf('/') + 1))
                 .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, server + ": its answer has no object id"));
-        String sha256 = FileDigest.of(file);
+        String sha256 = file.sha256();
         if (options.isPrivate()) {  // the object's digest covers the encrypted bytes, so the caller must verify
             return new Done(root, url, length, sha256, answer.headers().firstValue(KEY), upload);
         }
@@ -217,11 +215,13 @@ public final class ObjectPut {
     }
 
     /** A part of the file, read as it is sent. */
-    private static BodyPublisher body(Path file, long offset, long length) {
+    public static BodyPublisher body(UploadSource file, long offset, long length) {
+        if (length == 0) {
+            return BodyPublishers.noBody();
+        }
         return BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(() -> {
             try {
-                FileChannel channel = FileChannel.open(file).position(offset);
-                return new Part(Channels.newInputStream(channel), length);
+                return new Part(file.open(offset), length);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -22,6 +22,7 @@ import org.postgresql.copy.CopyManager;
  */
 public final class Dump {
     private static final List<String> TABLES = List.of("account", "membership", "application", "credential", "space",
+            "account_key", "space_key",
             "entry", "content", "version", "right", "share", "trash", "deleted_key", "change", "object_pin",
             "dtfc_tombstone", "dtfc_name", "pending_release", "tag", "entry_tag", "hifadhi_instance",
             "dead_properties", "multipart_upload", "part", "store", "storage_policy", "piece_set", "piece",

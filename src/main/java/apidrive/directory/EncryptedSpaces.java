@@ -1,0 +1,154 @@
+package apidrive.directory;
+
+import static apidrive.problem.Problem.FOLDER_NOT_EMPTY;
+import static apidrive.problem.Problem.KEY_CONFLICT;
+import static apidrive.problem.Problem.NOT_FOUND;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.access.Audit;
+import apidrive.sql.Database;
+import apidrive.sql.Sql;
+
+/**
+ * Records which spaces clients encrypt, and stores the key of each in one envelope per member. Methods throw NOT_FOUND
+ * unless the space belongs to the account or to one of its groups. Thread-safe.
+ */
+public final class EncryptedSpaces {
+    private static final String IS_OWN = """
+            space.account = ANY (?::uuid || ARRAY(SELECT group_id FROM apidrive.membership WHERE member = ?))""";
+    private static final String FIND = "SELECT space FROM apidrive.space WHERE name = ? AND " + IS_OWN;
+    private static final String OF_ACCOUNT = """
+            SELECT name, key_id, sender, envelope
+              FROM apidrive.space
+              LEFT JOIN apidrive.space_key ON space_key.space = space.space AND space_key.account = ?
+             WHERE key_id IS NOT NULL AND %s ORDER BY name""".formatted(IS_OWN);
+    private static final String MEMBERS = """
+            SELECT person.account, person.name, public_key, envelope IS NOT NULL
+              FROM apidrive.space
+              JOIN apidrive.account AS person ON NOT is_group AND person.account =
+                   ANY (space.account || ARRAY(SELECT member FROM apidrive.membership WHERE group_id = space.account))
+              LEFT JOIN apidrive.account_key ON account_key.account = person.account
+              LEFT JOIN apidrive.space_key ON space_key.space = space.space AND space_key.account = person.account
+             WHERE space.space = ? ORDER BY person.name""";
+    private static final String IS_IN_USE = """
+            SELECT EXISTS (SELECT FROM apidrive.entry WHERE space = ? AND parent IS NOT NULL)
+                OR EXISTS (SELECT FROM apidrive.share WHERE space = ?)""";
+    private static final String START = "UPDATE apidrive.space SET key_id = ? WHERE space = ? AND key_id IS NULL";
+    private static final String STOP = """
+            WITH deleted AS (DELETE FROM apidrive.space_key WHERE space = ?)
+            UPDATE apidrive.space SET key_id = NULL WHERE space = ?""";
+    private static final String HAS_KEY = """
+            SELECT 1 FROM apidrive.space JOIN apidrive.space_key USING (space)
+             WHERE space = ? AND key_id = ? AND space_key.account = ?""";
+    /** Never replaces an envelope that the account stored itself: it may be the last one that opens. */
+    private static final String PUT = """
+            INSERT INTO apidrive.space_key (space, account, sender, envelope)
+            SELECT ?, account, ?, ? FROM apidrive.account_key WHERE account = ? AND public_key = ?
+                ON CONFLICT (space, account) DO UPDATE SET sender = excluded.sender, envelope = excluded.envelope
+                WHERE space_key.sender <> (SELECT name FROM apidrive.account WHERE account = space_key.account)""";
+
+    /** An encrypted space as one account sees it. Sender and envelope are empty until a member gives it the key. */
+    public record Space(String name, byte[] keyId, Optional<String> sender, Optional<byte[]> envelope) {
+    }
+
+    /** An account that may use a space. It has no public key until it has chosen an encryption password. */
+    public record Member(UUID account, String name, Optional<byte[]> publicKey, boolean hasKey) {
+    }
+
+    /** The key {@code keyId} of a space, encrypted for {@code publicKey}. */
+    public record Envelope(byte[] keyId, byte[] publicKey, byte[] bytes) {
+    }
+
+    private final Database database;
+
+    public EncryptedSpaces(Database database) {
+        this.database = database;
+    }
+
+    /** Returns the encrypted ones among the spaces of an account and its groups, by name. */
+    public List<Space> of(UUID account) {
+        return database.autocommit(connection -> Sql.rows(connection, OF_ACCOUNT, row -> new Space(row.getString(1),
+                row.getBytes(2), Optional.ofNullable(row.getString(3)), Optional.ofNullable(row.getBytes(4))),
+                account, account, account));
+    }
+
+    /** Returns the owner of a space, or the members of its group, by name. */
+    public List<Member> members(String name, UUID account) {
+        return database.autocommit(connection -> members(connection, find(connection, name, account)));
+    }
+
+    /** Makes an empty space encrypted, and stores the account's envelope. Throws FOLDER_NOT_EMPTY and KEY_CONFLICT. */
+    public void start(String name, UUID account, Envelope envelope, Audit.Actor actor) {
+        database.inTransaction(connection -> {
+            int space = lockEmpty(connection, name, account);
+            if (Sql.run(connection, START, envelope.keyId(), space) == 0) {
+                throw KEY_CONFLICT.because("the space '" + name + "' is encrypted already");
+            }
+            put(connection, space, account, envelope, actor);
+            Audit.recordSuccess(connection, actor, "start-encryption", name);
+            return null;
+        });
+    }
+
+    /** Makes an empty space an ordinary one again, and deletes its envelopes. Throws FOLDER_NOT_EMPTY. */
+    public void stop(String name, UUID account, Audit.Actor actor) {
+        database.inTransaction(connection -> {
+            int space = lockEmpty(connection, name, account);
+            Sql.run(connection, STOP, space, space);
+            Audit.recordSuccess(connection, actor, "stop-encryption", name);
+            return null;
+        });
+    }
+
+    /**
+     * Stores the envelope of a member; an account accepts a key by giving it to itself. Throws KEY_CONFLICT if
+     * {@code account} lacks the key, or the member has accepted it already.
+     */
+    public void give(String name, UUID account, String member, Envelope envelope, Audit.Actor actor) {
+        database.inTransaction(connection -> {
+            Spaces.lock(connection, name, false);
+            int space = find(connection, name, account);
+            if (Sql.first(connection, HAS_KEY, row -> true, space, envelope.keyId(), account).isEmpty()) {
+                throw KEY_CONFLICT.because("you do not have this key of the space '" + name + "'");
+            }
+            Member recipient = members(connection, space).stream().filter(one -> one.name().equals(member))
+                    .findFirst().orElseThrow(() -> NOT_FOUND.because("'" + member + "' is not a member"));
+            put(connection, space, recipient.account(), envelope, actor);
+            Audit.recordSuccess(connection, actor, "give-space-key", name + " " + member);
+            return null;
+        });
+    }
+
+    private static void put(Connection connection, int space, UUID account, Envelope envelope, Audit.Actor sender)
+            throws SQLException {
+        if (Sql.run(connection, PUT, space, sender.name(), envelope.bytes(), account, envelope.publicKey()) == 0) {
+            throw KEY_CONFLICT.because("the account has accepted the key already, or has another public key");
+        }
+    }
+
+    private static int lockEmpty(Connection connection, String name, UUID account) throws SQLException {
+        int space = find(connection, name, account);
+        Spaces.lock(connection, name, true);
+        if (Sql.first(connection, IS_IN_USE, row -> row.getBoolean(1), space, space).orElseThrow()) {
+            throw FOLDER_NOT_EMPTY.because("encryption starts and stops only in an empty space; delete its files and "
+                    + "shares, empty its trash, and try again");
+        }
+        return space;
+    }
+
+    private static List<Member> members(Connection connection, int space) throws SQLException {
+        return Sql.rows(connection, MEMBERS, row -> new Member(row.getObject(1, UUID.class), row.getString(2),
+                Optional.ofNullable(row.getBytes(3)), row.getBoolean(4)), space);
+    }
+
+    private static int find(Connection connection, String name, UUID account) throws SQLException {
+        FilePath.requireCharacters(name);
+        return Sql.first(connection, FIND, row -> row.getInt(1), name, account, account)
+                .orElseThrow(() -> NOT_FOUND.because("you have no space '" + name + "'"));
+    }
+}

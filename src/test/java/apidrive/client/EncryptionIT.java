@@ -1,0 +1,365 @@
+package apidrive.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import apidrive.LogRecorder;
+import apidrive.TestDatabase;
+import apidrive.TestNetwork;
+import apidrive.api.account.Person;
+import apidrive.api.s3.TestS3;
+import apidrive.client.http.ServerResponse;
+import apidrive.directory.dump.PlainDump;
+import apidrive.wire.Digest;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Encrypted spaces on the command line, in a network of two nodes. Each test has a space of its own. */
+@Timeout(240)
+class EncryptionIT {
+    private static final String PASSWORD = "what the server never sees";
+    private static final String KEYS = "/api/drive/encryption";
+    private static final int LARGE = (16 << 20) + 1;  // the smallest file that cp uploads resumably
+
+    @TempDir
+    private static Path homes;
+    private static TestNetwork network;
+    private static RecordingProxy proxy;
+    private static Person administrator;
+    private static Person adaOnTheWeb;
+    private static Computer ada;
+    private static String adasSetup;
+
+    @TempDir
+    private Path local;
+
+    @BeforeAll
+    static void start() throws IOException {
+        network = TestNetwork.startWithDirectory(2, Files.writeString(homes.resolve("key"), "k".repeat(40)));
+        proxy = new RecordingProxy(network.node(0));
+        administrator = Person.administrator(network.node(0));
+        adaOnTheWeb = administrator.invite("ada");
+        ada = Computer.login(homes, proxy.url(), "ada");
+        adasSetup = ada.ok(ada.encryption(PASSWORD, "setup"));
+    }
+
+    @AfterAll
+    static void stop() {
+        proxy.close();
+        network.close();
+    }
+
+    @AfterEach
+    void resetProxy() {
+        proxy.refused = line -> false;
+        proxy.traffic.clear();
+    }
+
+    @Test
+    void no_database_log_dump_peer_or_request_has_a_plain_name_or_text() throws Exception {
+        Logger logger = Logger.getLogger("apidrive");
+        logger.setLevel(Level.ALL);
+        try (LogRecorder log = new LogRecorder()) {
+            String space = encryptedGroup("hidden");
+            use(space, "secret");
+            use("drive:/", "ordinary");
+            use("drive:@public/", "published");
+            String recoveryKey = find("RK-\\S+", adasSetup);
+            await().atMost(Duration.ofMinutes(1)).until(() -> has(rows(network.node(1).database()), "published-text"));
+            Map<String, String> places = Map.of("directory", rows(network.node(0).database()),
+                    "peer", rows(network.node(1).database()), "dump", PlainDump.of(network.node(0).database()),
+                    "log", String.join("\n", log.lines()), "traffic", String.join("\n", proxy.traffic),
+                    "stored files", storedFiles("hidden") + storedFiles("ada"));
+
+            places.forEach((place, text) -> assertThat(List.of("secret-folder", "secret-name", "secret-renamed",
+                    "secret-text", Digest.of(text("secret").getBytes(UTF_8)).toString(), PASSWORD, recoveryKey))
+                    .as(place).noneMatch(plain -> has(text, plain)));
+            assertThat(List.of("directory", "dump", "traffic")).allMatch(place ->
+                    has(places.get(place), "ordinary-renamed"));
+            assertThat(List.of("stored files", "traffic")).allMatch(place -> has(places.get(place), "ordinary-text"));
+            assertThat(has(places.get("dump"), Digest.of(text("ordinary").getBytes(UTF_8)).toString())).isTrue();
+            assertThat(network.node(0).database().texts("""
+                    SELECT DISTINCT media_type || headers::text || metadata::text
+                      FROM apidrive.version JOIN apidrive.space USING (space) WHERE name = 'hidden'"""))
+                    .containsExactly("application/vnd.apidrive.encrypted{}{}");
+        } finally {
+            logger.setLevel(null);
+        }
+    }
+
+    @Test
+    void sync_copies_only_what_differs_and_keeps_both_sides_of_a_conflict() throws IOException {
+        String space = encryptedGroup("synced");
+        Path one = Files.createDirectories(local.resolve("one/empty")).getParent();
+        Path other = local.resolve("other");
+        for (String name : List.of("b", "a", "gone")) {
+            Files.writeString(one.resolve(name), name);
+        }
+        Files.write(one.resolve("nothing"), new byte[0]);
+        ada.ok("sync", one, space);
+        ada.ok("sync", space, other);
+        assertThat(ada.ok("sync", "--dry-run", one, space) + ada.ok("sync", "--dry-run", space, other)).isEmpty();
+
+        Files.writeString(one.resolve("a"), "from one");
+        Files.delete(one.resolve("gone"));
+        ada.ok("sync", "--delete", one, space);
+        Files.writeString(other.resolve("a"), "from other");
+
+        assertThat(ada.fails("sync", other, space)).contains("changed on both sides");
+        List<String> names = ada.ok("ls", space).lines().map(line -> line.substring(38)).toList();
+        assertThat(names).hasSize(6).containsSubsequence("a", "b", "empty/", "nothing");
+        assertThat(cat(space + "a", space + names.get(1))).isEqualTo("from otherfrom one");
+        assertThat(other.resolve("nothing")).isEmptyFile();
+    }
+
+    @Test
+    void resumes_a_large_upload_unless_the_file_has_changed() throws IOException {
+        String space = encryptedGroup("large");
+        byte[] bytes = Cli.bytes(LARGE, 1);
+        Path file = Files.write(local.resolve("film"), bytes);
+        FileTime time = Files.getLastModifiedTime(file);
+        proxy.refused = line -> line.startsWith("PATCH");
+        ada.fails("cp", file, space);
+        ada.fails("cp", file, space);
+        assertThat(startedUploads()).isEqualTo(1);
+
+        bytes[0]++;
+        Files.setLastModifiedTime(Files.write(file, bytes), time);
+        proxy.refused = line -> false;
+        ada.ok("cp", file, space);
+        assertThat(startedUploads()).isEqualTo(2);
+        assertThat(String.join("", proxy.traffic).contains("filename " + base64("film"))).isFalse();
+
+        Path part = local.resolve("back.part-" + Digest.of(bytes).toString().substring(0, 8));
+        Files.write(part, Arrays.copyOf(bytes, LARGE - 100_000));
+        proxy.traffic.clear();
+        ada.ok("cp", space + "film", local.resolve("back"));
+        assertThat(Files.mismatch(file, local.resolve("back"))).isEqualTo(-1);
+        assertThat(proxy.traffic.stream().mapToInt(String::length).sum()).isLessThan(200_000);
+    }
+
+    @Test
+    void a_member_gets_the_key_only_if_both_fingerprints_are_right() throws IOException {
+        String space = encryptedGroup("team");
+        ada.ok("cp", ada.file("the plan"), space + "plan");
+        administrator.invite("bob");
+        administrator.status("PUT", "/api/admin/accounts/team/members/bob");
+        Computer bob = Computer.login(homes, network.node(1).uri(""), "bob");
+        String setup = bob.ok(bob.encryption("bob's first password", "setup"));
+        assertThat(setup).contains("lost forever");
+        assertThat(bob.fails("ls", space)).contains("encrypted and locked");
+        assertThat(ada.ok("encryption", "status")).contains("bob waits for the key");
+
+        assertThat(ada.fails(ada.encryption(PASSWORD, "give", space, "bob", fingerprint(adasSetup))))
+                .contains("another fingerprint");
+        ada.ok(ada.encryption(PASSWORD, "give", space, "bob", fingerprint(setup)));
+        bob.ok("encryption", "recover", "--recovery-key-file", bob.file(find("RK-\\S+", setup)),
+                "--new-password-file", bob.file(PASSWORD));
+        assertThat(bob.fails(bob.encryption("bob's first password", "unlock"))).contains("not your encryption");
+        assertThat(bob.fails(bob.encryption(PASSWORD, "unlock"))).contains("ask ada for their fingerprint");
+        assertThat(bob.fails(bob.encryption(PASSWORD, "accept", space, fingerprint(setup))))
+                .contains("another fingerprint");
+        bob.ok(bob.encryption(PASSWORD, "accept", space, fingerprint(adasSetup)));
+
+        bob.ok("cp", space + "plan", local);
+        assertThat(local.resolve("plan")).hasContent("the plan");
+        try (Stream<Path> keys = Files.list(bob.home().resolve("apidrive/encryption"))) {
+            assertThat(Files.getPosixFilePermissions(keys.findFirst().orElseThrow()))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        }
+        bob.ok("encryption", "lock");
+        assertThat(bob.fails("ls", space)).contains("encrypted and locked");
+        assertThat(ada.fails("encryption", "reset")).doesNotContain("team");
+        bob.ok("encryption", "reset");
+        assertThat(ada.fails("encryption", "reset")).contains("only you have the key", "team");
+    }
+
+    @Test
+    void sends_nothing_if_the_server_calls_an_encrypted_space_ordinary() {
+        String space = encryptedGroup("lied");
+        network.node(0).database().execute("UPDATE apidrive.space SET key_id = NULL WHERE name = 'lied'");
+        proxy.traffic.clear();
+
+        assertThat(ada.fails("cp", ada.file("text"), space + "name")).contains("was encrypted");
+
+        assertThat(proxy.traffic).allMatch(request -> request.startsWith("GET " + KEYS + "\n"));
+        ada.ok("encryption", "forget", space);
+        ada.ok("cp", ada.file("text"), space + "name");
+    }
+
+    @Test
+    void the_server_refuses_plain_text_from_webdav_and_the_native_api() {
+        encryptedGroup("strict");
+        ada.ok("cp", ada.file("text"), "drive:@strict/file");
+        adaOnTheWeb.write(Person.FILES + "ada/plain", "plain");
+        String stored = "strict/" + storedNames("strict").get(0);
+        Person dav = adaOnTheWeb.signedOut().basic(adaOnTheWeb.ok("POST", "/api/drive/account/credentials",
+                "Kind", "app-password", "Name", "dav").text("Secret").orElseThrow());
+        byte[] plain = "plain".getBytes(UTF_8);
+
+        assertThat(List.of(adaOnTheWeb.call("PUT", Person.FILES + "strict/plain", plain),
+                adaOnTheWeb.call("PUT", Person.FILES + "strict/plain/", null),
+                adaOnTheWeb.call("PUT", Person.FILES + stored, plain),
+                adaOnTheWeb.call("POST", Person.FILES + stored + "?move=plain", null),
+                adaOnTheWeb.call("POST", Person.FILES + stored + "?copy=plain", null),
+                adaOnTheWeb.call("POST", Person.FILES + "ada/plain?move=plain&space=strict", null),
+                adaOnTheWeb.json("POST", "/api/drive/shares", "Space", "strict", "Path", "", "Kind", "link"),
+                dav.call("PUT", "/dav/strict/plain", plain), dav.call("PUT", "/dav/" + stored, plain),
+                dav.call("MKCOL", "/dav/strict/plain", null),
+                dav.call("PROPPATCH", "/dav/" + stored, """
+                        <propertyupdate xmlns="DAV:"><set><prop><a xmlns="x">plain</a></prop></set></propertyupdate>"""
+                        .getBytes(UTF_8))))
+                .allSatisfy(answer -> {
+                    assertThat(answer.statusCode()).as("%s", answer).isEqualTo(403);
+                    assertThat(new String(answer.body(), UTF_8)).contains("encrypted");
+                });
+        assertThat(ada.fails("share", "drive:@strict/file")).contains("cannot be shared");
+        assertThat(ada.fails("mv", "drive:@strict/file", "drive:/")).contains("copy them to this computer first");
+        assertThat(storedNames("strict")).hasSize(1);
+        assertThat(cat("drive:@strict/file")).isEqualTo("text");
+    }
+
+    @Test
+    void the_server_refuses_s3_and_never_replaces_the_last_key() {
+        try (TestS3 s3 = TestS3.on(network.node(0), "sam")) {
+            Person sam = s3.person();
+            String publicKey = base64("p".repeat(65));
+            Object[] pair = {"PublicKey", publicKey, "ByPassword", base64("one"), "ByRecoveryKey", base64("two")};
+            Object[] envelope = {"KeyId", base64("k".repeat(16)), "PublicKey", publicKey, "Envelope", base64("three")};
+            assertThat(List.of(sam.json("POST", KEYS + "/key", pair), sam.json("PUT", KEYS + "/spaces/sam", envelope)))
+                    .allMatch(answer -> answer.statusCode() == 204);
+
+            assertThatThrownBy(s3::newBucket).hasMessageContaining("this space is encrypted");
+            assertThat(List.of(sam.json("POST", KEYS + "/key", pair), sam.json("PUT", KEYS + "/spaces/sam", envelope),
+                    sam.json("PUT", KEYS + "/spaces/sam/members/sam", envelope),
+                    sam.call("DELETE", KEYS + "/key", null))).allMatch(answer -> answer.statusCode() == 409);
+        }
+    }
+
+    @Test
+    void only_members_start_and_stop_encryption_and_only_in_an_empty_space() {
+        String space = group("used");
+        Person stranger = administrator.invite("eve");
+        ada.ok("mkdir", space + "folder");
+        assertThat(ada.fails(ada.encryption(PASSWORD, "start", space))).contains("only in an empty space");
+
+        String empty = encryptedGroup("empty");
+        assertThat(List.of(stranger.status("DELETE", KEYS + "/spaces/empty"),
+                stranger.status("GET", KEYS + "/spaces/empty/members"))).containsOnly(404);
+        assertThat(stranger.read(KEYS)).doesNotContain("empty");
+        ada.ok("encryption", "stop", empty);
+        ada.ok("mkdir", empty + "folder");
+        assertThat(adaOnTheWeb.read(Person.FILES + "empty/")).contains("\"Name\":\"folder\"");
+    }
+
+    /** Runs each command for files, with names and a text that begin with the word. */
+    private void use(String space, String word) throws IOException {
+        Path folder = Files.createDirectories(local.resolve(word + "-folder"));
+        Files.writeString(folder.resolve(word + "-name.txt"), text(word));
+        String inside = space + word + "-folder/";
+        String renamed = inside + "sub/" + word + "-renamed.txt";
+        ada.ok("cp", "-r", folder, space);
+        ada.ok("mkdir", inside + "sub");
+        ada.ok("cp", inside + word + "-name.txt", inside + "copy");
+        ada.ok("mv", inside + word + "-name.txt", renamed);
+        ada.ok("rm", renamed);
+        assertThat(ada.ok("restore", space)).contains(word + "-renamed.txt");
+        ada.ok("restore", renamed);
+        assertThat(ada.ok("ls", "-r", "--bytes", inside)).contains(text(word).length() + "  ", "sub/" + word);
+        assertThat(cat(renamed)).isEqualTo(text(word));
+    }
+
+    private static String text(String word) {
+        return (word + "-text ").repeat(6_000);
+    }
+
+    private static String group(String name) {
+        administrator.json("POST", "/api/admin/accounts", "Name", name, "IsGroup", true);
+        administrator.status("PUT", "/api/admin/accounts/" + name + "/members/ada");
+        return "drive:@" + name + "/";
+    }
+
+    private static String encryptedGroup(String name) {
+        ada.ok(ada.encryption(PASSWORD, "start", group(name)));
+        return "drive:@" + name + "/";
+    }
+
+    private static String cat(String... paths) {
+        PrintStream original = System.out;
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(out));
+        try {
+            ada.ok(Stream.concat(Stream.of("cat"), Stream.of(paths)).toArray());
+        } finally {
+            System.setOut(original);
+        }
+        return out.toString(UTF_8);
+    }
+
+    /** The text of all rows of all tables; binary values are hexadecimal. */
+    private static String rows(TestDatabase database) {
+        return database.texts("SELECT tablename FROM pg_tables WHERE schemaname = 'apidrive'").stream()
+                .flatMap(table -> database.texts("""
+                        SELECT whole::text FROM ONLY apidrive.%s AS whole""".formatted(table)).stream())
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** What the server returns for all files of a space, after it has removed its own encryption. */
+    private static String storedFiles(String space) {
+        return storedNames(space).stream()
+                .map(name -> adaOnTheWeb.call("GET", Person.FILES + space + "/" + name, null))
+                .map(HttpResponse::body).map(body -> new String(body, UTF_8)).collect(Collectors.joining());
+    }
+
+    private static List<String> storedNames(String space) {
+        return ServerResponse.documents(adaOnTheWeb.ok("GET", Person.FILES + space + "/?recursive"), "Entries")
+                .stream().filter(entry -> entry.number("Size").isPresent())
+                .map(entry -> entry.text("Name").orElseThrow()).toList();
+    }
+
+    private static boolean has(String text, String plain) {
+        return text.contains(plain) || text.contains(HexFormat.of().formatHex(plain.getBytes(UTF_8)));
+    }
+
+    private static long startedUploads() {
+        return proxy.traffic.stream().filter(request -> request.startsWith("POST /api/drive/upload")).count();
+    }
+
+    private static String fingerprint(String output) {
+        return find("(\\p{XDigit}{4} ){9}\\p{XDigit}{4}", output);
+    }
+
+    private static String find(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow().group();
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
+    }
+}

@@ -1,0 +1,73 @@
+package apidrive.client;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+import apidrive.TestNode;
+import com.sun.net.httpserver.HttpExchange;
+
+/** Stands in front of a node, records all that clients send and get, and can refuse requests. */
+final class RecordingProxy implements AutoCloseable {
+    private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final Pattern NOT_FORWARDED =
+            Pattern.compile("(?i)host|connection|content-length|transfer-encoding|expect|upgrade|http2-settings");
+
+    /** One text per request: the request line, then the headers and the bodies of request and response. */
+    final Queue<String> traffic = new ConcurrentLinkedQueue<>();
+    /** Chooses by their request line the requests that get the answer 403. */
+    volatile Predicate<String> refused = line -> false;
+    private final TestNode node;
+    private final FakeServer server = FakeServer.start().with((route, exchange) -> forward(exchange));
+
+    RecordingProxy(TestNode node) {
+        this.node = node;
+    }
+
+    String url() {
+        return server.url();
+    }
+
+    @Override
+    public void close() {
+        server.close();
+    }
+
+    private boolean forward(HttpExchange exchange) throws IOException, InterruptedException {
+        byte[] body = exchange.getRequestBody().readAllBytes();
+        String line = exchange.getRequestMethod() + " " + exchange.getRequestURI();
+        if (refused.test(line)) {
+            exchange.sendResponseHeaders(403, -1);
+            exchange.close();
+            return true;
+        }
+        HttpRequest.Builder request = HttpRequest.newBuilder(node.uri(exchange.getRequestURI().toString()))
+                .method(exchange.getRequestMethod(), BodyPublishers.ofByteArray(body));
+        exchange.getRequestHeaders().forEach((header, values) -> {
+            if (!NOT_FORWARDED.matcher(header).matches()) {
+                request.header(header, values.get(0));
+            }
+        });
+        HttpResponse<byte[]> answer = HTTP.send(request.build(), BodyHandlers.ofByteArray());
+        traffic.add(line + "\n" + exchange.getRequestHeaders().entrySet() + new String(body, ISO_8859_1)
+                + answer.headers().map() + new String(answer.body(), ISO_8859_1));
+        answer.headers().map().forEach((header, values) -> exchange.getResponseHeaders()
+                .set(header, values.get(0).replace(node.uri("").toString(), url())));
+        exchange.getResponseHeaders().remove("Transfer-Encoding");
+        exchange.sendResponseHeaders(answer.statusCode(), answer.body().length == 0 ? -1 : answer.body().length);
+        if (answer.body().length > 0) {
+            exchange.getResponseBody().write(answer.body());
+        }
+        exchange.close();
+        return true;
+    }
+}

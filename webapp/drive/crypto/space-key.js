@@ -1,0 +1,42 @@
+// The key of an encrypted space, and the encryption of names.
+
+import { NO_SALT, createSealer, derive, fromBase64, join, toBase64, toBase64Url, utf8 } from './sealer.js';
+
+const SUFFIX = '.e1';
+const KEY_ID_BYTES = 16;
+const MAX_NAME_BYTES = 736; // the most whose encrypted form fits into 1,024 bytes
+const NAME_BLOCK_BYTES = 16; // names are padded, to hide their exact length
+const NO_CONTEXT = new Uint8Array();
+
+/** Returns {secret, id, encryptPath, decryptPath}. `decryptPath` gives null unless all names are valid. */
+export async function spaceKey(secret) {
+  const names = await createSealer(secret, NO_SALT, 'name');
+
+  async function encryptName(name) {
+    const bytes = utf8(name);
+    if (bytes.length > MAX_NAME_BYTES) {
+      throw new Error(`In an encrypted space, a name has at most ${MAX_NAME_BYTES} bytes.`);
+    }
+    const padding = new Uint8Array((NAME_BLOCK_BYTES - bytes.length % NAME_BLOCK_BYTES) % NAME_BLOCK_BYTES);
+    return toBase64Url(await names.seal(NO_CONTEXT, join(bytes, padding))) + SUFFIX;
+  }
+
+  /** Accepts only the one form that encryptName gives, so two entries never have the same plain name. */
+  async function decryptName(stored) {
+    const padded = await names.open(NO_CONTEXT, fromBase64(stored.replace(SUFFIX, '')));
+    const name = new TextDecoder('utf-8', { ignoreBOM: true }).decode(padded ?? NO_CONTEXT).replaceAll('\0', '');
+    if (/^\.{0,2}$|\//.test(name) || await encryptName(name) !== stored) {
+      throw new Error('not a name under this key');
+    }
+    return name;
+  }
+
+  return {
+    secret,
+    id: toBase64((await derive(secret, NO_SALT, 'key id')).subarray(0, KEY_ID_BYTES)),
+    encryptPath: async (path) => (await Promise.all(path.split('/').map((name) => name && encryptName(name))))
+      .join('/'),
+    decryptPath: (path) => Promise.all(path.replace(/\/$/, '').split('/').map(decryptName))
+      .then((plain) => plain.join('/') + (path.endsWith('/') ? '/' : ''), () => null),
+  };
+}

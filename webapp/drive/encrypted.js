@@ -1,0 +1,77 @@
+// What the Files page does differently in an encrypted space. Items always have plain names and paths; they are
+// encrypted just before a request.
+
+import { urlOf } from '../account/shares.js';
+import { el } from '../page/dom.js';
+import { bytes, sentence } from '../page/format.js';
+import { exchange } from '../page/http.js';
+import { toast } from '../page/toast.js';
+import { decrypt, encryptForUpload, plainSize } from './crypto/content.js';
+import { isEncrypted, keyOf } from './crypto/keyring.js';
+
+const MAX_PREVIEW_BYTES = 100_000_000; // a preview starts only when the whole file is decrypted
+const NOTICEABLE_BYTES = 10_000_000; // a smaller download starts without a message
+const DOWNLOAD_LIFETIME = 600_000; // ms in which the browser can save a decrypted file
+const UNKNOWN_TYPE = 'application/octet-stream';
+// The server knows no types, so the name decides. SVG and HTML are missing: their URLs would belong to this site.
+const TYPES = new Map(Object.entries({ jpg: 'image/jpeg', jpeg: 'image/jpeg', png: 'image/png', gif: 'image/gif',
+  webp: 'image/webp', avif: 'image/avif', mp4: 'video/mp4', mov: 'video/quicktime', webm: 'video/webm',
+  mp3: 'audio/mpeg', m4a: 'audio/mp4', ogg: 'audio/ogg', flac: 'audio/flac', wav: 'audio/wav', pdf: 'application/pdf',
+  txt: 'text/plain' }));
+
+const typeOf = (name) => TYPES.get(/\.(\w+)$/.exec(name)?.[1].toLowerCase()) ?? UNKNOWN_TYPE;
+
+/** The space and path of an item as the server knows them. Throws if the space is locked. */
+export const stored = async ({ Space, Path }) => ({ Space, Path: await keyOf({ Space })?.encryptPath(Path) ?? Path });
+
+/** Decrypts the member `field`, Name or Path, of the entries of a listing. Leaves out those that are not valid. */
+export async function decryptEntries(place, entries, field) {
+  const key = keyOf(place);
+  if (!key) {
+    return entries;
+  }
+  const plain = await Promise.all(entries.map((entry) => key.decryptPath(entry[field])));
+  return entries.flatMap((entry, index) => (plain[index] === null ? [] : { ...entry, [field]: plain[index],
+    ...entry.ETag && { Size: plainSize(entry.Size), MediaType: typeOf(plain[index]) } }));
+}
+
+/** The member `encrypt` for the target of a FileUpload; null in an ordinary space. */
+export const uploadEncryption = (place) => (isEncrypted(place) ? {
+  file: (file, path, signal) => encryptForUpload(keyOf(place), file, path, signal),
+  path: (path) => keyOf(place).encryptPath(path),
+} : null);
+
+/** Downloads and decrypts a file, or one of its earlier versions, and hands it to the browser. */
+export async function saveDecrypted(file, version) {
+  const isNoticeable = file.Size > NOTICEABLE_BYTES;
+  try {
+    if (isNoticeable) {
+      toast(`Decrypting “${file.Name}”… Keep this page open.`, { stays: true });
+    }
+    const href = URL.createObjectURL(await decrypted(file, UNKNOWN_TYPE, version ? `?version=${version}` : ''));
+    el('a', { href, download: file.Name }).click();
+    setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_LIFETIME);
+    if (isNoticeable) {
+      toast(`“${file.Name}” is decrypted.`);
+    }
+  } catch (failure) {
+    toast(`“${file.Name}” could not be downloaded. ${sentence(failure.message)}`, { stays: true });
+  }
+}
+
+/** Describes an encrypted file for the viewer. */
+export const viewable = (file) => ({ ...file, save: () => saveDecrypted(file), async load(signal) {
+  if (file.Size > MAX_PREVIEW_BYTES) {
+    throw new Error(`Encrypted files of more than ${bytes(MAX_PREVIEW_BYTES)} have no preview. Download it to open it.`);
+  }
+  const blob = await decrypted(file, file.MediaType, '', signal);
+  signal.throwIfAborted();
+  const url = URL.createObjectURL(blob);
+  signal.addEventListener('abort', () => URL.revokeObjectURL(url));
+  return url;
+} });
+
+async function decrypted(file, type, query, signal) {
+  const { body } = await exchange('GET', urlOf(await stored(file)) + query);
+  return decrypt(keyOf(file), body.pipeThrough(new TransformStream(), { signal }), type);
+}
