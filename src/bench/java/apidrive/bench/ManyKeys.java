@@ -9,14 +9,19 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.IntFunction;
 
-/** Lists 1,000 keys from random places in a bucket of a million. The rows are inserted by SQL, and have no bytes. */
+/**
+ * Lists 1,000 keys from random places in a bucket of a million, and searches their names. The rows are inserted by
+ * SQL, and have no bytes.
+ */
 record ManyKeys(Testbed testbed) implements Section {
     private static final String DATABASE = "bench_keys";
     private static final int KEYS = 1_000_000;
     private static final int PAGE = 1_000;
     private static final int WARM_UP = 150;
     private static final int SAMPLES = 50;
-    private static final double TARGET_MILLIS = 50;
+    private static final double S3_TARGET_MILLIS = 50;
+    private static final double NATIVE_TARGET_MILLIS = 10;
+    private static final double SEARCH_TARGET_MILLIS = 200;
 
     /** Keys are FOLDER/FILE, both of six digits. A folder has the number of its first file. */
     private static final String FOLDERS = """
@@ -59,12 +64,18 @@ record ManyKeys(Testbed testbed) implements Section {
         fill(client);
         Markdown table = new Markdown("what", "ms", "target");
         for (Range range : RANGES) {
-            addRow(table, "keys in folders of " + range.filesPerFolder(), time(client, range,
+            addRow(table, "S3: keys in folders of " + range.filesPerFolder(), S3_TARGET_MILLIS, timeS3(client, range,
                     number -> Markdown.format("list-type=2&start-after=%s%%2F%06d", range.folderOf(number), number)));
         }
         Range last = RANGES.get(RANGES.size() - 1);
-        addRow(table, "common prefixes",
-                time(client, last, number -> "delimiter=%2F&list-type=2&start-after=" + last.folderOf(number)));
+        addRow(table, "S3: common prefixes", S3_TARGET_MILLIS,
+                timeS3(client, last, number -> "delimiter=%2F&list-type=2&start-after=" + last.folderOf(number)));
+        Range first = RANGES.get(0);
+        addRow(table, "native API: files in a folder of " + first.filesPerFolder(), NATIVE_TARGET_MILLIS,
+                time(client, first, "\"Next\":\"", number -> client.request(Protocol.NATIVE, "GET",
+                        Markdown.format("bucket/000000/?limit=%d&after=%06d", PAGE, number))));
+        addRow(table, "search for one name among all", SEARCH_TARGET_MILLIS,
+                time(client, first, "bucket/000000/", number -> client.search(Markdown.format("%06d", number))));
         return Markdown.format("### A listing of %,d of %,d keys\n\n", PAGE, KEYS) + table;
     }
 
@@ -80,22 +91,29 @@ record ManyKeys(Testbed testbed) implements Section {
         testbed.databases().execute(DATABASE, statements.toArray(String[]::new));
     }
 
-    private static List<Double> time(SpaceClient client, Range range, IntFunction<String> query) throws Exception {
+    private static List<Double> timeS3(SpaceClient client, Range range, IntFunction<String> query) throws Exception {
+        return time(client, range, "<KeyCount>" + PAGE + "<",
+                number -> client.request(Protocol.S3, "GET", "bucket?" + query.apply(number)));
+    }
+
+    /** Times requests for random keys of the range. Each answer must contain {@code expected}. */
+    private static List<Double> time(SpaceClient client, Range range, String expected, IntFunction<byte[]> requests)
+            throws Exception {
         List<Double> millis = new ArrayList<>();
         try (HttpConnection connection = new HttpConnection(client.node().port())) {
             for (int number : new Random().ints(WARM_UP + SAMPLES, range.from(), range.to() - PAGE).toArray()) {
-                byte[] request = client.request(Protocol.S3, "GET", "bucket?" + query.apply(number));
+                byte[] request = requests.apply(number);
                 millis.add(1e3 * Seconds.of(() -> connection.exchange(request)));
-                if (!new String(connection.body(), UTF_8).contains("<KeyCount>" + PAGE + "<")) {
-                    throw new IOException("the page is not full: " + query.apply(number));
+                if (!new String(connection.body(), UTF_8).contains(expected)) {
+                    throw new IOException("the answer for key " + number + " lacks " + expected);
                 }
             }
         }
         return millis.subList(WARM_UP, millis.size());
     }
 
-    private static void addRow(Markdown table, String what, List<Double> millis) {
+    private static void addRow(Markdown table, String what, double target, List<Double> millis) {
         table.row(what, Markdown.spread(millis, "%.0f"),
-                Markdown.atMost(TARGET_MILLIS, Statistics.median(millis), "%.0f"));
+                Markdown.atMost(target, Statistics.median(millis), "%.0f"));
     }
 }

@@ -54,6 +54,11 @@ final class SpaceClient {
         return head(protocol, method, path, 0, NO_BODY);
     }
 
+    /** Returns a request that searches names; {@code text} must need no encoding. */
+    byte[] search(String text) {
+        return head("GET", "/api/drive/search?q=" + text, Map.of("Authorization", basic), FileStore.TYPE, 0);
+    }
+
     /** Returns the start of a request whose body has this length and SHA-256. */
     byte[] head(Protocol protocol, String method, String path, long length, String sha256) {
         return head(method, protocol.root + path, authorization(protocol, method, path, sha256), FileStore.TYPE,
