@@ -39,6 +39,7 @@
  * <li>Freeing the space of a deleted file: {@link apidrive.directory.TrashCleanupJob} empties the trash. After the
  *     restore window, {@link apidrive.replication.release.PinReleaseJob} releases the file's pins on all nodes, which
  *     frees the slots. {@link apidrive.chunk.postgres.DeferredDeleteJob} then deletes the bytes.
+ * <li>Files on desktop members, in clouds, or erasure-coded: {@link apidrive.drive.piece}.
  * <li>Expiry of leases: {@link apidrive.chunk.postgres.PartitionSweepJob}.
  * <li>Adding a metric: {@link NodeMetrics}.
  * <li>Adding a setting: {@link apidrive.config.Setting}.
