@@ -16,7 +16,7 @@ export const storage = {
   icon: 'folder',
   async build({ session, reload }) {
     const [{ Spaces: spaces }, uploads, providers] = await Promise.all(
-      [send('GET', drive('account')), send('GET', UPLOADS), []]);
+      [drive('account'), UPLOADS, drive('storage/providers')].map((url) => send('GET', url)));
     const [cards, shared] = await Promise.all([Promise.all(spaces.map((space) => card(space, providers))),
       session.IsAdministrator && sharedStores(providers)]);
     return [head('Storage', 'Earlier versions and files in the trash also use storage.'),

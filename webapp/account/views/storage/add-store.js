@@ -78,7 +78,7 @@ function connect({ Url }, { Space, IsShared }) {
 
 function computer({ Space, IsShared }, back) {
   const commands = [`apidrive login ${ROOT.replace(/\/$/, '')}`,
-    `apidrive member ${IsShared ? '--shared' : `--space ${Space}`} --size 100GB --path apidrive-member`];
+    `apidrive member ${IsShared ? '--shared' : `--space ${Space}`} --size 100GB --path pieces`];
   const copy = ({ currentTarget }) => copyWithFeedback(currentTarget, commands.join(' && '));
   return [
     el('p', {}, 'Run these commands on the computer, with the size and folder that you want to lend. The computer '

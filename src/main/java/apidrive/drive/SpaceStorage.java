@@ -62,8 +62,8 @@ public final class SpaceStorage {
         policies.requireStores(space, layout, caller);
     }
 
-    /** Scans the rows of the space. */
-    public StorageStatus status(String space, Caller caller) {
+    /** Calls run one at a time, because each scans the whole space. */
+    public synchronized StorageStatus status(String space, Caller caller) {
         return new StorageStatus(policy(space, caller), StorageReport.of(database, space, caller), chunkCopies(space),
                 network.servers().getAsInt(), network.areChunksLacking().getAsBoolean());
     }

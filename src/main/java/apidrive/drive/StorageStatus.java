@@ -1,11 +1,14 @@
 package apidrive.drive;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import apidrive.directory.store.Layout;
 import apidrive.directory.store.Location;
 import apidrive.directory.store.StoragePolicy;
 import apidrive.directory.store.StorageReport;
+import apidrive.directory.store.Store;
 
 /**
  * Where the files of a space are and whether they are safe, in words for its owner.
@@ -46,6 +49,18 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
                 : pieces + (pieces == 1 ? " copy" : " copies");
         return (report.waitingBytes() > 0 ? "Files are moving to " : "Files are stored as ") + form + " "
                 + place(layout.location()) + ". " + safety();
+    }
+
+    /** Says why files that are waiting cannot begin to move; empty if enough stores work and have room. */
+    public Optional<String> shortage() {
+        Layout layout = policy.layout();
+        List<Store> usable = report.stores().stream().map(StorageReport.Share::store)
+                .filter(store -> !store.isDraining() && layout.location().includes(store.address().kind())).toList();
+        long ready = usable.stream().filter(store -> store.acceptsPieces()
+                && store.usage().used() < store.usage().capacity().orElse(Long.MAX_VALUE)).count();
+        int required = layout.requiredPieces(usable.size());
+        return report.waitingBytes() == 0 || ready >= required ? Optional.empty() : Optional.of("too few " + noun()
+                + "s work and have room: " + ready + " of the " + required + " that the files need");
     }
 
     private String safety() {

@@ -47,6 +47,13 @@ class StorageStatusTest {
     }
 
     @Test
+    void says_why_waiting_files_cannot_move() {
+        assertThat(new StorageStatus(MIRRORED, report(1, 1), 3, 3, false).shortage())
+                .hasValue("too few computers work and have room: 0 of the 2 that the files need");
+        assertThat(new StorageStatus(MIRRORED, report(0, 0), 3, 3, false).shortage()).isEmpty();
+    }
+
+    @Test
     void only_erasure_coding_on_servers_waits_a_day_by_default() {
         assertThat(StoragePolicy.of(CODED).minAge()).isEqualTo(Duration.ofDays(1));
         assertThat(StoragePolicy.of(new Layout(MEMBERS, 4, 2)).minAge()).isZero();

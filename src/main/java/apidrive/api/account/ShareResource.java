@@ -1,6 +1,5 @@
 package apidrive.api.account;
 
-import static apidrive.problem.Problem.FORBIDDEN;
 import static apidrive.problem.Problem.MALFORMED;
 
 import java.net.URI;
@@ -58,7 +57,7 @@ public final class ShareResource {
     @Path("shares")
     @Consumes(Format.JSON_TYPE)
     public Document create(Document body, @Context HttpServletRequest request) {
-        Caller caller = sharer(request);
+        Caller caller = authenticator.requireAccountOrAdministrator(request);
         Fields fields = new Fields(body)
                 .only("Space", "Path", "Kind", "With", "Rights", "EndsAt", "Password", "MaxDownloads");
         Rights rights = new Rights(fields.texts("Rights").orElse(List.of(Right.READ.text())).stream().map(Right::parse)
@@ -87,7 +86,7 @@ public final class ShareResource {
     @Path("shares")
     public Document given(@QueryParam("after") @DefaultValue(ShareDocuments.FIRST) String after,
             @Context HttpServletRequest request) {
-        Caller caller = sharer(request);
+        Caller caller = authenticator.requireAccountOrAdministrator(request);
         return page(shares.given(caller, Fields.id(after)), caller);
     }
 
@@ -95,14 +94,14 @@ public final class ShareResource {
     @Path("shares/received")
     public Document received(@QueryParam("after") @DefaultValue(ShareDocuments.FIRST) String after,
             @Context HttpServletRequest request) {
-        Caller caller = sharer(request);
+        Caller caller = authenticator.requireAccountOrAdministrator(request);
         return page(shares.received(caller, Fields.id(after)), caller);
     }
 
     @DELETE
     @Path("shares/{id}")
     public void delete(@PathParam("id") String id, @Context HttpServletRequest request) {
-        Caller caller = sharer(request);
+        Caller caller = authenticator.requireAccountOrAdministrator(request);
         shares.delete(Fields.id(id), caller);
     }
 
@@ -121,17 +120,9 @@ public final class ShareResource {
     @Path("people")
     public List<Document> people(@QueryParam("prefix") @DefaultValue("") String prefix,
             @Context HttpServletRequest request) {
-        sharer(request);
+        authenticator.requireAccountOrAdministrator(request);
         return accounts.suggest(prefix).stream().map(account -> new Document().with("Name", account.name())
                 .with("DisplayName", account.displayName()).with("IsGroup", account.isGroup())).toList();
-    }
-
-    private Caller sharer(HttpServletRequest request) {
-        Caller caller = authenticator.requireCaller(request);
-        if (caller.account().isEmpty() && !caller.isAdministrator()) {
-            throw FORBIDDEN.because("this token has no account; sign in with one");
-        }
-        return caller;
     }
 
     private String subject(String kind, Fields fields) {

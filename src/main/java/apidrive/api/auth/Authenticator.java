@@ -103,6 +103,15 @@ public final class Authenticator {
         return caller(request, Optional.of(require(request)), Optional.empty());
     }
 
+    /** Returns the caller. Throws like {@link #require}, and FORBIDDEN for a token of the node that can only write. */
+    public Caller requireAccountOrAdministrator(HttpServletRequest request) {
+        Caller caller = requireCaller(request);
+        if (caller.account().isEmpty() && !caller.isAdministrator()) {
+            throw FORBIDDEN.because("this token has no account; sign in with one");
+        }
+        return caller;
+    }
+
     /** Returns what anonymous clients may do. A forwarded request gets the stricter of the two nodes' settings. */
     public PublicAccess publicAccess(HttpServletRequest request) {
         return Forwarded.of(request).map(Forwarded::publicAccess).filter(publicAccess::includes).orElse(publicAccess);

@@ -1,6 +1,5 @@
 package apidrive.api.storage;
 
-import static apidrive.problem.Problem.FORBIDDEN;
 import static apidrive.problem.Problem.MALFORMED;
 import static apidrive.problem.Problem.NOT_FOUND;
 
@@ -45,7 +44,7 @@ public final class CloudResource {
     @POST
     @Consumes(Format.JSON_TYPE)
     public Document add(Document body, @Context HttpServletRequest request) {
-        Caller caller = manager(request);
+        Caller caller = authenticator.requireAccountOrAdministrator(request);
         Fields fields = new Fields(body).only("Space", "IsShared", "Kind", "Name", "Zone", "Url", "Bucket", "Region",
                 "AccessKey", "SecretKey", "User", "Password");
         Optional<String> space = space(fields);
@@ -65,7 +64,7 @@ public final class CloudResource {
     @Path("{id}/credentials")
     @Consumes(Format.JSON_TYPE)
     public void replaceCredentials(@PathParam("id") String id, Document body, @Context HttpServletRequest request) {
-        Caller caller = manager(request);
+        Caller caller = authenticator.requireAccountOrAdministrator(request);
         Fields fields = new Fields(body).only("Space", "IsShared", "AccessKey", "SecretKey", "User", "Password");
         Optional<String> space = space(fields);
         UUID wanted = Fields.id(id);
@@ -74,14 +73,6 @@ public final class CloudResource {
         Map<String, String> secrets = new CloudSettings(store.address().kind(), fields::text).secrets();
         clouds.checkAgain(store.address(), secrets, stores.samplePieces(wanted));
         stores.replaceSecrets(space, wanted, secrets, caller);
-    }
-
-    private Caller manager(HttpServletRequest request) {
-        Caller caller = authenticator.requireCaller(request);
-        if (caller.account().isEmpty() && !caller.isAdministrator()) {
-            throw FORBIDDEN.because("this token has no account; sign in with one");
-        }
-        return caller;
     }
 
     /** Returns the space of a request; empty for a shared store. */

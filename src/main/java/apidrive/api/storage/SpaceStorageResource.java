@@ -1,7 +1,5 @@
 package apidrive.api.storage;
 
-import static apidrive.problem.Problem.FORBIDDEN;
-
 import java.util.Optional;
 
 import apidrive.api.account.Fields;
@@ -42,7 +40,7 @@ public final class SpaceStorageResource {
 
     @GET
     public Document status(@PathParam("space") String space, @Context HttpServletRequest request) {
-        Caller caller = manager(request);
+        Caller caller = authenticator.requireAccountOrAdministrator(request);
         return StatusDocuments.space(space, storage.status(space, caller), caller);
     }
 
@@ -51,7 +49,7 @@ public final class SpaceStorageResource {
     @Path("policy")
     @Consumes(Format.JSON_TYPE)
     public Document setPolicy(@PathParam("space") String space, Document body, @Context HttpServletRequest request) {
-        Caller caller = manager(request);
+        Caller caller = authenticator.requireAccountOrAdministrator(request);
         storage.setPolicy(space, PolicyDocuments.read(body), caller);
         return StatusDocuments.space(space, storage.status(space, caller), caller);
     }
@@ -60,7 +58,7 @@ public final class SpaceStorageResource {
     @Path("stores/{id}")
     public void remove(@PathParam("space") String space, @PathParam("id") String id,
             @Context HttpServletRequest request) {
-        Caller caller = manager(request);
+        Caller caller = authenticator.requireAccountOrAdministrator(request);
         stores.remove(Optional.of(space), Fields.id(id), caller);
     }
 
@@ -68,15 +66,7 @@ public final class SpaceStorageResource {
     @Path("stores/{id}/verify")
     public void verify(@PathParam("space") String space, @PathParam("id") String id,
             @Context HttpServletRequest request) {
-        Caller caller = manager(request);
+        Caller caller = authenticator.requireAccountOrAdministrator(request);
         verification.request(Optional.of(space), Fields.id(id), caller);
-    }
-
-    private Caller manager(HttpServletRequest request) {
-        Caller caller = authenticator.requireCaller(request);
-        if (caller.account().isEmpty() && !caller.isAdministrator()) {
-            throw FORBIDDEN.because("this token has no account; sign in with one");
-        }
-        return caller;
     }
 }

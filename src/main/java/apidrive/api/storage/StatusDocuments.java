@@ -58,7 +58,7 @@ final class StatusDocuments {
                 .filter(share -> share.pieces() > 0
                         || status.policy().layout().location().includes(share.store().address().kind()))
                 .allMatch(share -> isManagedBy(share.store(), caller));
-        return status.report().error().map(error -> isVisible ? error : HIDDEN_ERROR);
+        return status.shortage().or(() -> status.report().error().map(error -> isVisible ? error : HIDDEN_ERROR));
     }
 
     /** A report contains no store of another space. */

@@ -1,16 +1,23 @@
 package apidrive.client.storage;
 
+import java.io.PrintWriter;
+import java.util.List;
 import java.util.concurrent.Callable;
 
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Table;
+import apidrive.wire.Document;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code storage}: groups the commands for policies and stores. Alone, it is {@code storage status}. */
+/** {@code storage}: says where the files of a space are and whether they are safe. Its subcommands change that. */
 @Command(name = "storage", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n",
-    description = "Shows and chooses where your files are stored.",
-    subcommands = {StatusCommand.class, PolicyCommand.class, AddS3Command.class, AddWebDavCommand.class,
-        RemoveCommand.class, VerifyStoreCommand.class},
+    commandListHeading = "%nCommands:%n", description = "Shows and chooses where your files are stored.",
+    subcommands = {PolicyCommand.class, AddS3Command.class, AddWebDavCommand.class, RemoveCommand.class,
+        VerifyStoreCommand.class},
     footer = {
         "  apidrive storage",
         "  apidrive storage add-webdav nas --url https://nas.example.org/dav --user ada",
@@ -19,8 +26,36 @@ public final class StorageCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
+    @Option(names = "--json", description = "Print JSON, with sizes in bytes.")
+    private boolean isJson;
+
+    @Mixin
+    private StoreOptions options;
+
     @Override
     public Integer call() throws InterruptedException {
-        return spec.subcommands().get("status").<StatusCommand>getCommand().call();
+        PrintWriter out = spec.commandLine().getOut();
+        if (options.isShared()) {
+            printShared(options.sharedStores(), out);
+        } else {
+            printSpace(options.authenticated().get(options.spaceUrl("")), out);
+        }
+        return ExitCode.DONE;
+    }
+
+    private void printShared(List<Document> stores, PrintWriter out) {
+        if (isJson) {
+            stores.stream().map(Table::json).forEach(out::println);
+        } else {
+            StatusText.printStores(stores, out);
+        }
+    }
+
+    private void printSpace(Document status, PrintWriter out) {
+        if (isJson) {
+            out.println(Table.json(status));
+        } else {
+            StatusText.printSpace(status, out);
+        }
     }
 }

@@ -45,7 +45,7 @@ final class StoreOptions extends SpaceOptions {
                 .filter(store -> store.text("Name").orElse("").equals(name))
                 .findFirst().flatMap(store -> store.text("Id")).map(ServerUrl::encoded)
                 .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, "you have no store '" + name
-                        + "', or it is being removed; apidrive storage status lists the stores"));
+                        + "', or it is being removed; apidrive storage lists the stores"));
         return isShared ? server().api(SHARED + "/" + id + suffix) : spaceUrl("/stores/" + id + suffix);
     }
 }

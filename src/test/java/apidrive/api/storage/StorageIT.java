@@ -146,22 +146,24 @@ class StorageIT {
         try (TestBucket own = new TestBucket(node)) {
             storage(token, "add-s3", "my bucket", "--url", own.url(), "--bucket", own.name(), "--access-key",
                     own.s3().key().accessKeyId(), "--secret-key-file", file(own.s3().key().secretAccessKey()));
+            assertThat(run(token, "--space", "team", "policy", "clouds", "--copies", 1).err())
+                    .contains("write the options after 'policy'");
             assertThat(run(token, "policy", "clouds", "--pieces", "1+1").err()).contains("too few cloud stores");
             assertThat(storage(token, "policy", "clouds", "--copies", 1)).contains("1 copy in your cloud storage");
-            await(() -> assertThat(storage(token, "status")).contains("Files are stored as 1 copy in your cloud")
+            await(() -> assertThat(storage(token)).contains("Files are stored as 1 copy in your cloud")
                     .containsPattern("s3 +working +9\\d\\.\\d KiB +- +- +my bucket"));
 
             storage(token, "add-webdav", "nas", "--url", node.uri("/dav/ada/"), "--user", "ada", "--password-file",
                     password);
             storage(token, "remove", "my bucket");
-            await(() -> assertThat(storage(token, "status")).containsPattern("webdav +working +9\\d\\.\\d KiB"));
+            await(() -> assertThat(storage(token)).containsPattern("webdav +working +9\\d\\.\\d KiB"));
             assertThat(run(token, "verify", "my bucket").err()).contains("you have no store 'my bucket'");
             assertThat(eve.call("GET", FILES + "eve/data", null).body()).isEqualTo(DATA);
 
-            assertThat(ada.status("DELETE", FILES + "ada/apidrive-" + storeId(eve, "nas") + "/?recursive"))
-                    .isEqualTo(204);
+            String pieces = FILES + "ada/apidrive-" + storeId(eve, "nas") + "/";
+            assertThat(ada.status("DELETE", pieces + "?recursive")).isEqualTo(204);
             storage(token, "verify", "nas");
-            await(() -> assertThat(storage(token, "status", "--json")).contains("\"State\":\"unreadable\""));
+            await(() -> assertThat(storage(token, "--json")).contains("\"State\":\"unreadable\""));
         }
     }
 

@@ -247,9 +247,11 @@ class CloudAccountsIT {
             browser.find("[name=name]").sendKeys(name);
             browser.find("[name=password]").sendKeys(Person.PASSWORD + "\n");
             browser.await("the sign-in", () -> browser.find("#sign-out").isDisplayed());
-            consent(browser, () -> browser.driver.executeScript("location.assign(arguments[0])",
-                    login("dropbox") + "?next=/account/%23apps"));
-            browser.await("the return", () -> browser.driver.getCurrentUrl().equals(url + "/account/#apps"));
+            browser.find("[href='#storage']").click();
+            browser.await("the Storage page", () -> browser.find("[aria-label^='Add storage']").isDisplayed());
+            browser.find("[aria-label^='Add storage']").click();
+            consent(browser, () -> browser.driver.findElement(By.xpath("//button[.='Dropbox']")).click());
+            browser.await("the new store", () -> text(browser).contains("Dropbox · not chosen for your files"));
             assertThat(storeNames(name)).hasSize(1);
 
             browser.driver.manage().deleteAllCookies();
@@ -257,7 +259,7 @@ class CloudAccountsIT {
             browser.await("the form", () -> text(browser).contains("Dropbox"));
             consent(browser, () -> browser.driver.findElement(By.linkText("Dropbox")).click());
             browser.await("the sign-in", () -> text(browser).contains(name));
-            assertThat(browser.driver.getCurrentUrl()).isEqualTo(url + "/account/#apps");
+            assertThat(browser.driver.getCurrentUrl()).isEqualTo(url + "/account/#storage");
         }
     }
 

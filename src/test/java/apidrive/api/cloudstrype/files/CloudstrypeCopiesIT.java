@@ -45,7 +45,18 @@ class CloudstrypeCopiesIT {
             network.restart(3);
 
             awaitCopies(network, copiesById);
+            assertRaidLevel3CodesOnServers(ada);
         }
+    }
+
+    private static void assertRaidLevel3CodesOnServers(Client ada) {
+        String status = "/api/drive/storage/spaces/ada";
+        Awaitility.await().atMost(Duration.ofSeconds(90)).until(() -> ada.get(status).all("Stores.Id").size() == 4);
+
+        ada.post("options/", "{'raid_level': 3}").is(200);
+
+        assertThat(ada.get(status).one("Summary")).contains("3 + 1 pieces on the servers");
+        assertThat(ada.get(status).one("Policy.MinAge")).isEqualTo("P1D");
     }
 
     private static String store(Client client, String field) {

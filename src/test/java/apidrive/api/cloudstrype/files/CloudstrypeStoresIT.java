@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 
 import apidrive.TestMember;
 import apidrive.TestNode;
@@ -27,7 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CloudstrypeStoresIT {
     private static final byte[] DATA = Web.random(70_000);
     private static final byte[] OTHER = Web.random(1_000);
-    private static final List<TestMember> MEMBERS = new ArrayList<>();
+    private static final Map<String, Client> USERS = new HashMap<>();
+    private static final Map<String, TestMember> MEMBERS = new HashMap<>();
 
     @TempDir
     private static Path folder;
@@ -39,40 +42,40 @@ class CloudstrypeStoresIT {
     static void start() {
         node = TestNode.start(TestMember.nodeSettings(TestBucket.SETTINGS));
         bucket = new TestBucket(node);
-        ada = Client.create(node, "ada");
-        member(ada, "ada-laptop");
+        Map.of("ada", 1, "ben", 2, "cleo", 2, "dora", 1, "finn", 3, "hal", 1).forEach(CloudstrypeStoresIT::addUser);
+        ada = USERS.get("ada");
         bucket.addTo(ada.person(), "ada", "ada-bucket");
+        // A health check that ran before a member connected keeps it out of use until the next one.
+        await(() -> assertThat(node.database().texts(
+                "SELECT name FROM apidrive_view.stores WHERE kind = 'member' AND capacity IS NULL")).isEmpty());
     }
 
     @AfterAll
     static void stop() {
-        MEMBERS.forEach(TestMember::close);
+        MEMBERS.values().forEach(TestMember::close);
         bucket.close();
         node.close();
     }
 
     @Test
     void cs_09_10_stores_replicas_on_members_and_reads_from_one_that_is_left() {
-        Client ben = Client.create(node, "ben");
-        TestMember first = member(ben, "ben-1");
-        TestMember second = member(ben, "ben-2");
+        Client ben = USERS.get("ben");
 
         ben.call("POST", "/api/array/a?replicas=2", DATA).is(201);
 
         assertThat(TestMember.pieces(folder.resolve("ben-1"))).hasSize(1);
         assertThat(TestMember.pieces(folder.resolve("ben-2"))).hasSize(1);
-        first.close();
+        MEMBERS.get("ben-1").close();
         assertThat(ben.get("/api/array/a").is(200).http().body()).isEqualTo(DATA);
-        second.close();
+        MEMBERS.get("ben-2").close();
         ben.get("/api/array/a").is(503);
     }
 
     @Test
     void cs_09_a_failed_write_neither_leaves_nor_replaces_a_chunk() {
-        Client cleo = Client.create(node, "cleo");
-        cleo.call("POST", "/api/array/a", DATA).is(409);
-        member(cleo, "cleo-1");
-        member(cleo, "cleo-2").close();
+        Client cleo = USERS.get("cleo");
+        cleo.call("POST", "/api/array/a?replicas=3", DATA).is(409);
+        MEMBERS.get("cleo-2").close();
         cleo.call("POST", "/api/array/a", DATA).is(201);
 
         cleo.call("POST", "/api/array/a?replicas=2", OTHER).is(503);
@@ -85,8 +88,7 @@ class CloudstrypeStoresIT {
 
     @Test
     void cs_11_deletes_a_chunk_and_its_piece() {
-        Client dora = Client.create(node, "dora");
-        member(dora, "dora-1");
+        Client dora = USERS.get("dora");
         String chunk = "/api/array/chunk/" + dora.call("PUT", "/api/array/chunk/", DATA).one("chunk_id") + "/";
 
         dora.delete(chunk).is(204);
@@ -131,12 +133,9 @@ class CloudstrypeStoresIT {
 
     @Test
     void cs_20_33_raid_level_3_codes_files_so_that_they_survive_a_lost_member() {
-        Client finn = Client.create(node, "finn");
-        TestMember first = member(finn, "finn-1");
-        member(finn, "finn-2");
+        Client finn = USERS.get("finn");
         finn.person().ok("PUT", "/api/drive/storage/spaces/finn/policy", "Location", "members", "Copies", 1);
-        finn.post("options/", "{'raid_level': 3}").is(409);
-        member(finn, "finn-3");
+        finn.post("options/", "{'raid_level': 3, 'raid_replicas': 2}").is(409);
         byte[] large = Web.random(2_000_000);
 
         assertThat(finn.post("options/", "{'raid_level': 3}").body())
@@ -147,7 +146,7 @@ class CloudstrypeStoresIT {
                 .contains("\"chunks\":{\"finn-1\":1,\"finn-2\":1,\"finn-3\":1}"));
         assertThat(finn.get("clouds/").all("used").stream().mapToLong(Long::parseLong).sum())
                 .isBetween(3_000_000L, 3_010_000L);
-        first.close();
+        MEMBERS.get("finn-1").close();
         assertThat(finn.get("files/by-path:/large:/data/").http().body()).isEqualTo(large);
     }
 
@@ -170,8 +169,7 @@ class CloudstrypeStoresIT {
 
     @Test
     void cs_34_shows_the_statistics_of_each_store_to_its_owner_only() {
-        Client hal = Client.create(node, "hal");
-        member(hal, "hal-1");
+        Client hal = USERS.get("hal");
         hal.call("POST", "/api/array/a", DATA).is(201);
         String path = "files/by-path:/.cloudstrype/array/a:";
 
@@ -182,13 +180,16 @@ class CloudstrypeStoresIT {
         assertThat(file.body()).contains("\"chunks\":{\"hal-1\":1}");
         hal.post(path + "/share/", "{'username': 'ada'}").is(201);
         assertThat(ada.get("files/by-uid:" + file.one("uid") + ":").is(200).body()).doesNotContain("hal-1");
-        assertThat(ada.get("clouds/").all("name")).containsExactly("API Drive", "ada-bucket", "ada-laptop");
+        assertThat(ada.get("clouds/").all("name")).containsExactly("API Drive", "ada-1", "ada-bucket");
         assertThat(ada.get("/api/v1/clouds/").all("name")).containsExactly("API Drive");
     }
 
-    private static TestMember member(Client owner, String name) {
-        MEMBERS.add(TestMember.register(node, owner.person(), folder.resolve(name)));
-        return MEMBERS.get(MEMBERS.size() - 1);
+    /** Creates a user whose members are named NAME-1, NAME-2 and so on. */
+    private static void addUser(String name, int members) {
+        Client user = Client.create(node, name);
+        USERS.put(name, user);
+        IntStream.rangeClosed(1, members).mapToObj(number -> name + "-" + number).forEach(member ->
+                MEMBERS.put(member, TestMember.register(node, user.person(), folder.resolve(member))));
     }
 
     private static void await(ThrowingRunnable assertion) {
