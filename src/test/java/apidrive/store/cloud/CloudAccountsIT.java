@@ -1,10 +1,12 @@
 package apidrive.store.cloud;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +35,9 @@ import apidrive.wire.Format;
  */
 class CloudAccountsIT {
     private static final String NEXT = "/account/#storage";
+    private static final String TEXT = "a file in a cloud";
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Map<String, String> SETTINGS = new HashMap<>(TestBucket.SETTINGS);
 
     /** A browser on its way back from a provider. It has the cookie of the request, and none of a session. */
     private record Return(Person browser, String path) {
@@ -60,13 +65,10 @@ class CloudAccountsIT {
     static void start() {
         int port = Ports.next();
         url = "http://localhost:" + port;
-        Map<String, String> settings = new HashMap<>(TestBucket.SETTINGS);
-        PROVIDERS.forEach(provider -> settings.putAll(provider.settings()));
-        settings.putAll(Map.of("url", url, "port", Integer.toString(port), "public-access", "none"));
-        node = TestNode.start(settings);
-        settings.remove("port");
-        settings.put("registration", "true");
-        withRegistration = TestNode.start(node.database(), settings);
+        PROVIDERS.forEach(provider -> SETTINGS.putAll(provider.settings()));
+        SETTINGS.putAll(Map.of("url", url, "public-access", "none"));
+        node = TestNode.start(settingsWith("port", Integer.toString(port)));
+        withRegistration = TestNode.start(node.database(), settingsWith("registration", "true"));
         administrator = Person.administrator(node);
         visitor = Person.stranger(node);
     }
@@ -180,6 +182,7 @@ class CloudAccountsIT {
         connect(boss, DROPBOX, "&shared=true");
         connect(boss, DROPBOX, "&space=" + name);
         assertThat(signIn(visitor, DROPBOX)).isEmpty();
+        node.database().execute("DELETE FROM apidrive.store WHERE space IS NULL AND kind = 'dropbox'");
 
         connect(person, DROPBOX, "");
         connect(boss, DROPBOX, "");
@@ -223,14 +226,51 @@ class CloudAccountsIT {
     }
 
     @Test
-    void cs_13_consent_without_the_drive_does_not_replace_working_tokens() {
-        connect(person, GOOGLE, "");
-        GOOGLE.lacksDriveScope = true;
-        try {
-            assertThat(Web.text(begin(person, GOOGLE, "").complete())).contains("grants no access to the drive");
-        } finally {
-            GOOGLE.lacksDriveScope = false;
+    void cs_13_two_nodes_refresh_a_rotating_token_once_and_save_it_encrypted() {
+        String file = storeFileIn(BOX);
+
+        for (int round = 1; round <= 2; round++) {
+            BOX.expireAccessTokens();
+            assertThat(Person.concurrently(6, number -> person.at(number % 2 == 0 ? node : withRegistration)
+                    .status("GET", file))).containsOnly(200);
+            assertThat(account.refreshes).hasValue(round);
         }
+        assertThat(node.database().texts("SELECT s::text FROM apidrive.store s") + person.read(statusPath()))
+                .doesNotContain(BOX.tokens());
+    }
+
+    @Test
+    void cs_13_connecting_again_repairs_a_store_whose_grant_was_revoked() {
+        String file = storeFileIn(GOOGLE);
+        Optional<String> id = store().text("Id");
+
+        GOOGLE.revoke(account);
+        assertThat(person.status("GET", file)).isEqualTo(503);
+        try (TestNode started = TestNode.start(node.database(), SETTINGS)) {  // a node checks all stores at its start
+            await().atMost(TIMEOUT).until(() -> store().text("Error").isPresent());
+            assertThat(store().text("Error").orElseThrow()).endsWith("connect the account again");
+
+            GOOGLE.lacksDriveScope = true;
+            assertThat(Web.text(begin(person, GOOGLE, "").complete())).contains("grants no access to the drive");
+            GOOGLE.lacksDriveScope = false;
+            connect(person, GOOGLE, "");
+
+            assertThat(store().text("Id")).isEqualTo(id);
+            await().atMost(TIMEOUT).until(() -> person.at(started).read(file).equals(TEXT));
+        }
+    }
+
+    @Test
+    void cs_46_the_user_sees_the_quota_and_use_that_each_provider_reports() {
+        account.capacity = 5_000_000_000L;
+        account.files.put("holiday", new byte[1_234]);
+
+        PROVIDERS.forEach(provider -> connect(person, provider, ""));
+
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(stores()).hasSize(4).allSatisfy(store -> {
+            assertThat(store.number("Capacity")).hasValue(5_000_000_000L);
+            assertThat(store.number("Used")).hasValue(1_234);
+        }));
     }
 
     @Test
@@ -261,6 +301,43 @@ class CloudAccountsIT {
             browser.await("the sign-in", () -> text(browser).contains(name));
             assertThat(browser.driver.getCurrentUrl()).isEqualTo(url + "/account/#storage");
         }
+    }
+
+    /** Connects the provider, and returns the path of a file whose only copy is there. */
+    private String storeFileIn(TestProvider provider) {
+        String file = Person.FILES + name + "/a.txt";
+        connect(person, provider, "");
+        person.write(file, TEXT);
+        person.ok("PUT", statusPath() + "/policy", "Location", "clouds", "Copies", 1);
+        await().atMost(TIMEOUT).until(() -> status().number("MovedBytes").orElseThrow() > 0);
+        assertThat(account.files).hasSize(1);
+        return file;
+    }
+
+    private String statusPath() {
+        return "/api/drive/storage/spaces/" + name;
+    }
+
+    private Document status() {
+        return person.ok("GET", statusPath());
+    }
+
+    /** The clouds of the person's space. */
+    private List<Document> stores() {
+        List<?> all = status().get("Stores", List.class).orElseThrow();
+        return all.stream().map(Document.class::cast)
+                .filter(store -> !store.text("Kind").orElseThrow().equals("server")).toList();
+    }
+
+    private Document store() {
+        assertThat(stores()).hasSize(1);
+        return stores().get(0);
+    }
+
+    private static Map<String, String> settingsWith(String setting, String value) {
+        Map<String, String> all = new HashMap<>(SETTINGS);
+        all.put(setting, value);
+        return all;
     }
 
     private static void consent(Browser browser, Runnable leave) {

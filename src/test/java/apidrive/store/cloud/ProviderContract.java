@@ -51,7 +51,6 @@ abstract class ProviderContract<P extends TestProvider> extends ByteStoreContrac
         account = TestProvider.Account.random();
         provider.user = account;
         provider.tokenSeconds = 3_600;
-        provider.refreshes.set(0);
         provider.setOutage(null);
     }
 
@@ -131,7 +130,7 @@ abstract class ProviderContract<P extends TestProvider> extends ByteStoreContrac
 
             Person.concurrently(8, any -> (int) store.usage().used());
 
-            assertThat(provider.refreshes).hasValue(round);
+            assertThat(account.refreshes).hasValue(round);
         }
     }
 
@@ -144,7 +143,7 @@ abstract class ProviderContract<P extends TestProvider> extends ByteStoreContrac
         store.usage();
         store.usage();
 
-        assertThat(provider.refreshes).hasValue(1);
+        assertThat(account.refreshes).hasValue(1);
     }
 
     @Test

@@ -90,7 +90,7 @@ final class TestGoogleDrive extends TestProvider {
 
     private void search(Call call, Account account, String cursor) throws IOException {
         assertThat(call.query("spaces")).isEqualTo("appDataFolder");
-        List<String> ids = account.files.keySet().stream()
+        List<String> ids = account.files.keySet().stream().filter(files::containsKey)
                 .filter(id -> files.get(id).queries().contains(call.query("q"))).toList();
         if (cursor == null) {
             call.json(200, "{'nextPageToken':'0','incompleteSearch':%s,'files':[]}", isSearchIncomplete);

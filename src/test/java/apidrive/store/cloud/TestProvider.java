@@ -38,6 +38,7 @@ abstract class TestProvider implements AutoCloseable {
         final String uid;
         final String email;
         final Map<String, byte[]> files = new ConcurrentSkipListMap<>();
+        final AtomicInteger refreshes = new AtomicInteger();
         volatile long capacity = 1L << 33;
 
         Account(String uid, String email) {
@@ -68,7 +69,6 @@ abstract class TestProvider implements AutoCloseable {
     volatile int tokenSeconds = 3_600;
     /** The number of API calls that get 429 from now on. */
     final AtomicInteger busyCalls = new AtomicInteger();
-    final AtomicInteger refreshes = new AtomicInteger();
 
     private final boolean rotatesRefreshTokens;
     private final Map<String, String> requiredParameters;
@@ -207,8 +207,11 @@ abstract class TestProvider implements AutoCloseable {
     }
 
     private Account refresh(String token) {
-        refreshes.incrementAndGet();
-        return rotatesRefreshTokens ? refreshTokens.remove(token) : refreshTokens.get(token);
+        Account account = rotatesRefreshTokens ? refreshTokens.remove(token) : refreshTokens.get(token);
+        if (account != null) {
+            account.refreshes.incrementAndGet();
+        }
+        return account;
     }
 
     private Account redeem(Map<String, String> form) {
