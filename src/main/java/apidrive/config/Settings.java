@@ -26,6 +26,11 @@ public final class Settings {
             "INSTANCE_NAME", Setting.HIFADHI_INSTANCE_NAME, "GOSSIP_INSTANCE", Setting.HIFADHI_GOSSIP_INSTANCE,
             "CACHE_LIMIT", Setting.HIFADHI_CACHE_LIMIT, "PASSWORD", Setting.HIFADHI_PASSWORD,
             "HOST_PORT", Setting.PORT);
+    private static final List<List<Setting>> CLOUDSTRYPE_VARIABLES = List.of(
+            List.of(Setting.DROPBOX_CLIENT_ID, Setting.DROPBOX_CLIENT_SECRET),
+            List.of(Setting.ONEDRIVE_CLIENT_ID, Setting.ONEDRIVE_CLIENT_SECRET),
+            List.of(Setting.GOOGLE_CLIENT_ID, Setting.GOOGLE_CLIENT_SECRET),
+            List.of(Setting.BOX_CLIENT_ID, Setting.BOX_CLIENT_SECRET));
 
     private final Map<Setting, Value> values = new EnumMap<>(Setting.class);
     private final List<String> errors = new ArrayList<>();
@@ -94,11 +99,11 @@ public final class Settings {
         }
     }
 
-    /** Cloudstrype names the client ids and secrets without our prefix, such as BOX_CLIENT_ID. */
+    /** Cloudstrype's variables have no prefix. Other programs may set one of them, so they count only in pairs. */
     private void readCloudstrypeVariables(Map<String, String> environment) {
-        for (Setting setting : Setting.values()) {
-            if (setting.name().matches("\\w+_CLIENT_(ID|SECRET)") && environment.containsKey(setting.name())) {
-                put(setting, environment.get(setting.name()), Origin.ENVIRONMENT);
+        for (List<Setting> pair : CLOUDSTRYPE_VARIABLES) {
+            if (pair.stream().map(Setting::name).allMatch(environment::containsKey)) {
+                pair.forEach(setting -> put(setting, environment.get(setting.name()), Origin.ENVIRONMENT));
             }
         }
     }

@@ -172,7 +172,8 @@ public final class Stores implements StoreSecrets {
 
     /** Returns the number of a private space that the caller manages. Throws NOT_FOUND. */
     static int ownSpace(Connection connection, String name, Caller caller) throws SQLException {
-        return Sql.first(connection, OWN_SPACE, row -> row.getInt(1), name, caller.isAdministrator(),
+        String text = name.contains("\0") ? "" : name;  // PostgreSQL refuses text with NUL
+        return Sql.first(connection, OWN_SPACE, row -> row.getInt(1), text, caller.isAdministrator(),
                 caller.subjects(connection))
                 .orElseThrow(() -> NOT_FOUND.because("you have no private space '" + name + "'"));
     }

@@ -43,12 +43,12 @@ public final class Clouds implements StoreConnector, AutoCloseable {
 
     /** Writes, reads and deletes a test piece in a new store. Throws STORE_CHECK_FAILED and BUSY. */
     public void checkNew(StoreAddress address, Map<String, String> credentials) {
-        check(open(address, new UnsavedSecrets(credentials)), StoreCheck::checkNew);
+        check(checks, open(address, new UnsavedSecrets(credentials)), StoreCheck::checkNew);
     }
 
     /** Writes, reads and deletes a test piece in the new store of a grant. Throws STORE_CHECK_FAILED and BUSY. */
     public void checkNew(Grant grant) {
-        check(open(grant.address(), grant.tokens()), StoreCheck::checkNew);
+        check(signIns, open(grant.address(), grant.tokens()), StoreCheck::checkNew);
     }
 
     /**
@@ -56,7 +56,7 @@ public final class Clouds implements StoreConnector, AutoCloseable {
      * store may be full. Throws STORE_CHECK_FAILED and BUSY.
      */
     public void checkAgain(StoreAddress address, Map<String, String> credentials, List<UUID> pieces) {
-        check(open(address, new UnsavedSecrets(credentials)), store -> store.checkAgain(pieces));
+        check(checks, open(address, new UnsavedSecrets(credentials)), store -> store.checkAgain(pieces));
     }
 
     /** The providers that this node has a client id for. */
@@ -91,8 +91,8 @@ public final class Clouds implements StoreConnector, AutoCloseable {
         http.close();
     }
 
-    private void check(ByteStore store, Consumer<StoreCheck> steps) {
-        Bulkhead.Permit permit = checks.acquire();
+    private static void check(Bulkhead limit, ByteStore store, Consumer<StoreCheck> steps) {
+        Bulkhead.Permit permit = limit.acquire();
         try (permit) {
             steps.accept(new StoreCheck(store));
         }

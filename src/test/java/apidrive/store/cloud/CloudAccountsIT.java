@@ -145,6 +145,7 @@ class CloudAccountsIT {
                 .text("Secret").orElseThrow());
 
         assertThat(person.status("GET", login("box") + "?space=public")).isEqualTo(404);
+        assertThat(person.status("GET", login("box") + "?space=%00")).isEqualTo(404);
         assertThat(person.status("GET", login("box") + "?shared=true")).isEqualTo(403);
         assertThat(visitor.status("GET", login("box") + "?space=" + name)).isEqualTo(401);
         assertThat(token.status("GET", login("box"))).isEqualTo(403);
