@@ -213,6 +213,19 @@ class NodeConfigTest {
     }
 
     @Test
+    void opens_no_port_for_members_unless_one_is_set() {
+        MemberConfig set = NodeConfig.of(Settings.of(options,
+                Map.of("APIDRIVE_MEMBER_TLS_PORT", "8766", "APIDRIVE_URL", "https://[::1]/drive"))).members();
+
+        assertThat(NodeConfig.of(Settings.of(options, Map.of())).members().hasPort()).isFalse();
+        assertThat(set.urlsFor("other")).hasToString("[ssl://[::1]:8766]");
+        assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_MEMBER_PORT", "8765",
+                "APIDRIVE_DIRECTORY_NODE", "http://a", "APIDRIVE_MEMBER_URLS", "ssl://a,https://b",
+                "APIDRIVE_MEMBER_KEY_FILE", "key.pem"))))
+                .hasMessageContainingAll("belong on the node that hosts", "ssl://HOST:PORT", "must be set together");
+    }
+
+    @Test
     void rejects_a_password_in_the_jdbc_url() {
         assertThatThrownBy(() -> NodeConfig.of(Settings.of(options,
                 Map.of("APIDRIVE_JDBC_URL", "jdbc:postgresql://db/x?password=s3cret"))))

@@ -67,8 +67,10 @@ record MemberIdentity(UUID guid, List<MemberUrl> servers, Optional<Digest> finge
         return fingerprint.isPresent();
     }
 
-    MemberIdentity withServers(List<MemberUrl> others) {
-        return new MemberIdentity(guid, others, fingerprint, registeredAt);
+    /** Replaces the addresses and the fingerprint by those arguments that are not empty. */
+    MemberIdentity with(List<MemberUrl> otherServers, Optional<Digest> otherFingerprint) {
+        return new MemberIdentity(guid, otherServers.isEmpty() ? servers : otherServers,
+                otherFingerprint.or(() -> fingerprint), registeredAt);
     }
 
     /** Saves an identity that has a fingerprint, in a file that only its owner can read. */

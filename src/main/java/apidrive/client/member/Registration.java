@@ -39,29 +39,29 @@ final class Registration {
             + "of your login; - reads it from standard input.")
     private String tokenFile;
 
-    @Option(names = "--fingerprint", paramLabel = "HEX", description = "First start of a member that is already "
-            + "registered: the fingerprint of the server's key, from the registration.")
+    @Option(names = "--fingerprint", paramLabel = "HEX", description = "With ssl:// and a GUID: the fingerprint of "
+            + "the server's key, from the answer to the registration.")
     private String fingerprint;
 
     /** Returns the identity. Saves a new one in the folder, unless the member acts as Cloudstrype's client. */
     MemberIdentity identity(MemberSettings settings, Path folder, PrintWriter out)
             throws IOException, InterruptedException {
         List<String> servers = settings.servers();
-        List<MemberUrl> addresses = servers.stream().flatMap(text -> MemberUrl.parse(text).stream()).toList();
-        if (servers.size() > 1 && addresses.size() < servers.size()) {
+        if (servers.size() > 1 && !servers.stream().allMatch(text -> MemberUrl.parse(text).isPresent())) {
             throw usage("name either one http or https server, or addresses such as ssl://HOST:PORT");
         }
+        List<MemberUrl> addresses =
+                servers.stream().flatMap(text -> MemberUrl.parse(text).stream()).distinct().toList();
         Optional<ServerUrl> server = addresses.isEmpty() ? servers.stream().findFirst().map(Registration::httpUrl)
                 : Optional.empty();
-        List<MemberUrl> distinct = addresses.stream().distinct().toList();
         Optional<MemberIdentity> saved = MemberIdentity.read(folder);
         if (saved.isPresent()) {
             requireSameMember(saved.get(), server, settings.guid(), folder);
-            return distinct.isEmpty() ? saved.get() : saved.get().withServers(distinct);
+            return saved.get().with(addresses, fingerprint());
         }
-        MemberIdentity identity = distinct.isEmpty()
+        MemberIdentity identity = addresses.isEmpty()
                 ? register(server.orElseGet(Login::defaultServer), name(settings, folder), out)
-                : given(settings.guid(), distinct);
+                : given(settings.guid(), addresses);
         if (identity.isExtended()) {
             identity.save(folder);
         }
@@ -79,11 +79,14 @@ final class Registration {
     }
 
     private MemberIdentity given(Optional<UUID> guid, List<MemberUrl> addresses) {
-        Optional<Digest> pinned = Optional.ofNullable(fingerprint).map(text -> Digest.parse(text)
-                .orElseThrow(() -> usage("a fingerprint has 64 hexadecimal digits")));
         return new MemberIdentity(guid.orElseThrow(() -> usage("with ssl:// or tcp://, --name must be the GUID of a "
-                + "registered member; to register a new one, name the server's http or https URL")), addresses, pinned,
-                Optional.empty());
+                + "registered member; to register a new one, name the server's http or https URL")), addresses,
+                fingerprint(), Optional.empty());
+    }
+
+    private Optional<Digest> fingerprint() {
+        return Optional.ofNullable(fingerprint).map(text -> Digest.parse(text)
+                .orElseThrow(() -> usage("a fingerprint has 64 hexadecimal digits")));
     }
 
     private static void requireSameMember(MemberIdentity saved, Optional<ServerUrl> server, Optional<UUID> guid,

@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 
 import apidrive.sql.SqlFailure;
@@ -20,7 +22,7 @@ public final class Members implements StoreConnector {
 
     private final Function<UUID, Optional<StoreAddress>> stores;
     private final Map<UUID, MemberConnection> connections = new ConcurrentHashMap<>();
-    private final Object lookupLock = new Object();
+    private final Lock lookupLock = new ReentrantLock();  // a flood of GUIDs gets only one database connection
     private boolean isStopped;
 
     /** {@code stores} looks up a registered store by its id. */
@@ -41,8 +43,11 @@ public final class Members implements StoreConnector {
 
     /** Whether the member is registered, and may use this protocol. */
     boolean mayConnect(UUID store, boolean isExtended) {
-        synchronized (lookupLock) {  // a flood of unknown GUIDs gets only one database connection
+        lookupLock.lock();
+        try {
             return stores.apply(store).filter(address -> MemberClient.mayConnect(address, isExtended)).isPresent();
+        } finally {
+            lookupLock.unlock();
         }
     }
 
@@ -91,11 +96,17 @@ public final class Members implements StoreConnector {
         }
     }
 
+    /** Returns false if the database is busy or down, so that members still get their pings. */
     private boolean isRemoved(MemberConnection connection) {
+        if (!lookupLock.tryLock()) {
+            return false;
+        }
         try {
-            return !mayConnect(connection.store(), connection.isExtended());
+            return stores.apply(connection.store()).isEmpty();
         } catch (SqlFailure e) {
-            return false;  // members stay connected while the database is down
+            return false;
+        } finally {
+            lookupLock.unlock();
         }
     }
 }

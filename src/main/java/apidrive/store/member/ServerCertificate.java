@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
+import java.security.Signature;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
@@ -64,7 +65,9 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
         if (chain.isEmpty() || !pem.find()) {
             throw new GeneralSecurityException("the files must contain BEGIN CERTIFICATE and BEGIN PRIVATE KEY");
         }
-        return new ServerCertificate(parseKey(Base64.getMimeDecoder().decode(pem.group(1)), chain), chain);
+        PrivateKey key = parseKey(Base64.getMimeDecoder().decode(pem.group(1)), chain);
+        requireMatch(key, chain.get(0));
+        return new ServerCertificate(key, chain);
     }
 
     /**
@@ -89,6 +92,16 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
     @Override
     public String toString() {
         return chain.get(0).getSubjectX500Principal().toString();
+    }
+
+    private static void requireMatch(PrivateKey key, X509Certificate certificate) throws GeneralSecurityException {
+        Signature test = Signature.getInstance(key.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA");
+        test.initSign(key);
+        byte[] signature = test.sign();
+        test.initVerify(certificate.getPublicKey());
+        if (!test.verify(signature)) {
+            throw new GeneralSecurityException("the key does not belong to the first certificate");
+        }
     }
 
     private static ECPrivateKeyParameters deriveKey(byte[] secret) {

@@ -15,6 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
@@ -29,6 +30,7 @@ import apidrive.api.account.Person;
 import apidrive.api.object.Web;
 import apidrive.client.Cli;
 import apidrive.wire.Document;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,10 +39,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members and a whole node, seen from outside. */
-@Timeout(180)
+@Timeout(300)
 class MembersIT {
     private static final String ROUTE = "/api/drive/storage/members";
     private static final String CONFIG = "XDG_CONFIG_HOME";
+    private static final byte[] CONTENT = Cli.bytes(1_100_000, 1);
+    private static final Duration PATIENCE = Duration.ofSeconds(120);
     private static final int PLAIN_PORT = Ports.next();
     private static final int TLS_PORT = Ports.next();
     private static final String TLS_URL = "ssl://127.0.0.1:" + TLS_PORT;
@@ -116,7 +120,8 @@ class MembersIT {
 
     @Test
     void a_member_sends_its_guid_to_no_server_with_another_key_or_an_untrusted_certificate() {
-        String guid = guid(ada.ok("POST", ROUTE, "Name", "careful", "Client", "cloudstrype"));
+        Document member = ada.ok("POST", ROUTE, "Name", "careful");
+        String guid = guid(member);
 
         try (TestMember pinned = TestMember.start("-s", TLS_URL, "-n", guid, "-p", folder.resolve("a"), "-z", "1MB",
                 "--fingerprint", "0".repeat(64));
@@ -124,6 +129,18 @@ class MembersIT {
             pinned.await("its key is not that of the server where this member is registered", 1);
             unpinned.await("cannot connect to " + TLS_URL + ": PKIX", 1);
         }
+
+        TestMember.restart(folder.resolve("a"), "--fingerprint", member.text("Fingerprint").orElseThrow()).close();
+    }
+
+    @Test
+    void refuses_a_key_that_does_not_belong_to_the_certificate() throws Exception {
+        DocumentedCommands.run(folder, "for name in a b; do openssl req -x509 -newkey ec -pkeyopt "
+                + "ec_paramgen_curve:P-256 -nodes -keyout $name.key -out $name.pem -subj /CN=a 2> /dev/null; done");
+
+        assertThat(ServerCertificate.read(folder.resolve("a.pem"), folder.resolve("a.key"))).hasToString("CN=a");
+        assertThatThrownBy(() -> ServerCertificate.read(folder.resolve("a.pem"), folder.resolve("b.key")))
+                .hasMessageContaining("does not belong");
     }
 
     @Test
@@ -139,13 +156,38 @@ class MembersIT {
     }
 
     @Test
-    void cs_45_only_an_administrator_registers_a_member_for_all_spaces() {
+    void cs_45_an_administrator_shares_a_member_and_every_space_stores_files_on_it() {
         assertThat(ada.json("POST", ROUTE, "Name", "for all", "IsShared", true).statusCode()).isEqualTo(403);
+        String adminToken = administrator.ok("POST", "/api/admin/tokens", "Name", "a", "Kind", "token").text("Token")
+                .orElseThrow();
+        Path disk = folder.resolve("shared");
+        Map<String, Person> people = Map.of("cy", administrator.invite("cy"), "di", administrator.invite("di"));
 
-        administrator.ok("POST", ROUTE, "Name", "for all", "IsShared", true, "Zone", "office");
+        try (TestMember member = TestMember.register(node, adminToken, disk, "--shared")) {
+            awaitWorking("shared");
+            people.forEach((name, person) -> storeOnMembers(name, person));
+            people.forEach(MembersIT::awaitReadFromMembers);
 
-        assertThat(node.database().texts("SELECT zone FROM apidrive.store WHERE name = 'for all' AND space IS NULL"))
-                .containsExactly("office");
+            assertThat(TestMember.pieces(disk)).as(member.output()).hasSize(4);
+        }
+
+        assertThat(people.get("cy").status("GET", Person.FILES + "cy/file")).isEqualTo(503);
+    }
+
+    @Test
+    void cs_50_a_member_works_through_a_tls_terminator() throws Exception {
+        String guid = guid(ada.ok("POST", ROUTE, "Name", "behind stunnel", "Client", "cloudstrype"));
+        SSLContext before = SSLContext.getDefault();
+        SSLContext.setDefault(trustingContext());
+        try (TlsTerminator terminator = new TlsTerminator(
+                ServerCertificate.read(keys.resolve("chain.pem"), keys.resolve("key.pem")), PLAIN_PORT);
+                TestMember member = TestMember.restart(folder, "--server", terminator.url(), "--name", guid)) {
+            awaitWorking("behind stunnel");
+
+            assertThat(member.output()).contains("connected to " + terminator.url());
+        } finally {
+            SSLContext.setDefault(before);
+        }
     }
 
     @Test
@@ -226,8 +268,33 @@ class MembersIT {
         return member.text("Guid").orElseThrow();
     }
 
+    /** Waits until the member has reported its capacity to a health check. */
+    private static void awaitWorking(String name) {
+        Awaitility.await().atMost(PATIENCE).until(() -> node.database().number("SELECT count(*) FROM apidrive.store "
+                + "WHERE capacity > 0 AND failing_since IS NULL AND name = '" + name + "'") == 1);
+    }
+
+    /** Makes the space keep one copy on a member, and uploads a file of two pieces. */
+    private static void storeOnMembers(String space, Person owner) {
+        owner.ok("PUT", "/api/drive/storage/spaces/" + space + "/policy", "Location", "members", "Copies", 1);
+        assertThat(owner.call("PUT", Person.FILES + space + "/file", CONTENT).statusCode()).isEqualTo(201);
+    }
+
+    private static void awaitReadFromMembers(String space, Person owner) {
+        Awaitility.await().atMost(PATIENCE).until(() -> node.database().number(
+                "SELECT count(*) FROM apidrive.piece_set JOIN apidrive.space USING (space) WHERE state = 'active' "
+                + "AND name = '" + space + "'") == 1);
+        assertThat(owner.call("GET", Person.FILES + space + "/file", null).body()).isEqualTo(CONTENT);
+    }
+
     /** Connects as Cloudstrype's client does, on a computer that trusts the configured certificate. */
     private static Wire connectWithTls() throws IOException, GeneralSecurityException {
+        Socket socket = trustingContext().getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), TLS_PORT);
+        ((SSLSocket) socket).setEnabledProtocols(new String[] {"TLSv1.2"});
+        return Wire.of(socket);
+    }
+
+    private static SSLContext trustingContext() throws IOException, GeneralSecurityException {
         KeyStore trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, null);
         try (InputStream chain = Files.newInputStream(keys.resolve("chain.pem"))) {
@@ -235,10 +302,8 @@ class MembersIT {
         }
         TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
         trust.init(trusted);
-        SSLContext context = SSLContext.getInstance("TLSv1.2");
+        SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, trust.getTrustManagers(), null);
-        Socket socket = context.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), TLS_PORT);
-        ((SSLSocket) socket).setEnabledProtocols(new String[] {"TLSv1.2"});
-        return Wire.of(socket);
+        return context;
     }
 }
