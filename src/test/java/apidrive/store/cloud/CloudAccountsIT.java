@@ -263,10 +263,12 @@ class CloudAccountsIT {
 
     @Test
     void cs_46_the_user_sees_the_quota_and_use_that_each_provider_reports() {
-        account.capacity = 5_000_000_000L;
-        account.files.put("holiday", new byte[1_234]);
-
-        PROVIDERS.forEach(provider -> connect(person, provider, ""));
+        for (TestProvider provider : PROVIDERS) {
+            provider.user = TestProvider.Account.random();  // else a store could count the test piece of the next one
+            provider.user.capacity = 5_000_000_000L;
+            provider.user.files.put("holiday", new byte[1_234]);
+            connect(person, provider, "");
+        }
 
         await().atMost(TIMEOUT).untilAsserted(() -> assertThat(stores()).hasSize(4).allSatisfy(store -> {
             assertThat(store.number("Capacity")).hasValue(5_000_000_000L);
