@@ -61,7 +61,7 @@ async function files(accountLoaded, [space, ...names]) {
 }
 
 const aboutEncrypted = (unreadable) => `Encrypted in your browser. The server cannot read these files.${unreadable > 0
-  ? ` ${plural(unreadable, 'name')} cannot be decrypted; the server has changed them.` : ''}`;
+  ? ` ${plural(unreadable, 'name')} could not be decrypted. The list is incomplete.` : ''}`;
 
 /** Says who else can see what is in the folder, because a row shows only its own shares. */
 function audienceOf(folder) {
