@@ -70,7 +70,7 @@ CREATE TABLE apidrive.piece_set (
     is_fixed      boolean     NOT NULL,
     state         text        NOT NULL CHECK (state IN ('writing', 'active', 'retired')),
     due_at        timestamptz,
-    moved_at      timestamptz,
+    release_at    timestamptz,
     error         text,
     PRIMARY KEY (space, piece_set),
     CHECK ((state = 'active') = (due_at IS NULL)),
@@ -79,10 +79,10 @@ CREATE TABLE apidrive.piece_set (
 
 CREATE UNIQUE INDEX piece_set_by_pin ON apidrive.piece_set (space, pin, state) WHERE state <> 'retired';
 
--- Find the sets of a content, the sets to delete, and the sets whose chunks are still to be released.
+-- Find the sets of a content, the sets to give up or delete, and the sets whose chunks are to be released.
 CREATE INDEX piece_set_by_content ON apidrive.piece_set (content, root);
-CREATE INDEX piece_set_retired ON apidrive.piece_set (due_at) WHERE state = 'retired';
-CREATE INDEX piece_set_moved ON apidrive.piece_set (moved_at) WHERE moved_at IS NOT NULL;
+CREATE INDEX piece_set_by_due ON apidrive.piece_set (state, due_at) WHERE state <> 'active';
+CREATE INDEX piece_set_by_release ON apidrive.piece_set (release_at) WHERE state = 'active' AND release_at IS NOT NULL;
 
 COMMENT ON TABLE apidrive.piece_set IS 'One row per coding of a content or part into pieces';
 COMMENT ON COLUMN apidrive.piece_set.space IS 'Space of the content';
@@ -95,9 +95,9 @@ COMMENT ON COLUMN apidrive.piece_set.location IS 'Kinds of stores that get the p
 COMMENT ON COLUMN apidrive.piece_set.data_pieces IS 'Pieces that are needed to read a stripe; 1: plain copies';
 COMMENT ON COLUMN apidrive.piece_set.parity_pieces IS 'Further pieces of each stripe';
 COMMENT ON COLUMN apidrive.piece_set.is_fixed IS 'Whether a client chose the layout, which overrides the policy';
-COMMENT ON COLUMN apidrive.piece_set.state IS 'writing: incomplete; active: serves reads; retired: to be deleted';
+COMMENT ON COLUMN apidrive.piece_set.state IS 'writing: incomplete; active: complete; retired: to be deleted';
 COMMENT ON COLUMN apidrive.piece_set.due_at IS 'When another writer may take over, or a retired set is deleted';
-COMMENT ON COLUMN apidrive.piece_set.moved_at IS 'When the set became active; null once the pin is due for release';
+COMMENT ON COLUMN apidrive.piece_set.release_at IS 'When the chunks are released; until then they serve the reads';
 COMMENT ON COLUMN apidrive.piece_set.error IS 'Why the last attempt to write pieces failed';
 
 CREATE TABLE apidrive.piece (
@@ -120,6 +120,7 @@ CREATE TABLE apidrive.piece (
 -- Find the pieces of a store, the pieces to verify next, and the pieces to repair.
 CREATE INDEX piece_by_key ON apidrive.piece (store, key);
 CREATE INDEX piece_by_verification ON apidrive.piece (store, verified_at);
+CREATE INDEX piece_by_stripe ON apidrive.piece (store, space, piece_set, stripe);
 CREATE INDEX piece_damaged ON apidrive.piece (space, piece_set, stripe) WHERE is_damaged;
 
 COMMENT ON TABLE apidrive.piece IS 'One row per piece: where it is stored, and its hash';

@@ -1,9 +1,11 @@
 package apidrive;
 
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 
 import apidrive.admin.StoreProblemsResource;
 import apidrive.api.storage.SharedStoreResource;
@@ -13,16 +15,12 @@ import apidrive.directory.store.StoreProblemsJob;
 import apidrive.directory.store.StoreVerification;
 import apidrive.directory.store.Stores;
 import apidrive.drive.SpaceStorage;
-import apidrive.drive.piece.MoveJob;
-import apidrive.drive.piece.PieceDeletionJob;
+import apidrive.drive.piece.PieceJobs;
 import apidrive.drive.piece.PieceMover;
 import apidrive.drive.piece.PieceReader;
-import apidrive.drive.piece.PieceRepairJob;
-import apidrive.drive.piece.PieceScrubJob;
 import apidrive.drive.piece.PieceTables;
 import apidrive.drive.piece.RepairDelays;
 import apidrive.drive.piece.ServerListJob;
-import apidrive.drive.piece.StoreCheckJob;
 import apidrive.drive.piece.StripeReader;
 import apidrive.drive.piece.StripeWriter;
 import apidrive.job.Job;
@@ -33,6 +31,8 @@ import apidrive.store.StoreConnector;
 
 /** The part of a node that moves contents to stores, reads them there, and repairs them. */
 final class PieceModule implements AutoCloseable {
+    private static final long STOP_SECONDS = 5;
+
     /** Each download and each job has a fixed maximum of tasks, which limits the threads. */
     private final ExecutorService transfers = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "apidrive-piece");
@@ -44,7 +44,7 @@ final class PieceModule implements AutoCloseable {
     private final SpaceStorage spaces;
     private final StoreProblemsJob problems;
     private final List<Object> resources;
-    private final List<Job> jobs;
+    private final List<Job> jobs = new ArrayList<>();
 
     PieceModule(NodeContext context, StorageModules storage, StoreModule stores, AccessModule access) {
         NodeConfig.Directory directory = context.config().directory();
@@ -68,14 +68,12 @@ final class PieceModule implements AutoCloseable {
         this.resources = List.of(new SpaceStorageResource(access.authenticator(), spaces, rows, verification),
                 new SharedStoreResource(access.authenticator(), rows, verification),
                 new StoreProblemsResource(problems));
-        this.jobs = directory.node().isPresent() ? List.of() : List.of(
-                new ServerListJob(tables, stores::servers, network::isReachable),
-                new StoreCheckJob(tables.stores(), connector, delays, transfers),
-                new MoveJob(tables.policies(), mover),
-                new PieceRepairJob(tables, stripes, writer, delays),
-                new PieceScrubJob(tables, stripes, connector),
-                new PieceDeletionJob(tables, connector, network::isReplaced, transfers),
-                problems);
+        if (directory.node().isEmpty()) {
+            jobs.add(new ServerListJob(tables, stores::servers, network::isReachable));
+            jobs.addAll(new PieceJobs(tables, connector, stripes, writer, transfers, clock)
+                    .create(mover, delays, network::isReplaced, storage.replication().isLowOnSpace()));
+            jobs.add(problems);
+        }
     }
 
     PieceReader reader() {
@@ -107,5 +105,10 @@ final class PieceModule implements AutoCloseable {
     @Override
     public void close() {
         transfers.shutdownNow();
+        try {
+            transfers.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
@@ -67,6 +68,7 @@ final class ReplicationModule implements AutoCloseable {
     private final RepairJobs repair;
     private final ReplicatedWriter writer;
     private final LocalReplicaStore replicaStore;
+    private final BooleanSupplier isLowOnSpace;
     private final PinReleaseJob releaseJob;
     private final PinCollectorJob collector;
     private final ReplicationStatusCollector statusCollector;
@@ -106,8 +108,9 @@ final class ReplicationModule implements AutoCloseable {
             localChunks.evict(ids);
             disk.recordChange((long) ids.size() * Chunk.MAX_BYTES);
         };
-        this.releaseJob = new PinReleaseJob(releases, network, receivers, onDeleted,
-                () -> isLowOnSpace(localChunks.slots(), disk), context.clock(), clock, calls);
+        this.isLowOnSpace = () -> isLowOnSpace(localChunks.slots(), disk);
+        this.releaseJob = new PinReleaseJob(releases, network, receivers, onDeleted, isLowOnSpace, context.clock(),
+                clock, calls);
         this.collector = new PinCollectorJob(network, peers, new PostgresPins(database), releaseJob,
                 repair.heal()::pollMissedRelease);
         this.replicaStore = new LocalReplicaStore(localChunks, network, queue, releaseJob, lease, clock);
@@ -118,6 +121,11 @@ final class ReplicationModule implements AutoCloseable {
                 repair.sync(), settings.copies());
         this.statusTable = new ReplicationStatusTable(database, clock::toRealTime);
         this.statusMetrics = new ReplicationMetrics(context.metrics(), clock);
+    }
+
+    /** Tests whether this node has so little room that it does not wait for the restore window. */
+    BooleanSupplier isLowOnSpace() {
+        return isLowOnSpace;
     }
 
     ReplicatedChunks chunks() {

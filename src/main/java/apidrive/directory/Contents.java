@@ -20,7 +20,8 @@ public final class Contents implements PinnedObjects {
               FROM (SELECT space, content AS pin, root, stored_at FROM apidrive.content
                      UNION ALL SELECT space, pin, root, stored_at FROM apidrive.part) AS pinned
              WHERE pin > ? AND NOT EXISTS (SELECT FROM apidrive.piece_set WHERE piece_set.space = pinned.space
-                                              AND piece_set.pin = pinned.pin AND state = 'active')
+                                              AND piece_set.pin = pinned.pin
+                                              AND state = 'active' AND release_at IS NULL)
              ORDER BY pin LIMIT ?""";
     private static final String UNFINISHED = """
             SELECT name || '/' || bucket || '/' || key || ' (an unfinished upload)'

@@ -47,10 +47,15 @@ public final class PostgresReleases implements Releases {
             INSERT INTO apidrive.released_pin (pin, released_at, search_at, is_sent)
             SELECT pin, ?, ?, true FROM unnest(?) AS given (pin)
                 ON CONFLICT DO NOTHING""";
-    /** Finds the pins still in use. Each branch uses an index, except for the small {@code upload} table. */
+    /**
+     * Finds the pins still in use; a content that has moved to stores needs none. Each branch uses an index, except
+     * for the small {@code upload} table.
+     */
     private static final String NEEDED = """
-            SELECT content FROM apidrive.content WHERE content = ANY (?)
-             UNION ALL SELECT pin FROM apidrive.part WHERE pin = ANY (?)
+            SELECT pin FROM (SELECT space, content AS pin FROM apidrive.content WHERE content = ANY (?)
+                              UNION ALL SELECT space, pin FROM apidrive.part WHERE pin = ANY (?)) AS file
+             WHERE NOT EXISTS (SELECT FROM apidrive.piece_set WHERE (space, pin) = (file.space, file.pin)
+                                  AND state = 'active' AND release_at IS NULL)
              UNION ALL SELECT pin FROM apidrive.object_pin WHERE pin = ANY (?)
              UNION ALL SELECT pin FROM apidrive.upload WHERE pin = ANY (?)
              UNION ALL SELECT pin FROM apidrive.pending_release WHERE pin = ANY (?)""";

@@ -12,6 +12,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
+import apidrive.directory.store.PieceDeletions;
 import apidrive.sql.Sql;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
@@ -91,6 +92,7 @@ public final class Dump {
                 default -> copyManager.copyIn("COPY apidrive." + table(entry.getName()) + " FROM STDIN", zip);
             }
         }
+        PieceDeletions.postponeRestored(connection);
         Sql.rows(connection, SET_SEQUENCE.formatted("space", "space"), row -> row.getLong(1), 1);
         Sql.rows(connection, SET_SEQUENCE.formatted("entry", "entry"), row -> row.getLong(1), SKIPPED_ENTRIES);
         Sql.rows(connection, SET_SEQUENCE.formatted("change", "number"), row -> row.getLong(1), 1);

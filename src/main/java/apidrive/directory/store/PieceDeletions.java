@@ -2,13 +2,14 @@ package apidrive.directory.store;
 
 import static apidrive.problem.Problem.STORE_UNAVAILABLE;
 
-import java.sql.Array;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.sql.Database;
@@ -19,6 +20,8 @@ import apidrive.sql.Sql;
  * of its deletion no piece can get it. Neither rule depends on a clock. Thread-safe.
  */
 public final class PieceDeletions {
+    /** A key is unknown after a restore from a backup. Until it is deleted, a newer backup can still be restored. */
+    public static final Duration UNKNOWN_KEY_RETENTION = Duration.ofDays(30);
     /** After this time, a deletion that has begun but not succeeded is tried again. */
     private static final Duration RETRY = Duration.ofMinutes(1);
     private static final String SCHEDULE = """
@@ -36,26 +39,28 @@ public final class PieceDeletions {
                 SELECT store, key, ? FROM listed WHERE NOT is_known ON CONFLICT DO NOTHING)
             SELECT count(*) FROM listed WHERE is_known""";
     private static final String STORES_WITH_DUE = """
-            SELECT %s FROM apidrive.store
+            SELECT store FROM apidrive.store
              WHERE failing_since IS NULL
-               AND (SELECT min(due_at) FROM apidrive.piece_deletion WHERE piece_deletion.store = store.store) <= ?
-             LIMIT ?""".formatted(StoreRows.COLUMNS);
+               AND (SELECT min(due_at) FROM apidrive.piece_deletion WHERE piece_deletion.store = store.store) <= ?""";
+    private static final String COUNT = "SELECT count(*) FROM apidrive.piece_deletion WHERE store = ?";
+    private static final String POSTPONE_RESTORED =
+            "UPDATE apidrive.piece_deletion SET due_at = now() + make_interval(days => ?) WHERE NOT is_started";
     private static final String EXPEDITE =
             "UPDATE apidrive.piece_deletion SET due_at = ? WHERE store = ? AND due_at > ? AND NOT is_started";
     private static final String START = """
             UPDATE apidrive.piece_deletion SET is_started = true, due_at = ?
              WHERE (store, key) IN (SELECT store, key FROM apidrive.piece_deletion WHERE store = ? AND due_at <= ?
-                                     ORDER BY due_at LIMIT ? FOR UPDATE SKIP LOCKED)
+                                     ORDER BY due_at LIMIT 1 FOR UPDATE SKIP LOCKED)
             RETURNING key""";
     /** A listing can take a key for unknown just before the transaction that records its piece commits. */
-    private static final String FORGET_USED = """
+    private static final String CANCEL_IF_REFERENCED = """
             DELETE FROM apidrive.piece_deletion AS deletion
-             WHERE store = ? AND key = ANY (?)
-               AND EXISTS (SELECT FROM apidrive.piece WHERE piece.store = deletion.store AND piece.key = deletion.key)
-            RETURNING key""";
+             WHERE store = ? AND key = ?
+               AND EXISTS (SELECT FROM apidrive.piece
+                            WHERE piece.store = deletion.store AND piece.key = deletion.key)""";
     private static final String FINISH = "DELETE FROM apidrive.piece_deletion WHERE store = ? AND key = ?";
     private static final String NEXT_RETIRED = """
-            SELECT %s FROM apidrive.piece_set WHERE state = 'retired' AND due_at <= ? AND moved_at IS NULL
+            SELECT %s FROM apidrive.piece_set WHERE state = 'retired' AND due_at <= ?
              ORDER BY due_at LIMIT 1 FOR UPDATE SKIP LOCKED""".formatted(PieceSet.COLUMNS);
     private static final String DELETE_PIECES = """
             WITH deleted AS (
@@ -113,30 +118,42 @@ public final class PieceDeletions {
         database.autocommit(connection -> Sql.run(connection, POSTPONE, until, until, until, until));
     }
 
-    /** Returns at most {@code limit} working stores that have keys to delete now. */
-    public List<Store> storesWithDue(Instant now, int limit) {
-        return database.autocommit(connection -> Sql.rows(connection, STORES_WITH_DUE, StoreRows::store, now, limit));
+    /** Returns the working stores that have keys to delete now. */
+    public List<UUID> storesWithDue(Instant now) {
+        return database.autocommit(connection -> Sql.rows(connection, STORES_WITH_DUE, PieceDeletions::id, now));
     }
 
-    /** Makes the deletions of a store due now, unless they have begun. */
-    public void expedite(UUID store, Instant now) {
-        database.autocommit(connection -> Sql.run(connection, EXPEDITE, now, store, now));
+    /** Counts the keys of a store that are to be deleted, now or later. */
+    public long count(UUID store) {
+        return database.autocommit(connection -> Sql.first(connection, COUNT, row -> row.getLong(1), store))
+                .orElseThrow();
     }
 
-    /** Returns at most {@code limit} keys that are due; the caller may now delete them. */
-    public List<UUID> start(UUID store, int limit, Instant now) {
+    /** Makes the deletions of a store due by this time at the latest. */
+    public void expedite(UUID store, Instant dueBy) {
+        database.autocommit(connection -> Sql.run(connection, EXPEDITE, dueBy, store, dueBy));
+    }
+
+    /** Returns a key that is due; the caller may now delete it. Empty if there is none. */
+    public Optional<UUID> start(UUID store, Instant now) {
         return database.inTransactionByIndex(connection -> {
-            List<UUID> keys = Sql.rows(connection, START, row -> row.getObject(1, UUID.class), now.plus(RETRY), store,
-                    now, limit);
-            Array started = connection.createArrayOf("uuid", keys.toArray());
-            keys.removeAll(Sql.rows(connection, FORGET_USED, row -> row.getObject(1, UUID.class), store, started));
-            return keys;
+            Optional<UUID> key = Sql.first(connection, START, PieceDeletions::id, now.plus(RETRY), store, now);
+            boolean isReferenced = key.isPresent() && Sql.run(connection, CANCEL_IF_REFERENCED, store, key.get()) > 0;
+            return isReferenced ? Optional.empty() : key;
         });
     }
 
     /** Records that a store has deleted a key. */
     public void finish(UUID store, UUID key) {
         database.autocommit(connection -> Sql.run(connection, FINISH, store, key));
+    }
+
+    /**
+     * Postpones the deletions of a restored dump, in the transaction of the restore. They include the keys that were
+     * being written during the dump, which a newer dump may need.
+     */
+    public static void postponeRestored(Connection connection) throws SQLException {
+        Sql.run(connection, POSTPONE_RESTORED, (int) UNKNOWN_KEY_RETENTION.toDays());
     }
 
     static void schedule(Connection connection, Collection<Piece.Place> places, Instant at) throws SQLException {
@@ -150,5 +167,9 @@ public final class PieceDeletions {
         if (Sql.run(connection, CANCEL, place.store().id(), place.key()) == 0) {
             throw STORE_UNAVAILABLE.because("writing a piece took too long");
         }
+    }
+
+    private static UUID id(ResultSet row) throws SQLException {
+        return row.getObject(1, UUID.class);
     }
 }

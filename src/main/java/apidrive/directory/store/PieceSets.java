@@ -18,14 +18,12 @@ import apidrive.wire.Digest;
 
 /**
  * The life of piece sets. A set is <em>writing</em> until all its pieces are stored, then <em>active</em>: it serves
- * the reads of its object. It is <em>retired</em> when another set replaces it or its content is deleted, and its
- * pieces are deleted after the restore window. Thread-safe.
+ * the reads of its object once {@link ChunkReleases} has released the chunks. It is <em>retired</em> when another set
+ * replaces it or its content is deleted, and its pieces are deleted after the restore window. Thread-safe.
  */
 public final class PieceSets {
     /** A writer that stores no stripe for this long has probably crashed, and another may take over. */
     static final Duration CLAIM = Duration.ofMinutes(2);
-    /** Two intervals of the directory's dump. After that, a dump knows where the pieces are. */
-    private static final Duration MIN_CHUNK_RETENTION = Duration.ofHours(2);
     private static final String CONTENT = """
             SELECT space, root FROM apidrive.content WHERE content = ? AND aes_key IS NOT NULL""";
     /** Keeps the content from being deleted, and lets only one transaction at a time change its sets. */
@@ -35,7 +33,8 @@ public final class PieceSets {
     private static final String RETIRE_OTHER_LAYOUT = RETIRE + """
             space = ? AND pin = ? AND state = 'writing'
                AND (? OR NOT is_fixed AND (location, data_pieces, parity_pieces) <> (?, ?, ?))""";
-    private static final String RETIRE_ACTIVE = RETIRE + "space = ? AND pin = ? AND state = 'active'";
+    private static final String RETIRE_ACTIVE =
+            RETIRE + "space = ? AND pin = ? AND state = 'active' RETURNING release_at IS NOT NULL";
     private static final String RETIRE_WRITING = RETIRE + "space = ? AND piece_set = ? AND state = 'writing'";
     private static final String RETIRE_ABANDONED = RETIRE + "state = 'writing' AND due_at < ?";
     private static final String RETIRE_CONTENTS = RETIRE + "content = ANY (?) AND state <> 'retired'";
@@ -58,16 +57,12 @@ public final class PieceSets {
                  WHERE piece_set.space = ? AND piece_set = ? AND state = 'writing' GROUP BY stripe
                 HAVING NOT bool_or(key IS NOT NULL AND (is_damaged OR failing_since IS NOT NULL))) AS complete""";
     private static final String ACTIVATE = """
-            UPDATE apidrive.piece_set SET state = 'active', size = ?, moved_at = ?, due_at = NULL, error = NULL
+            UPDATE apidrive.piece_set SET state = 'active', size = ?, release_at = ?, due_at = NULL, error = NULL
              WHERE space = ? AND piece_set = ? AND state = 'writing'""";
     private static final String ACTIVE = """
-            SELECT %s, size FROM apidrive.piece_set WHERE content = ? AND root = ? AND state = 'active' LIMIT 1"""
+            SELECT %s, size FROM apidrive.piece_set
+             WHERE content = ? AND root = ? AND state = 'active' AND release_at IS NULL LIMIT 1"""
             .formatted(PieceSet.COLUMNS);
-    private static final String MOVED = """
-            UPDATE apidrive.piece_set SET moved_at = NULL
-             WHERE (space, piece_set) IN (SELECT space, piece_set FROM apidrive.piece_set WHERE moved_at <= ?
-                                           LIMIT ? FOR UPDATE SKIP LOCKED)
-            RETURNING pin""";
 
     /** A set that serves reads, and the number of its encrypted bytes. */
     public record Active(PieceSet set, long size) {
@@ -135,8 +130,8 @@ public final class PieceSets {
     }
 
     /**
-     * Switches the reads of an object to a written set, and retires the set that served them. Returns false and
-     * changes nothing if the content is deleted, the set was given up, or one of its pieces is unavailable.
+     * Makes a written set the active one of its object, and retires the previous one. Returns false and changes
+     * nothing if the content is deleted, the set was given up, or one of its pieces is unavailable.
      */
     public boolean activate(Movable object, PieceSet set, long size, Instant now) {
         return database.inTransactionByIndex(connection -> {
@@ -144,22 +139,14 @@ public final class PieceSets {
                     || completeStripes(connection, set) != set.stripes(size)) {
                 return false;
             }
-            Sql.run(connection, RETIRE_ACTIVE, now.plus(restoreWindow), object.space(), object.pin());
-            return Sql.run(connection, ACTIVATE, size, now, set.space(), set.id()) == 1;
-        });
-    }
-
-    /**
-     * Schedules the release of the chunks of at most {@code limit} moved objects; returns how many. This is a step of
-     * its own, because a node that is short of slots carries out scheduled releases at once.
-     */
-    public int releaseChunks(Instant now, int limit) {
-        Duration retention = restoreWindow.compareTo(MIN_CHUNK_RETENTION) < 0 ? restoreWindow : MIN_CHUNK_RETENTION;
-        return database.inTransactionByIndex(connection -> {
-            List<UUID> pins = Sql.rows(connection, MOVED, row -> row.getObject(1, UUID.class), now.minus(retention),
-                    limit);
-            PostgresReleases.schedule(connection, pins, now.plus(restoreWindow).minus(retention));
-            return pins.size();
+            Instant windowEnd = now.plus(restoreWindow);
+            boolean hasChunks = Sql.first(connection, RETIRE_ACTIVE, row -> row.getBoolean(1), windowEnd,
+                    object.space(), object.pin()).orElse(true);
+            if (restoreWindow.isZero()) {
+                PostgresReleases.schedule(connection, List.of(object.pin()), now);
+            }
+            Instant releaseAt = hasChunks && !restoreWindow.isZero() ? windowEnd : null;
+            return Sql.run(connection, ACTIVATE, size, releaseAt, set.space(), set.id()) == 1;
         });
     }
 

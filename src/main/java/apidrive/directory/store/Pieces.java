@@ -2,7 +2,6 @@ package apidrive.directory.store;
 
 import static apidrive.problem.Problem.STORE_UNAVAILABLE;
 
-import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -10,7 +9,6 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 
 import apidrive.sql.Database;
@@ -27,9 +25,6 @@ public final class Pieces {
             SELECT + " WHERE piece.space = ? AND piece_set = ? AND stripe = ? ORDER BY number";
     private static final String UNVERIFIED =
             SELECT + " WHERE store = ? AND verified_at < ? ORDER BY verified_at LIMIT 1";
-    private static final String STORES_WITH_UNVERIFIED = """
-            SELECT store FROM apidrive.store
-             WHERE (SELECT min(verified_at) FROM apidrive.piece WHERE piece.store = store.store) < ?""";
     private static final String INSERT = """
             INSERT INTO apidrive.piece (space, piece_set, stripe, number, size, sha256, store, key, is_damaged,
                                         verified_at)
@@ -39,16 +34,21 @@ public final class Pieces {
              WHERE space = ? AND piece_set = ? AND stripe = ? AND number = ?""";
     private static final String MARK =
             "UPDATE apidrive.piece SET is_damaged = ?, verified_at = ? WHERE store = ? AND key = ?";
+    private static final String SPACES_TO_REPAIR = """
+            SELECT space FROM apidrive.space
+             WHERE EXISTS (SELECT FROM apidrive.piece WHERE piece.space = space.space AND is_damaged)
+                OR EXISTS (SELECT FROM apidrive.piece WHERE store = ANY (?) AND piece.space = space.space)""";
     private static final String TO_REPAIR = """
             SELECT %s, stripe FROM apidrive.piece_set JOIN (
                 (SELECT space, piece_set, stripe FROM apidrive.piece
-                  WHERE is_damaged AND (space, piece_set, stripe) > (?, ?, ?) ORDER BY 1, 2, 3 LIMIT ?)
+                  WHERE is_damaged AND space = ? AND (piece_set, stripe) > (?, ?) ORDER BY 2, 3 LIMIT ?)
                  UNION
-                (SELECT space, piece_set, stripe FROM apidrive.piece
-                  WHERE EXISTS (SELECT FROM apidrive.piece WHERE store = ANY (?))
-                    AND store = ANY (?) AND (space, piece_set, stripe) > (?, ?, ?) ORDER BY 1, 2, 3 LIMIT ?)
-                 ORDER BY 1, 2, 3 LIMIT ?) AS found USING (space, piece_set)
-             ORDER BY space, piece_set, stripe""".formatted(PieceSet.COLUMNS);
+                 SELECT stripes.* FROM unnest(?::uuid[]) AS leaving (store), LATERAL (
+                        SELECT space, piece_set, stripe FROM apidrive.piece
+                         WHERE piece.store = leaving.store AND space = ? AND (piece_set, stripe) > (?, ?)
+                         ORDER BY 2, 3 LIMIT ?) AS stripes
+                 ORDER BY 2, 3 LIMIT ?) AS found USING (space, piece_set)
+             ORDER BY piece_set, stripe""".formatted(PieceSet.COLUMNS);
     private static final String COUNT_INTACT =
             "SELECT count(*) FROM apidrive.piece WHERE store = ? AND verified_at < ? AND NOT is_damaged";
     private static final String EXPIRE = """
@@ -59,9 +59,6 @@ public final class Pieces {
 
     /** Identifies a stripe. */
     public record StripeId(PieceSet set, int number) {
-        /** Sorts before all stripes. */
-        public static final StripeId LOWEST = new StripeId(new PieceSet(0, new UUID(0, 0),
-                StoragePolicy.DEFAULT.layout()), 0);
     }
 
     private final Database database;
@@ -127,18 +124,12 @@ public final class Pieces {
     }
 
     /** Records the result of comparing a piece with its hash. */
-    public void markVerified(Piece.Place place, boolean isIntact, Instant now) {
+    public void recordCheck(Piece.Place place, boolean isIntact, Instant now) {
         database.autocommit(connection -> Sql.run(connection, MARK, !isIntact, now, place.store().id(), place.key()));
     }
 
-    /** Returns the stores that have a piece that was last verified before this time. */
-    public Set<UUID> storesWithUnverified(Instant before) {
-        return Set.copyOf(database.autocommit(connection ->
-                Sql.rows(connection, STORES_WITH_UNVERIFIED, row -> row.getObject(1, UUID.class), before)));
-    }
-
-    /** Returns the piece of a store that has waited longest for verification, if it has waited since before then. */
-    public Optional<Piece> unverified(UUID store, Instant before) {
+    /** Returns the piece of a store that was verified longest ago; empty if that was not before this time. */
+    public Optional<Piece> nextToVerify(UUID store, Instant before) {
         return database.autocommit(connection -> Sql.first(connection, UNVERIFIED, Pieces::piece, store, before));
     }
 
@@ -150,21 +141,25 @@ public final class Pieces {
         } while (changed == EXPIRE_BATCH);
     }
 
-    /** Counts the intact pieces that a store has had since {@code since}, or longer. */
-    public long countIntact(UUID store, Instant since) {
+    /** Counts the undamaged pieces of a store that were last verified before this time. */
+    public long countIntact(UUID store, Instant before) {
         return database.autocommit(connection ->
-                Sql.first(connection, COUNT_INTACT, row -> row.getLong(1), store, since)).orElseThrow();
+                Sql.first(connection, COUNT_INTACT, row -> row.getLong(1), store, before)).orElseThrow();
     }
 
-    /** Returns the next stripes that have a damaged piece, or a piece in one of these stores, in order. */
-    public List<StripeId> toRepair(Collection<UUID> stores, StripeId after, int limit) {
-        int space = after.set().space();
-        UUID set = after.set().id();
-        return database.inTransactionByIndex(connection -> {
-            Array ids = connection.createArrayOf("uuid", stores.toArray());
-            return Sql.rows(connection, TO_REPAIR, row -> new StripeId(PieceSet.read(row), row.getInt(6)),
-                    space, set, after.number(), limit, ids, ids, space, set, after.number(), limit, limit);
-        });
+    /** Returns the spaces that have a damaged piece, or a piece in one of these stores. */
+    public List<Integer> spacesToRepair(Collection<UUID> stores) {
+        return database.inTransactionByIndex(connection -> Sql.rows(connection, SPACES_TO_REPAIR,
+                row -> row.getInt(1), connection.createArrayOf("uuid", stores.toArray())));
+    }
+
+    /** Returns the next stripes of a space that have a damaged piece, or a piece in one of these stores, in order. */
+    public List<StripeId> toRepair(int space, Collection<UUID> stores, Optional<StripeId> after, int limit) {
+        UUID set = after.map(stripe -> stripe.set().id()).orElse(new UUID(0, 0));
+        int number = after.map(StripeId::number).orElse(0);
+        return database.inTransactionByIndex(connection -> Sql.rows(connection, TO_REPAIR,
+                row -> new StripeId(PieceSet.read(row), row.getInt(6)), space, set, number, limit,
+                connection.createArrayOf("uuid", stores.toArray()), space, set, number, limit, limit));
     }
 
     private static List<Optional<UUID>> keys(List<Piece> pieces) {

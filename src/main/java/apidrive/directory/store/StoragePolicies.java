@@ -20,8 +20,9 @@ import apidrive.wire.Digest;
 /** The storage policies of spaces, and the contents that do not follow them yet. Thread-safe. */
 public final class StoragePolicies {
     private static final String SELECT = """
-            SELECT space, location, data_pieces, parity_pieces, min_bytes, min_age_seconds
-              FROM apidrive.storage_policy""";
+            SELECT location, data_pieces, parity_pieces, min_bytes, min_age_seconds
+              FROM apidrive.storage_policy WHERE space = ?""";
+    private static final String SPACES = "SELECT space FROM apidrive.storage_policy";
     private static final String SET = """
             INSERT INTO apidrive.storage_policy
                    (space, location, data_pieces, parity_pieces, min_bytes, min_age_seconds)
@@ -46,10 +47,6 @@ public final class StoragePolicies {
                 ON piece_set.space = page.space AND piece_set.pin = page.pin AND state = 'active'
              ORDER BY page.pin""";
 
-    /** The policy of the space with this number. */
-    public record OfSpace(int space, StoragePolicy policy) {
-    }
-
     /** An object, and the layout that it should move to; empty if it should stay as it is. */
     public record Candidate(Movable object, Optional<Layout> target) {
     }
@@ -62,9 +59,7 @@ public final class StoragePolicies {
 
     /** Returns the policy of a space. Throws NOT_FOUND unless the caller manages the space. */
     public StoragePolicy get(String space, Caller caller) {
-        return database.autocommit(connection -> Sql.first(connection, SELECT + " WHERE space = ?",
-                StoragePolicies::read, Stores.ownSpace(connection, space, caller)))
-                .map(OfSpace::policy).orElse(StoragePolicy.DEFAULT);
+        return of(database.autocommit(connection -> Stores.ownSpace(connection, space, caller)));
     }
 
     /**
@@ -98,17 +93,21 @@ public final class StoragePolicies {
         });
     }
 
-    /** Returns the policy of the first space with this or a higher number; empty if there is none. */
-    public Optional<OfSpace> from(int space) {
-        return database.autocommit(connection ->
-                Sql.first(connection, SELECT + " WHERE space >= ? ORDER BY space LIMIT 1", StoragePolicies::read,
-                        space));
+    /** Returns the numbers of the spaces that have set a policy. */
+    public List<Integer> spaces() {
+        return database.autocommit(connection -> Sql.rows(connection, SPACES, row -> row.getInt(1)));
+    }
+
+    /** Returns the policy of the space with this number. */
+    public StoragePolicy of(int space) {
+        return database.autocommit(connection -> Sql.first(connection, SELECT, StoragePolicies::read, space))
+                .orElse(StoragePolicy.DEFAULT);
     }
 
     /** Returns at most {@code limit} objects of the space with a pin above {@code after}, in the order of pins. */
-    public List<Candidate> candidates(OfSpace space, UUID after, int limit, Instant now) {
+    public List<Candidate> candidates(int space, StoragePolicy policy, UUID after, int limit, Instant now) {
         return database.inTransactionByIndex(connection -> Sql.rows(connection, PAGE,
-                row -> candidate(row, space, now), space.space(), after, limit, space.space(), after, limit, limit));
+                row -> candidate(row, space, policy, now), space, after, limit, space, after, limit, limit));
     }
 
     private static void requireStores(Connection connection, int space, Layout layout) throws SQLException {
@@ -119,19 +118,19 @@ public final class StoragePolicies {
         }
     }
 
-    private static Candidate candidate(ResultSet row, OfSpace space, Instant now) throws SQLException {
-        Movable object = new Movable(space.space(), row.getObject(1, UUID.class), row.getObject(2, UUID.class),
+    private static Candidate candidate(ResultSet row, int space, StoragePolicy policy, Instant now)
+            throws SQLException {
+        Movable object = new Movable(space, row.getObject(1, UUID.class), row.getObject(2, UUID.class),
                 Digest.ofBytes(row.getBytes(3)));
         if (row.getBoolean(6)) {
             return new Candidate(object, Optional.empty());
         }
         Optional<Layout> current = row.getString(7) == null ? Optional.empty() : Optional.of(PieceSet.layout(row, 7));
         return new Candidate(object,
-                space.policy().target(row.getLong(4), Duration.between(Instants.instant(row, 5), now), current));
+                policy.target(row.getLong(4), Duration.between(Instants.instant(row, 5), now), current));
     }
 
-    private static OfSpace read(ResultSet row) throws SQLException {
-        return new OfSpace(row.getInt(1),
-                new StoragePolicy(PieceSet.layout(row, 2), row.getLong(5), Duration.ofSeconds(row.getLong(6))));
+    private static StoragePolicy read(ResultSet row) throws SQLException {
+        return new StoragePolicy(PieceSet.layout(row, 1), row.getLong(4), Duration.ofSeconds(row.getLong(5)));
     }
 }

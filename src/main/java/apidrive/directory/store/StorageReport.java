@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 import apidrive.directory.right.Caller;
 import apidrive.sql.Database;
@@ -81,7 +82,10 @@ public record StorageReport(List<Share> stores, List<Layout> layouts, long chunk
         Map<UUID, long[]> counts = new HashMap<>();
         Sql.each(connection, SHARES,
                 row -> counts.put(row.getObject(1, UUID.class), new long[] {row.getLong(2), row.getLong(3)}), space);
-        return StoreRows.visibleTo(connection, space).stream().map(store -> {
+        // a shared store that is being removed may have belonged to a deleted space
+        Predicate<Store> isOfInterest =
+                store -> !store.isDraining() || store.space().isPresent() || counts.containsKey(store.id());
+        return StoreRows.visibleTo(connection, space).stream().filter(isOfInterest).map(store -> {
             long[] count = counts.getOrDefault(store.id(), new long[2]);
             return new Share(store, count[0], count[1]);
         }).toList();

@@ -2,6 +2,7 @@ package apidrive.directory.store;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.sql.Database;
@@ -34,6 +35,10 @@ public final class StoreStates {
 
     public List<Store> all() {
         return database.autocommit(StoreRows::all);
+    }
+
+    public Optional<Store> find(UUID id) {
+        return database.autocommit(connection -> StoreRows.find(connection, id));
     }
 
     /** Returns the stores in this location that a space may use: its own and the shared ones, unless draining. */

@@ -30,18 +30,18 @@ public final class PieceMover {
     private static final Duration RETRY = Duration.ofSeconds(30);
 
     private final PieceTables tables;
-    private final ObjectReader chunks;
-    private final PieceReader moved;
-    private final StripeReader reader;
+    private final ObjectReader objectReader;
+    private final PieceReader pieceReader;
+    private final StripeReader stripeReader;
     private final StripeWriter writer;
     private final InstantSource clock;
 
-    public PieceMover(PieceTables tables, ObjectReader chunks, PieceReader moved, StripeReader reader,
-            StripeWriter writer, InstantSource clock) {
+    public PieceMover(PieceTables tables, ObjectReader objectReader, PieceReader pieceReader,
+            StripeReader stripeReader, StripeWriter writer, InstantSource clock) {
         this.tables = tables;
-        this.chunks = chunks;
-        this.moved = moved;
-        this.reader = reader;
+        this.objectReader = objectReader;
+        this.pieceReader = pieceReader;
+        this.stripeReader = stripeReader;
         this.writer = writer;
         this.clock = clock;
     }
@@ -59,7 +59,7 @@ public final class PieceMover {
         } while (hasMore);
     }
 
-    /** Whether enough stores work and have room for a move to this layout. */
+    /** Whether enough stores are reachable and have free space for a move to this layout. */
     boolean canMove(Movable object, Layout layout) {
         List<Store> usable = tables.stores().usableBy(object.space(), layout.location());
         return StoreChoice.rank(object.pin(), usable, List.of(), 1).size() >= layout.requiredPieces(usable.size());
@@ -89,7 +89,7 @@ public final class PieceMover {
         boolean step() {
             try {
                 if (source == null) {
-                    source = chunks.openStored(object.root(), moved.of(object.content()));
+                    source = objectReader.openStored(object.root(), pieceReader.of(object.content()));
                 }
                 if (stripe < set.stripes(source.size())) {
                     tables.pieces().stripe(set, stripe).ifPresentOrElse(this::verify, this::write);
@@ -99,7 +99,7 @@ public final class PieceMover {
                     return true;
                 }
                 if (!tables.sets().activate(object, set, source.size(), clock.instant())) {
-                    throw startOver("a store failed, or the file was deleted, while the file was moved");
+                    throw STORE_UNAVAILABLE.because("a store failed, or the file was deleted, during the move");
                 }
                 return false;
             } catch (ProblemException e) {
@@ -111,9 +111,17 @@ public final class PieceMover {
         /** The rows of an earlier attempt may come from a backup, and their pieces may be gone. */
         private void verify(Stripe written) {
             tables.sets().extendClaim(set, clock.instant());
-            if (!written.pieces().stream().filter(piece -> piece.place().isPresent()).allMatch(reader::isIntact)) {
-                throw startOver("pieces of an interrupted move are missing");
+            for (Piece piece : written.pieces()) {
+                if (piece.place().filter(place -> isGone(piece, place)).isPresent()) {
+                    tables.sets().abandon(set, clock.instant());
+                    throw STORE_UNAVAILABLE.because("pieces of an interrupted move are missing");
+                }
             }
+        }
+
+        /** Throws STORE_UNAVAILABLE if the store may only be asleep. */
+        private boolean isGone(Piece piece, Piece.Place place) {
+            return place.store().isDraining() || piece.isDamaged() || stripeReader.fetch(piece).isEmpty();
         }
 
         private void write() {
@@ -128,7 +136,7 @@ public final class PieceMover {
             if (result.written().size() < required) {
                 writer.discard(result.written(), now);
                 throw STORE_UNAVAILABLE.because(required + " " + layout.location().description() + " are needed, but "
-                        + "only " + result.written().size() + " work and have room"
+                        + "only " + result.written().size() + " are reachable and have free space"
                         + result.failure().map(failure -> "; " + failure).orElse(""));
             }
             Map<Integer, Piece> pieces = new LinkedHashMap<>();
@@ -148,11 +156,6 @@ public final class PieceMover {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-        }
-
-        private ProblemException startOver(String reason) {
-            tables.sets().abandon(set, clock.instant());
-            return STORE_UNAVAILABLE.because(reason);
         }
     }
 }

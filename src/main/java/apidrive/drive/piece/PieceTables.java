@@ -2,6 +2,7 @@ package apidrive.drive.piece;
 
 import java.time.Duration;
 
+import apidrive.directory.store.ChunkReleases;
 import apidrive.directory.store.PieceDeletions;
 import apidrive.directory.store.PieceSets;
 import apidrive.directory.store.Pieces;
@@ -11,11 +12,11 @@ import apidrive.sql.Database;
 
 /** The tables of the directory that the jobs for pieces use. */
 public record PieceTables(StoreStates stores, StoragePolicies policies, PieceSets sets, Pieces pieces,
-        PieceDeletions deletions) {
+        PieceDeletions deletions, ChunkReleases releases) {
     /** Pieces that are no longer needed stay for {@code restoreWindow}. */
     public static PieceTables of(Database directory, Duration restoreWindow) {
         return new PieceTables(new StoreStates(directory), new StoragePolicies(directory),
                 new PieceSets(directory, restoreWindow), new Pieces(directory, restoreWindow),
-                new PieceDeletions(directory));
+                new PieceDeletions(directory), new ChunkReleases(directory, restoreWindow));
     }
 }

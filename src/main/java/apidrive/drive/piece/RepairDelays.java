@@ -14,7 +14,7 @@ public record RepairDelays(Duration server, Duration external) {
     }
 
     /** Whether the pieces of a store belong elsewhere. */
-    boolean isLeaving(Store store, Instant now) {
+    boolean needsEvacuation(Store store, Instant now) {
         return store.isDraining() || isLost(store, now);
     }
 }

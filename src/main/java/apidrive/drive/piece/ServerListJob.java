@@ -49,7 +49,8 @@ public final class ServerListJob implements Job {
                 tables.stores().saveServer(server.id(), server.url().toString(), server.zone(), server.isLeaving());
             }
             if (row != null && server.isLeaving()) {
-                tables.deletions().expedite(server.id(), now);  // a drain must not wait for the restore window
+                // a drain must not wait for the whole restore window
+                tables.deletions().expedite(server.id(), now.plus(tables.releases().minRetention()));
             }
         }
         return INTERVAL;

@@ -50,8 +50,8 @@ public final class StripeReader {
                 return rebuild(stripe, number, found);
             }
         }
-        throw STORE_UNAVAILABLE.because("too few stores of this file answer: " + found.size() + " instead of "
-                + needed + "; the Storage page shows which ones are failing");
+        throw STORE_UNAVAILABLE.because("only " + found.size() + " of the " + needed + " needed pieces could be "
+                + "read; the Storage page shows which stores are failing");
     }
 
     /**
@@ -63,14 +63,9 @@ public final class StripeReader {
         Optional<byte[]> bytes = stores.open(place.store().address()).get(place.key()).filter(piece::matches);
         if (bytes.isEmpty() && !piece.isDamaged()) {
             LOG.warn("a piece is missing or damaged store={}", place.store().id());
-            pieces.markVerified(place, false, clock.instant());
+            pieces.recordCheck(place, false, clock.instant());
         }
         return bytes;
-    }
-
-    /** Whether the store of a piece answers, and has the right bytes. */
-    boolean isIntact(Piece piece) {
-        return tryFetch(piece).isPresent();
     }
 
     private Optional<byte[]> tryFetch(Piece piece) {

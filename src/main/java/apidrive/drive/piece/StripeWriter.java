@@ -25,8 +25,8 @@ import apidrive.store.ByteStore;
 import apidrive.store.StoreConnector;
 
 /**
- * Writes pieces of one stripe to different stores, in parallel. Reads each piece back, because other bytes are deleted
- * on the strength of this write. Thread-safe.
+ * Writes pieces of one stripe to different stores, in parallel. Reads each piece back, because the original is
+ * deleted afterwards. Thread-safe.
  */
 public final class StripeWriter {
     /** A written piece is deleted again unless the directory records it within this time. */

@@ -7,15 +7,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import apidrive.store.ByteStore;
 
 /** A real store that a test can switch off, damage, or make lie. */
 final class FaultyStore implements ByteStore {
+    private static final int MAX_PAGES = 2 * StoreScrub.MAX_UNKNOWN_KEYS / 1_000;
+
     final UUID id;
     volatile boolean isOff;
     /** Confirms puts without storing anything. */
     volatile boolean isLying;
+    /** Fails each read, but passes health checks. */
+    volatile boolean hasBadSectors;
+    /** Lists far too many keys that it does not have. */
+    volatile boolean inventsKeys;
     volatile Runnable afterPut = () -> { };
     private final ByteStore real;
 
@@ -53,6 +60,9 @@ final class FaultyStore implements ByteStore {
 
     @Override
     public Optional<byte[]> get(UUID key) {
+        if (hasBadSectors) {
+            throw STORE_UNAVAILABLE.because("bad sector");
+        }
         return reach().get(key);
     }
 
@@ -63,6 +73,9 @@ final class FaultyStore implements ByteStore {
 
     @Override
     public boolean list(Consumer<List<UUID>> pages) {
+        for (int page = 0; inventsKeys && page < MAX_PAGES; page++) {
+            pages.accept(Stream.generate(UUID::randomUUID).limit(1_000).toList());
+        }
         return reach().list(pages);
     }
 

@@ -16,6 +16,7 @@ import java.util.UUID;
 
 import apidrive.directory.FileVersion;
 import apidrive.directory.store.Layout;
+import apidrive.directory.store.PieceDeletions;
 import apidrive.directory.store.StoragePolicy;
 import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
@@ -72,7 +73,7 @@ class PieceJobsIT {
         space.stores.subList(0, 2).forEach(FaultyStore::damageAll);
 
         assertThat(space.read(file)).isEqualTo(SMALL);
-        space.pass(PieceScrubJob.VERIFY_INTERVAL.plus(MINUTE));
+        space.pass(StoreScrub.VERIFY_INTERVAL.plus(MINUTE));
 
         space.stores.subList(2, 4).forEach(FaultyStore::loseAll);
         assertThat(space.read(file)).isEqualTo(SMALL);
@@ -143,15 +144,94 @@ class PieceJobsIT {
     }
 
     @Test
-    void releases_the_chunks_only_after_the_next_dumps() {
-        FileVersion file = moved(2, TWO_COPIES, SMALL);
-        assertThat(space.isReleased(file)).isFalse();
+    void releases_the_chunks_after_the_restore_window() {
+        FileVersion file = written(2, TWO_COPIES, SMALL);
 
-        space.pass(Duration.ofHours(2));
+        space.pass(RESTORE_WINDOW.minus(MINUTE));
+        assertThat(space.isReleased(file)).isFalse();
+        space.pass(MINUTE);
 
         assertThat(space.isReleased(file)).isTrue();
-        assertThat(space.database.number("SELECT extract(epoch FROM due_at) FROM apidrive.pending_release"))
-                .isEqualTo(space.now.plus(RESTORE_WINDOW).minus(Duration.ofHours(2)).getEpochSecond());
+    }
+
+    @Test
+    void a_full_node_still_keeps_the_chunks_until_the_next_dumps() {
+        FileVersion file = written(2, TWO_COPIES, SMALL);
+        space.isLowOnSpace = true;
+
+        space.pass(Duration.ofMinutes(119));
+        assertThat(space.isReleased(file)).isFalse();
+        space.pass(MINUTE);
+
+        assertThat(space.isReleased(file)).isTrue();
+    }
+
+    @Test
+    void keeps_the_chunks_while_a_store_is_failing() {
+        FileVersion file = written(2, TWO_COPIES, SMALL);
+        space.stores.forEach(store -> store.isOff = true);
+
+        space.pass(Duration.ofDays(90));
+
+        assertThat(space.isReleased(file)).isFalse();
+        assertThat(space.read(file)).isEqualTo(SMALL);
+    }
+
+    @Test
+    void moves_again_from_the_chunks_if_all_new_pieces_are_lost() {
+        FileVersion file = written(2, TWO_COPIES, SMALL);
+        space.stores.forEach(FaultyStore::loseAll);
+
+        space.pass(RESTORE_WINDOW);
+        assertThat(space.isReleased(file)).isFalse();
+        space.pass(MINUTE);
+
+        space.releaseChunks();
+        assertThat(space.read(file)).isEqualTo(SMALL);
+    }
+
+    @Test
+    void replaces_a_piece_that_a_working_store_cannot_read() {
+        FileVersion file = moved(2, TWO_COPIES, SMALL);
+        space.addStore();
+        space.stores.get(0).hasBadSectors = true;
+
+        space.pass(StoreScrub.VERIFY_INTERVAL);
+
+        space.stores.get(1).isOff = true;
+        assertThat(space.read(file)).isEqualTo(SMALL);
+    }
+
+    @Test
+    void a_store_that_invents_keys_cannot_fill_the_directory() {
+        space = new SpaceWithStores(1);
+        space.stores.get(0).inventsKeys = true;
+
+        space.pass(MINUTE);
+        space.pass(Duration.ofDays(1));
+
+        assertThat(space.database.number("SELECT count(*) FROM apidrive.piece_deletion"))
+                .isEqualTo(StoreScrub.MAX_UNKNOWN_KEYS);
+    }
+
+    @Test
+    void a_store_that_sleeps_during_a_move_only_delays_it() {
+        byte[] data = bytes(MIB + 1);
+        FileVersion file = interruptedAfterOneStripe(data);
+        List<UUID> written = space.keys();
+        space.now = space.now.plus(Duration.ofMinutes(3));
+        space.stores.get(0).isOff = true;
+        SpaceMove move = space.newMove();
+        for (int step = 0; step < 3; step++) {  // scan, begin, and fail to verify the first stripe
+            move.step(space.now);
+        }
+
+        space.stores.get(0).isOff = false;
+        space.pass(MINUTE);
+
+        space.releaseChunks();
+        assertThat(space.read(file)).isEqualTo(data);
+        assertThat(space.keys()).containsAll(written);
     }
 
     @Test
@@ -182,7 +262,7 @@ class PieceJobsIT {
         space.pass(MINUTE);
 
         assertThat(space.keys()).hasSize(2);
-        space.loseChunks();
+        space.releaseChunks();
         assertThat(space.read(other)).isEqualTo(SMALL);
     }
 
@@ -221,12 +301,13 @@ class PieceJobsIT {
         space = new SpaceWithStores(2);
         space.setPolicy(TWO_COPIES);
         FileVersion file = space.put("file", SMALL);
-        space.deletion.step(space.now);
+        space.job("piece-deletion").step(space.now);
         int[] puts = {0};
         space.stores.forEach(store -> store.afterPut = () -> {
             if (++puts[0] == 2) {  // the first piece is written and verified by now
                 space.stores.forEach(other -> other.isOff = other == store);
-                space.deletion.step(space.now.plus(Duration.ofDays(1)));
+                space.now = space.now.plus(Duration.ofDays(1));
+                space.job("piece-deletion").step(space.now);
                 store.isOff = false;
             }
         });
@@ -235,7 +316,7 @@ class PieceJobsIT {
         assertThat(space.report().movedBytes()).isZero();
         space.pass(MINUTE);
 
-        space.loseChunks();
+        space.releaseChunks();
         for (FaultyStore off : space.stores) {
             space.stores.forEach(store -> store.isOff = store == off);
             assertThat(space.read(file)).isEqualTo(SMALL);
@@ -250,7 +331,7 @@ class PieceJobsIT {
 
         space.pass(Duration.ofMinutes(3));
 
-        space.loseChunks();
+        space.releaseChunks();
         assertThat(space.read(file)).isEqualTo(data);
         assertThat(space.keys()).containsAll(written).hasSize(4);
     }
@@ -264,7 +345,7 @@ class PieceJobsIT {
         space.pass(Duration.ofMinutes(3));
         space.pass(MINUTE);
 
-        space.loseChunks();
+        space.releaseChunks();
         assertThat(space.read(file)).isEqualTo(data);
     }
 
@@ -274,7 +355,7 @@ class PieceJobsIT {
         space.stores.get(0).put(UUID.randomUUID(), SMALL);
 
         space.pass(Duration.ofDays(1));
-        space.pass(PieceScrubJob.UNKNOWN_KEY_RETENTION.minus(MINUTE));
+        space.pass(PieceDeletions.UNKNOWN_KEY_RETENTION.minus(MINUTE));
         assertThat(space.keys()).hasSize(3);
         space.pass(MINUTE);
 
@@ -297,7 +378,7 @@ class PieceJobsIT {
         FileVersion file = moved(6, TWO_COPIES, SMALL);
         FileVersion fixed = space.put("fixed", SMALL);
         space.mover.moveNow(fixed, Layout.copies(MEMBERS, 1));
-        space.loseChunks();
+        space.releaseChunks();
 
         space.setPolicy(FOUR_PLUS_TWO);
         space.pass(MINUTE);
@@ -328,12 +409,19 @@ class PieceJobsIT {
         assertFails(TOO_FEW_STORES, () -> space.setPolicy(FOUR_PLUS_TWO));
     }
 
+    /** Returns a file that is only in stores. */
     private FileVersion moved(int stores, Layout layout, byte[] data) {
+        FileVersion file = written(stores, layout, data);
+        space.releaseChunks();
+        return file;
+    }
+
+    /** Returns a file that is in stores, and still has its chunks. */
+    private FileVersion written(int stores, Layout layout, byte[] data) {
         space = new SpaceWithStores(stores);
         space.setPolicy(layout);
         FileVersion file = space.put("file", data);
         space.pass(MINUTE);
-        space.loseChunks();
         return file;
     }
 
@@ -341,8 +429,9 @@ class PieceJobsIT {
         space = new SpaceWithStores(2);
         space.setPolicy(TWO_COPIES);
         FileVersion file = space.put("file", data);
+        SpaceMove move = space.newMove();
         for (int step = 0; step < 3; step++) {  // scan, begin, first stripe
-            space.move.step(space.now);
+            move.step(space.now);
         }
         assertThat(space.keys()).hasSize(2);
         space.restartJobs();

@@ -62,8 +62,7 @@ final class SpaceWithStores implements AutoCloseable {
     final List<FaultyStore> stores = new ArrayList<>();
     Instant now = Instant.parse("2026-01-01T12:00:00Z");
     boolean isReplaced;
-    MoveJob move;
-    PieceDeletionJob deletion;
+    boolean isLowOnSpace;
     private List<Job> jobs;
     private final Database runner = new Database(database.runner());
     private final Directory directory = new Directory(runner, () -> now, RESTORE_WINDOW, () -> { });
@@ -123,11 +122,17 @@ final class SpaceWithStores implements AutoCloseable {
     /** Replaces the jobs by new ones, as a restart of the node does. */
     void restartJobs() {
         RepairDelays delays = new RepairDelays(REPAIR_DELAY, REPAIR_DELAY);
-        move = new MoveJob(tables.policies(), mover);
-        deletion = new PieceDeletionJob(tables, connector, () -> isReplaced, Runnable::run);
-        jobs = List.of(new StoreCheckJob(tables.stores(), connector, delays, Runnable::run), move,
-                new PieceScrubJob(tables, stripes, connector), new PieceRepairJob(tables, stripes, writer, delays),
-                deletion);
+        jobs = new PieceJobs(tables, connector, stripes, writer, Runnable::run, () -> now)
+                .create(mover, delays, () -> isReplaced, () -> isLowOnSpace);
+    }
+
+    Job job(String name) {
+        return jobs.stream().filter(job -> job.name().equals(name)).findFirst().orElseThrow();
+    }
+
+    /** Returns a task that moves the files of the space, which a test can stop after any step. */
+    SpaceMove newMove() {
+        return new SpaceMove(tables.policies().spaces().get(0), tables.policies(), mover);
     }
 
     /** Advances the clock, and runs each job until it is idle. */
@@ -165,8 +170,9 @@ final class SpaceWithStores implements AutoCloseable {
         directory.delete(FilePath.parse(NAME, name), CALLER, Precondition.NONE, false);
     }
 
-    /** Forgets all chunks, so that only the stores can serve a read. */
-    void loseChunks() {
+    /** Lets the restore window pass, and forgets all chunks. Only the stores can serve a read afterwards. */
+    void releaseChunks() {
+        pass(RESTORE_WINDOW);
         chunks.clear();
     }
 

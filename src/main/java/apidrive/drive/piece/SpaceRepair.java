@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.directory.store.Piece;
@@ -15,54 +16,45 @@ import apidrive.directory.store.PieceSet;
 import apidrive.directory.store.Pieces;
 import apidrive.directory.store.Store;
 import apidrive.directory.store.Stripe;
-import apidrive.job.Job;
 import apidrive.problem.ProblemException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes again the pieces that are damaged, or are in a store that is lost or draining. The other pieces of the stripe
- * stay where they are. A piece keeps its old place until the new one is written and verified.
+ * Writes again the pieces of one space that are damaged, or are in a store that is lost or draining. The other pieces
+ * of the stripe stay where they are. A piece keeps its old place until the new one is written and verified.
  */
-public final class PieceRepairJob implements Job {
-    private static final Logger LOG = LoggerFactory.getLogger(PieceRepairJob.class);
+final class SpaceRepair implements ParallelJob.Task {
+    private static final Logger LOG = LoggerFactory.getLogger(SpaceRepair.class);
     private static final int PAGE = 200;  // stripes per query
     private static final Duration IDLE = Duration.ofSeconds(2);
     /** After a stripe that cannot be repaired now, so that a missing spare store causes little load. */
     private static final Duration PAUSE = Duration.ofMillis(50);
 
+    private final int space;
     private final PieceTables tables;
     private final StripeReader reader;
     private final StripeWriter writer;
     private final RepairDelays delays;
     private final Deque<Pieces.StripeId> due = new ArrayDeque<>();
-    private Pieces.StripeId after = Pieces.StripeId.LOWEST;
+    private Optional<Pieces.StripeId> after = Optional.empty();
 
-    public PieceRepairJob(PieceTables tables, StripeReader reader, StripeWriter writer, RepairDelays delays) {
+    SpaceRepair(int space, PieceTables tables, StripeReader reader, StripeWriter writer, RepairDelays delays) {
+        this.space = space;
         this.tables = tables;
         this.reader = reader;
         this.writer = writer;
         this.delays = delays;
     }
 
-    @Override
-    public String name() {
-        return "piece-repair";
-    }
-
-    @Override
-    public String description() {
-        return "Replaces pieces that are damaged, or whose store is lost or is being removed";
-    }
-
     /** Repairs one stripe, or finds the next ones. */
     @Override
     public Duration step(Instant now) {
         if (due.isEmpty()) {
-            List<UUID> leaving = tables.stores().all().stream().filter(store -> delays.isLeaving(store, now))
-                    .map(Store::id).toList();
-            due.addAll(tables.pieces().toRepair(leaving, after, PAGE));
-            after = due.isEmpty() ? Pieces.StripeId.LOWEST : due.getLast();
+            List<UUID> toEvacuate = tables.stores().all().stream()
+                    .filter(store -> delays.needsEvacuation(store, now)).map(Store::id).toList();
+            due.addAll(tables.pieces().toRepair(space, toEvacuate, after, PAGE));
+            after = Optional.ofNullable(due.peekLast());
             return due.isEmpty() ? IDLE : Duration.ZERO;
         }
         Pieces.StripeId next = due.remove();
@@ -84,7 +76,8 @@ public final class PieceRepairJob implements Job {
                 .map(piece -> piece.place().orElseThrow().store()).toList();
         int spare = StoreChoice.rank(set.id(), usable, used, stripe.pieces().get(0).size()).size();
         Map<Integer, byte[]> rebuilt = new LinkedHashMap<>();
-        stripe.pieces().stream().filter(piece -> needsRepair(piece, now))
+        boolean canRebuild = stripe.pieces().stream().filter(Piece::isAvailable).count() >= set.layout().data();
+        stripe.pieces().stream().filter(piece -> needsRepair(piece, now) && (canRebuild || piece.isAvailable()))
                 .sorted(Comparator.comparing(Piece::isAvailable)).limit(spare)
                 .forEach(piece -> rebuilt.put(piece.number(), reader.read(stripe, piece.number())));
         if (rebuilt.isEmpty()) {
@@ -96,6 +89,6 @@ public final class PieceRepairJob implements Job {
     }
 
     private boolean needsRepair(Piece piece, Instant now) {
-        return piece.isDamaged() || delays.isLeaving(piece.place().orElseThrow().store(), now);
+        return piece.isDamaged() || delays.needsEvacuation(piece.place().orElseThrow().store(), now);
     }
 }
