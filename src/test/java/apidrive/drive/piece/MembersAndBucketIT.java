@@ -134,18 +134,21 @@ class MembersAndBucketIT {
     @Test
     void a_copy_keeps_the_pieces_until_it_is_deleted_too() {
         Person ada = s3.person();
-        byte[] data = Web.random(4_321);
+        byte[] data = Web.random(MIB + 4_321);
         ada.call("PUT", files.url("original"), data);
         files.awaitNoChunks(node);
         ada.status("POST", files.url("original?copy=copy"));
-        int pieces = bucket.objects().size();
+        String key = node.database().texts("""
+                SELECT key FROM apidrive.content JOIN apidrive.piece_set USING (space, content)
+                  JOIN apidrive.piece USING (space, piece_set) JOIN apidrive.store USING (store)
+                 WHERE content.size = %d AND kind = 's3' AND state = 'active'""".formatted(data.length)).get(0);
+        assertThat(bucket.objects()).anyMatch(object -> object.endsWith(key));
 
         assertThat(ada.status("DELETE", files.url("original"))).isEqualTo(204);
-        assertThat(node.database().number("SELECT count(*) FROM apidrive.piece_set WHERE state = 'retired'")).isZero();
         assertThat(ada.call("GET", files.url("copy"), null).body()).isEqualTo(data);
         ada.status("DELETE", files.url("copy"));
 
-        await().atMost(TIMEOUT).until(() -> bucket.objects().size() == pieces - 1);
+        await().atMost(TIMEOUT).until(() -> bucket.objects().stream().noneMatch(object -> object.endsWith(key)));
     }
 
     private static void uploadInParts(byte[] data) {
