@@ -145,7 +145,7 @@ public final class Catalog {
             }
             EntryDetails entry = entries.get(entries.size() - 1);
             if (!entry.path().isFolder()) {
-                entry.versions().add(FileRows.version(row, 8, entry.path().name()).version());
+                entry.versions().add(FileRows.version(row, 8, entry.path().name()));
             }
         }, isOwner, isOwner, base.space(), key, MAX_ROWS + 1);
         return entries;

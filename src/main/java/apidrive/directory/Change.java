@@ -29,7 +29,7 @@ final class Change {
      * @param folder  number of the folder that contains it
      * @param current the current version of a file; empty for a folder
      */
-    record Target(int space, FilePath path, long folder, long entry, Optional<FileRows.Stored> current, Rights rights,
+    record Target(int space, FilePath path, long folder, long entry, Optional<FileVersion> current, Rights rights,
             Rights inherited) {
         /** Throws FORBIDDEN unless the caller has these rights. */
         void require(Right... needed) {
@@ -172,7 +172,7 @@ final class Change {
             Rights rights = folder.inherited().has(Right.CHANGE) ? folder.inherited()
                     : PathLookup.find(connection, folder.path().child(key), caller).rights();
             if (rights.has(Right.SEE)) {
-                condition.require(current(folder.space(), existing.get(), key).map(FileRows.Stored::version));
+                condition.require(current(folder.space(), existing.get(), key));
                 rights.require(folder.path(), Right.CHANGE);
                 requireUnlocked(folder.space(), folder.path().child(key));
                 return new WrittenVersion(replace(folder, existing.get(), draft), false);
@@ -184,7 +184,7 @@ final class Change {
         FileVersion version = draft.version(1, now);
         Optional<Long> created = EntryRows.insertFile(connection, folder.space(), folder.last(),
                 existing.isPresent() ? freeName(folder, key) : key, caller.uploader(folder.path()),
-                new FileRows.Stored(version, draft.content()), caller.account());
+                version, caller.account());
         return created.isPresent() ? new WrittenVersion(version, true)
                 : write(folder, key, draft, condition);  // another transaction created it meanwhile
     }
@@ -219,9 +219,7 @@ final class Change {
 
     private FileVersion replace(Found folder, EntryRows.Locked file, VersionDraft draft) throws SQLException {
         FileVersion version = draft.version(file.version().orElseThrow() + 1, now);
-        FileRows.insertVersion(connection, folder.space(), file.entry(),
-                new FileRows.Stored(version, draft.content()),
-                caller.account());
+        FileRows.insertVersion(connection, folder.space(), file.entry(), version, caller.account());
         EntryRows.setVersion(connection, folder.space(), file.entry(), version);
         if (Bucket.versioning(connection, folder) == Bucket.Versioning.NEVER) {
             addedBytes -= FileRows.deleteOld(connection, folder.space(), file.entry(), releaseAt);
@@ -229,7 +227,7 @@ final class Change {
         return version;
     }
 
-    private Optional<FileRows.Stored> current(int space, EntryRows.Locked entry, String name) throws SQLException {
+    private Optional<FileVersion> current(int space, EntryRows.Locked entry, String name) throws SQLException {
         return entry.version().isEmpty() ? Optional.empty()
                 : FileRows.find(connection, space, entry.entry(), entry.version().get(), name);
     }

@@ -79,7 +79,7 @@ public final class Directory {
             EncryptionRule.check(connection, path, caller);
             Found found = PathLookup.find(connection, path, caller);
             if (found.isVisible()) {
-                condition.require(Optional.of(FileLookup.current(connection, found).version()));
+                condition.require(Optional.of(FileLookup.current(connection, found)));
                 found.require(Right.CHANGE);
             } else {
                 found.require(Right.ADD);
@@ -136,7 +136,7 @@ public final class Directory {
     public void delete(FilePath path, Caller caller, Precondition condition, boolean isRecursive) {
         change(path, path.isFolder(), caller, change -> {
             Change.Target target = change.target(path);
-            condition.require(target.current().map(FileRows.Stored::version));
+            condition.require(target.current());
             target.require(Right.DELETE);
             if (!path.isFolder()) {
                 change.delete(target.space(), target.entry());
@@ -172,7 +172,7 @@ public final class Directory {
             throws SQLException {
         Change.Target source = change.target(from);
         Found folder = change.destinationFolder(newPath);
-        condition.require(source.current().map(FileRows.Stored::version));
+        condition.require(source.current());
         source.require(Right.CHANGE);
         if (source.folder() != folder.last()) {
             source.require(Right.READ, Right.DELETE);
@@ -228,8 +228,8 @@ public final class Directory {
             folder.require(Right.ADD);
             FolderRows.copy(change, source, folder, newPath, change.caller());
         } else {
-            condition.require(Optional.of(FileLookup.current(change.connection(), source).version()));
-            FileRows.Stored copied = FileLookup.version(change.connection(), source, version);
+            condition.require(Optional.of(FileLookup.current(change.connection(), source)));
+            FileVersion copied = FileLookup.version(change.connection(), source, version);
             change.write(folder, newPath.key(), VersionDraft.of(copied), existing -> {
                 if (existing.isPresent()) {
                     requireOverwrite(newPath, isOverwrite);

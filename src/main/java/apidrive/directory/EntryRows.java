@@ -72,10 +72,9 @@ final class EntryRows {
 
     /** Returns the number of the new file; empty if the key exists already. */
     static Optional<Long> insertFile(Connection connection, int space, long parent, String key, String owner,
-            FileRows.Stored first, Optional<UUID> author) throws SQLException {
-        FileVersion version = first.version();
+            FileVersion version, Optional<UUID> author) throws SQLException {
         return Sql.first(connection, INSERT_FILE, row -> row.getLong(1), space, parent, key, version.number(),
-                version.modifiedAt(), version.modifiedAt(), owner, version.number(), first.content(),
+                version.modifiedAt(), version.modifiedAt(), owner, version.number(), version.content(),
                 version.object().label().mediaType(), FileRows.json(version.object().label().headers()),
                 FileRows.json(version.metadata()), version.modifiedAt(), author.orElse(null));
     }

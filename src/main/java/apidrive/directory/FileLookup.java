@@ -30,7 +30,7 @@ final class FileLookup {
     }
 
     /** Returns the current version of a file. Throws FILE_NOT_FOUND if the file has just been deleted. */
-    static FileRows.Stored current(Connection connection, Found file) throws SQLException {
+    static FileVersion current(Connection connection, Found file) throws SQLException {
         return Sql.first(connection, CURRENT, row -> FileRows.version(row, 1, file.path().name()), file.space(),
                 file.last()).orElseThrow(() -> PathLookup.notFound(file.path()));
     }
@@ -39,7 +39,7 @@ final class FileLookup {
      * Returns a version of a file; the current one if {@code number} is empty. Throws FILE_NOT_FOUND if the file does
      * not have this version.
      */
-    static FileRows.Stored version(Connection connection, Found file, Optional<Integer> number) throws SQLException {
+    static FileVersion version(Connection connection, Found file, Optional<Integer> number) throws SQLException {
         if (number.isEmpty()) {
             return current(connection, file);
         }

@@ -88,22 +88,17 @@ final class FileRows {
 
     private static final Duration RETRY = Duration.ofSeconds(1);
 
-    /** A version, and the pin of its content. */
-    record Stored(FileVersion version, UUID content) {
-    }
-
     private FileRows() {
     }
 
     /** Reads {@link #COLUMNS}, starting at column {@code first}. {@code name} is the name of the file. */
-    static Stored version(ResultSet row, int first, String name) throws SQLException {
+    static FileVersion version(ResultSet row, int first, String name) throws SQLException {
         StoredObject object = new StoredObject(Digest.ofBytes(row.getBytes(first + 1)), row.getLong(first + 2),
                 ObjectDigests.of(row.getBytes(first + 3), row.getBytes(first + 4), row.getBytes(first + 5)),
                 new Label(row.getString(first + 6), Optional.of(name), metadata(row.getString(first + 13))));
         Optional<PrivateContent> encrypted = privateContent(row, first);
-        UUID content = row.getObject(first + 9, UUID.class);
-        return new Stored(new FileVersion(row.getInt(first), content, object, encrypted,
-                metadata(row.getString(first + 7)), Instants.instant(row, first + 8)), content);
+        return new FileVersion(row.getInt(first), row.getObject(first + 9, UUID.class), object, encrypted,
+                metadata(row.getString(first + 7)), Instants.instant(row, first + 8));
     }
 
     private static Optional<PrivateContent> privateContent(ResultSet row, int first) throws SQLException {
@@ -119,7 +114,7 @@ final class FileRows {
         return Optional.of(new PrivateContent(encoding, md5, multipartTag));
     }
 
-    static Optional<Stored> find(Connection connection, int space, long entry, int version,
+    static Optional<FileVersion> find(Connection connection, int space, long entry, int version,
             String name) throws SQLException {
         return Sql.first(connection, VERSION, row -> version(row, 1, name), space, entry, version);
     }
@@ -146,10 +141,9 @@ final class FileRows {
         return BUSY.because("the node chose an id that is in use; try again", RETRY);
     }
 
-    static void insertVersion(Connection connection, int space, long entry, Stored stored, Optional<UUID> author)
-            throws SQLException {
-        FileVersion version = stored.version();
-        Sql.run(connection, INSERT_VERSION, space, entry, version.number(), stored.content(),
+    static void insertVersion(Connection connection, int space, long entry, FileVersion version,
+            Optional<UUID> author) throws SQLException {
+        Sql.run(connection, INSERT_VERSION, space, entry, version.number(), version.content(),
                 version.object().label().mediaType(), json(version.object().label().headers()),
                 json(version.metadata()), version.modifiedAt(), author.orElse(null));
     }

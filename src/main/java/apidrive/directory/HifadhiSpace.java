@@ -139,7 +139,7 @@ public final class HifadhiSpace {
                     .version(1, change.now());
             boolean isNew = true;
             while (EntryRows.insertFile(change.connection(), folder.space(), folder.last(), path.key(), null,
-                    new FileRows.Stored(version, draft.content()), Optional.empty()).isEmpty()) {
+                    version, Optional.empty()).isEmpty()) {
                 deleteExisting(change, folder, target);
                 isNew = false;
             }

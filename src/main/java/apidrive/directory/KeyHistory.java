@@ -60,7 +60,7 @@ record KeyHistory(Connection connection, Bucket bucket, String key, long entry) 
             "DELETE FROM apidrive.deleted_key WHERE space = ? AND bucket = ? AND key = ? AND number = ?";
 
     /** A version and its rows. {@code deletedKey} is the number of its row in {@code deleted_key}, or 0. */
-    record Item(KeyVersion version, int deletedKey, long entry, Optional<FileRows.Stored> stored) {
+    record Item(KeyVersion version, int deletedKey, long entry, Optional<FileVersion> stored) {
 
         boolean isInTrash() {
             return deletedKey != 0 && stored.isPresent();
@@ -99,7 +99,7 @@ record KeyHistory(Connection connection, Bucket bucket, String key, long entry) 
         if (item.version().isDeleteMarker()) {
             Sql.run(connection, DELETE_MARKER, bucket.space(), bucket.entry(), key, item.deletedKey());
         } else if (item.stored().isPresent()) {
-            change.deleteVersion(bucket.space(), item.entry(), item.stored().get().version().number());
+            change.deleteVersion(bucket.space(), item.entry(), item.stored().get().number());
         } else {
             EntryRows.setExplicit(connection, bucket.space(), item.entry(), false);
         }
@@ -119,14 +119,14 @@ record KeyHistory(Connection connection, Bucket bucket, String key, long entry) 
     }
 
     private Item item(ResultSet row) throws SQLException {
-        Optional<FileRows.Stored> stored = row.getObject(3) == null ? Optional.empty()
+        Optional<FileVersion> stored = row.getObject(3) == null ? Optional.empty()
                 : Optional.of(FileRows.version(row, 9, key.substring(key.lastIndexOf('/') + 1)));
         KeyAttributes attributes = stored.isEmpty() ? KeyAttributes.NONE
                 : new KeyAttributes(FileRows.metadata(row.getString(7)), FileRows.metadata(row.getString(8)));
         boolean isMarker = row.getLong(2) == NO_ENTRY;
         boolean isLatest = row.getBoolean(5) && (isMarker || row.getInt(1) == 0);  // never a file in the trash
         KeyVersion version = new KeyVersion(bucket, KeyVersion.id(row.getObject(4, UUID.class)), isLatest, isMarker,
-                Instants.instant(row, 6), stored.map(FileRows.Stored::version), attributes);
+                Instants.instant(row, 6), stored, attributes);
         return new Item(version, row.getInt(1), row.getLong(2), stored);
     }
 }

@@ -61,7 +61,7 @@ public final class Keys {
             Found found = PathLookup.find(connection, key.path(), caller);
             Bucket bucket = Bucket.require(connection, found, found.exists() ? Right.CHANGE : Right.ADD);
             Optional<FileVersion> current =
-                    found.exists() ? Optional.of(FileLookup.current(connection, found).version()) : Optional.empty();
+                    found.exists() ? Optional.of(FileLookup.current(connection, found)) : Optional.empty();
             condition.require(current);
             LockRows.requireWritable(connection, found.space(), found.exists() ? found.path() : found.path().parent(),
                     caller);
@@ -104,7 +104,7 @@ public final class Keys {
         directory.change(key.path(), false, caller, change -> {
             KeyHistory history = KeyHistory.of(change.connection(), key, caller, Right.CHANGE);
             Optional<KeyHistory.Item> found = history.find(Optional.of(versionId));
-            int number = requireFile(key, found).version().number();
+            int number = requireFile(key, found).number();
             int space = history.bucket().space();
             Sql.run(change.connection(), SET_TAGS, FileRows.json(tags), space, found.orElseThrow().entry(), number);
             change.log(space, "annotate", key.path().toString());
@@ -150,7 +150,7 @@ public final class Keys {
         return change.folder(found.path());
     }
 
-    private static FileRows.Stored requireFile(ObjectKey key, Optional<KeyHistory.Item> item) {
+    private static FileVersion requireFile(ObjectKey key, Optional<KeyHistory.Item> item) {
         return item.flatMap(KeyHistory.Item::stored).orElseThrow(() -> PathLookup.notFound(key.path()));
     }
 }

@@ -60,13 +60,13 @@ public final class Listing {
     /** Returns a version of a file that the caller may read; the current one if {@code version} is empty. */
     public FileVersion open(FilePath file, Caller caller, Optional<Integer> version) {
         return database.inSnapshot(connection ->
-                FileLookup.version(connection, FileLookup.requireRead(connection, file, caller), version).version());
+                FileLookup.version(connection, FileLookup.requireRead(connection, file, caller), version));
     }
 
     /** Returns the current version of a file that the caller may see. Use {@link #open} to read its bytes. */
     public FileVersion describe(FilePath file, Caller caller) {
         return database.inSnapshot(connection ->
-                FileLookup.current(connection, PathLookup.require(connection, file, caller)).version());
+                FileLookup.current(connection, PathLookup.require(connection, file, caller)));
     }
 
     /** Checks that a file or folder exists, and that the caller has these rights to it. */
@@ -97,7 +97,7 @@ public final class Listing {
     public List<FileVersion> versions(FilePath file, Caller caller) {
         return database.inSnapshot(connection -> {
             Found found = PathLookup.require(connection, file, caller);
-            return Sql.rows(connection, VERSIONS, row -> FileRows.version(row, 1, file.name()).version(),
+            return Sql.rows(connection, VERSIONS, row -> FileRows.version(row, 1, file.name()),
                     found.space(), found.last());
         });
     }

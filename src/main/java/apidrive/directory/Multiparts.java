@@ -74,7 +74,7 @@ public final class Multiparts {
     public List<Multipart.Part> partsOfObject(ObjectKey key, Optional<String> versionId, Caller caller) {
         return database.inSnapshot(connection -> {
             KeyHistory history = KeyHistory.of(connection, key, caller, Right.READ);
-            Optional<FileRows.Stored> file = history.find(versionId).flatMap(KeyHistory.Item::stored);
+            Optional<FileVersion> file = history.find(versionId).flatMap(KeyHistory.Item::stored);
             return file.isEmpty() ? List.of()
                     : PartRows.ofContent(connection, history.bucket().space(), file.get().content());
         });

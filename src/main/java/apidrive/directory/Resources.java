@@ -99,7 +99,7 @@ public final class Resources {
     /** Returns the current version of an existing file; empty for a folder. */
     static Optional<FileVersion> version(Connection connection, Found found) throws SQLException {
         return found.path().isFolder() ? Optional.empty()
-                : Optional.of(FileLookup.current(connection, found).version());
+                : Optional.of(FileLookup.current(connection, found));
     }
 
     private List<Resource> page(FilePath folder, Caller caller, String after) {
@@ -116,7 +116,7 @@ public final class Resources {
 
     private static Resource resource(ResultSet row, FilePath path, List<Lock> locks) throws SQLException {
         return new Resource(path, Instants.instant(row, 2),
-                path.isFolder() ? Optional.empty() : Optional.of(FileRows.version(row, 4, path.name()).version()),
+                path.isFolder() ? Optional.empty() : Optional.of(FileRows.version(row, 4, path.name())),
                 FileRows.metadata(row.getString(3)), LockRows.covering(locks, path));
     }
 }

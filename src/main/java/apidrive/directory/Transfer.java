@@ -114,7 +114,7 @@ public record Transfer(Directory directory, Caller caller, FilePath from, FilePa
     /** The file keeps its media type if the source has none, as is usual for a temporary file. */
     private void moveOntoFile(Change change) throws SQLException {
         Found file = PathLookup.require(change.connection(), to, caller);
-        FileVersion old = FileLookup.current(change.connection(), file).version();
+        FileVersion old = FileLookup.current(change.connection(), file);
         copyProperties(change);
         Directory.move(change, from, to, condition, true);
         Sql.run(change.connection(), RESTORE_TYPE, old.object().label().mediaType(), file.space(), file.last(),

@@ -74,7 +74,7 @@ public final class Trash {
     /** Moves a file or folder to the trash as a part of a change. */
     static void add(Change change, FilePath path, Precondition condition) throws SQLException {
         Change.Target target = change.target(path);
-        condition.require(target.current().map(FileRows.Stored::version));
+        condition.require(target.current());
         target.require(Right.DELETE);
         if (path.isFolder()) {
             FolderRows.requireRights(change.connection(), target, change.caller());

@@ -16,9 +16,8 @@ import apidrive.manifest.StoredObject;
  */
 public record VersionDraft(UUID content, StoredObject object, Optional<PrivateContent> encrypted,
         Map<String, String> metadata) {
-    static VersionDraft of(FileRows.Stored stored) {
-        FileVersion version = stored.version();
-        return new VersionDraft(stored.content(), version.object(), version.encrypted(), version.metadata());
+    static VersionDraft of(FileVersion version) {
+        return new VersionDraft(version.content(), version.object(), version.encrypted(), version.metadata());
     }
 
     FileVersion version(int number, Instant now) {
