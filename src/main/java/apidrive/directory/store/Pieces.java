@@ -55,6 +55,8 @@ public final class Pieces {
             UPDATE apidrive.piece SET verified_at = 'epoch'
              WHERE (store, key) IN (SELECT store, key FROM apidrive.piece
                                      WHERE store = ? AND verified_at > 'epoch' AND verified_at <= ? LIMIT ?)""";
+    private static final String EXPIRE_ONE =
+            "UPDATE apidrive.piece SET verified_at = 'epoch' WHERE store = ? AND key = ? AND verified_at > 'epoch'";
     private static final int EXPIRE_BATCH = 10_000;  // rows per transaction
 
     /** Identifies a stripe. */
@@ -131,6 +133,11 @@ public final class Pieces {
     /** Returns the piece of a store that was verified longest ago; empty if that was not before this time. */
     public Optional<Piece> nextToVerify(UUID store, Instant before) {
         return database.autocommit(connection -> Sql.first(connection, UNVERIFIED, Pieces::piece, store, before));
+    }
+
+    /** Makes one piece due for verification. */
+    public void verifySoon(Piece.Place place) {
+        database.autocommit(connection -> Sql.run(connection, EXPIRE_ONE, place.store().id(), place.key()));
     }
 
     /** Makes all pieces of a store due for verification. */

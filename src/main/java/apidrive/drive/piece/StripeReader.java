@@ -55,15 +55,17 @@ public final class StripeReader {
     }
 
     /**
-     * Returns the bytes that the store of a piece has. If they are missing or wrong, marks the piece for repair and
-     * returns empty. Throws STORE_UNAVAILABLE.
+     * Returns the bytes that the store of a piece has. If they are missing or wrong, marks the piece as damaged and
+     * returns empty; if they are right, removes that mark. Throws STORE_UNAVAILABLE.
      */
     Optional<byte[]> fetch(Piece piece) {
         Piece.Place place = piece.place().orElseThrow();
         Optional<byte[]> bytes = stores.open(place.store().address()).get(place.key()).filter(piece::matches);
         if (bytes.isEmpty() && !piece.isDamaged()) {
             LOG.warn("a piece is missing or damaged store={}", place.store().id());
-            pieces.recordCheck(place, false, clock.instant());
+        }
+        if (bytes.isEmpty() != piece.isDamaged()) {
+            pieces.recordCheck(place, bytes.isPresent(), clock.instant());
         }
         return bytes;
     }
@@ -73,6 +75,9 @@ public final class StripeReader {
             return piece.place().flatMap(place -> fetch(piece));
         } catch (ProblemException e) {
             LOG.debug("a store did not return a piece: {}", e.problem().title());
+            if (piece.isAvailable()) {  // its health checks pass, so the scrub must find out what is wrong
+                pieces.verifySoon(piece.place().orElseThrow());
+            }
             return Optional.empty();
         }
     }

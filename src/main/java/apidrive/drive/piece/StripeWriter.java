@@ -31,6 +31,8 @@ import apidrive.store.StoreConnector;
 public final class StripeWriter {
     /** A written piece is deleted again unless the directory records it within this time. */
     private static final Duration RECORD_WITHIN = Duration.ofHours(1);
+    /** Each round may wait for a store that hangs, so this limits the time of a write. */
+    private static final int MAX_ROUNDS = 3;
 
     /** The pieces that were written, and why a store failed, if one did. */
     record Result(List<Piece> written, Optional<String> failure) {
@@ -47,7 +49,7 @@ public final class StripeWriter {
     }
 
     /**
-     * Writes as many of the pieces as the stores accept. If a store fails, its piece goes to the next.
+     * Writes as many of the pieces as the stores accept. If a store fails, its piece goes to the next one.
      *
      * @param pieces the bytes by the number of their piece
      * @param used   the stores that have the other pieces of the stripe
@@ -58,12 +60,12 @@ public final class StripeWriter {
         List<Piece> written = new ArrayList<>();
         Map<Integer, byte[]> missing = new LinkedHashMap<>(pieces);
         Optional<String> failure = Optional.empty();
-        while (true) {
+        for (int round = 0; round < MAX_ROUNDS; round++) {
             List<Store> taken = Stream.concat(used.stream(), places(written).stream().map(Piece.Place::store))
                     .toList();
             Map<Integer, Piece.Place> places = assign(missing, StoreChoice.rank(set, untried, taken, size));
             if (places.isEmpty()) {
-                return new Result(written, failure);
+                break;
             }
             deletions.schedule(places.values(), now.plus(RECORD_WITHIN));
             Map<Integer, CompletableFuture<Piece>> puts = new LinkedHashMap<>();
@@ -82,6 +84,7 @@ public final class StripeWriter {
                 }
             }
         }
+        return new Result(written, failure);
     }
 
     /** Deletes written pieces that will not be recorded. */

@@ -203,6 +203,22 @@ class PieceJobsIT {
     }
 
     @Test
+    void a_failed_read_shows_in_the_report_without_waiting_for_the_scrub() {
+        FileVersion file = moved(2, TWO_COPIES, SMALL);
+        space.stores.forEach(store -> store.hasBadSectors = true);
+
+        assertFails(STORE_UNAVAILABLE, () -> space.read(file));
+        space.pass(MINUTE);
+        assertThat(space.report().unreadable()).isOne();
+
+        space.stores.forEach(store -> store.hasBadSectors = false);
+        assertThat(space.read(file)).isEqualTo(SMALL);
+        space.pass(MINUTE);
+        space.pass(MINUTE);
+        assertThat(space.report().unreadable() + space.report().degraded()).isZero();
+    }
+
+    @Test
     void a_store_that_invents_keys_cannot_fill_the_directory() {
         space = new SpaceWithStores(1);
         space.stores.get(0).inventsKeys = true;
