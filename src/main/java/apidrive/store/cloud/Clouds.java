@@ -43,12 +43,12 @@ public final class Clouds implements StoreConnector, AutoCloseable {
 
     /** Writes, reads and deletes a test piece in a new store. Throws STORE_CHECK_FAILED and BUSY. */
     public void checkNew(StoreAddress address, Map<String, String> credentials) {
-        check(checks, open(address, new UnsavedSecrets(credentials)), StoreCheck::checkNew);
+        check(checks, open(address, new UnsavedSecrets(credentials)), CredentialCheck::checkNew);
     }
 
     /** Writes, reads and deletes a test piece in the new store of a grant. Throws STORE_CHECK_FAILED and BUSY. */
     public void checkNew(Grant grant) {
-        check(signIns, open(grant.address(), grant.tokens()), StoreCheck::checkNew);
+        check(signIns, open(grant.address(), grant.tokens()), CredentialCheck::checkNew);
     }
 
     /**
@@ -91,10 +91,10 @@ public final class Clouds implements StoreConnector, AutoCloseable {
         http.close();
     }
 
-    private static void check(Bulkhead limit, ByteStore store, Consumer<StoreCheck> steps) {
+    private static void check(Bulkhead limit, ByteStore store, Consumer<CredentialCheck> steps) {
         Bulkhead.Permit permit = limit.acquire();
         try (permit) {
-            steps.accept(new StoreCheck(store));
+            steps.accept(new CredentialCheck(store));
         }
     }
 

@@ -211,8 +211,8 @@ class CloudStoresIT {
         UUID present = UUID.randomUUID();
         store.put(present, new byte[1]);
 
-        new StoreCheck(store).checkAgain(List.of(UUID.randomUUID(), present));
-        assertThatThrownBy(() -> new StoreCheck(store).checkAgain(List.of(UUID.randomUUID())))
+        new CredentialCheck(store).checkAgain(List.of(UUID.randomUUID(), present));
+        assertThatThrownBy(() -> new CredentialCheck(store).checkAgain(List.of(UUID.randomUUID())))
                 .hasMessageContaining("another account");
     }
 

@@ -13,7 +13,7 @@ import apidrive.problem.ProblemException;
 import apidrive.store.ByteStore;
 
 /** Tries a store before it gets any data. Methods throw STORE_CHECK_FAILED with the step that failed, and why. */
-record StoreCheck(ByteStore store) {
+record CredentialCheck(ByteStore store) {
     private static final int TEST_BYTES = 1_024;
 
     /** Writes, reads and deletes a test piece. */
