@@ -41,7 +41,7 @@ function storeRow(store, stores, owner) {
   const isOwn = owner.scope.IsShared || !store.IsShared;
   const isUnused = store.Pieces === 0 && owner.policy && usableStores([store], owner.policy.Location) === 0;
   const facts = [isOwn ? kind : `${kind}, shared with all accounts`,
-    isUnused ? 'not chosen for your files' : `${bytes(store.Bytes)} stored`,
+    isUnused ? 'unused' : `${bytes(store.Bytes)} stored`,
     store.Capacity !== null && `${bytes(Math.max(0, store.Capacity - store.Used))} free of ${bytes(store.Capacity)}`];
   const failure = store.FailingSince
     && sentence(`Since ${date(store.FailingSince)}: ${store.Error ?? 'an administrator can see why'}`);

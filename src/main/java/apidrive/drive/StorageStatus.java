@@ -51,7 +51,7 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
                 + place(layout.location()) + ". " + safety();
     }
 
-    /** Says why files that are waiting cannot begin to move; empty if enough stores work and have room. */
+    /** Says why files that are waiting cannot begin to move; empty if enough stores can take pieces. */
     public Optional<String> shortage() {
         Layout layout = policy.layout();
         List<Store> usable = report.stores().stream().map(StorageReport.Share::store)
@@ -60,7 +60,7 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
                 && store.usage().used() < store.usage().capacity().orElse(Long.MAX_VALUE)).count();
         int required = layout.requiredPieces(usable.size());
         return report.waitingBytes() == 0 || ready >= required ? Optional.empty() : Optional.of("too few " + noun()
-                + "s work and have room: " + ready + " of the " + required + " that the files need");
+                + "s are reachable and have free space: " + ready + " of the " + required + " that the files need");
     }
 
     private String safety() {
@@ -78,7 +78,8 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
             return "Some files have no spare copy.";
         }
         boolean isOnLoneServer = servers == 1 && policy.layout().location() == Location.SERVERS;
-        return isOnLoneServer ? "They are only as safe as its backups." : "Losing one " + noun() + " loses files.";
+        return isOnLoneServer ? "If this server fails, only a backup restores them."
+                : "Losing one " + noun() + " loses files.";
     }
 
     /** The number of stores that the least protected file may lose; in an empty space, what the policy promises. */

@@ -49,7 +49,7 @@ class StorageStatusTest {
     @Test
     void says_why_waiting_files_cannot_move() {
         assertThat(new StorageStatus(MIRRORED, report(1, 1), 3, 3, false).shortage())
-                .hasValue("too few computers work and have room: 0 of the 2 that the files need");
+                .hasValue("too few computers are reachable and have free space: 0 of the 2 that the files need");
         assertThat(new StorageStatus(MIRRORED, report(0, 0), 3, 3, false).shortage()).isEmpty();
     }
 

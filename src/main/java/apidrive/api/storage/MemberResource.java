@@ -81,7 +81,7 @@ public final class MemberResource {
         List<String> servers = config.urlsFor(requestedHost).stream().filter(url -> url.isTls() || !needsTls)
                 .map(MemberUrl::toString).toList();
         if (servers.isEmpty() || needsTls && fingerprint.isEmpty()) {
-            throw NO_MEMBER_PORT.because("this server accepts no such desktop members; its operator can set "
+            throw NO_MEMBER_PORT.because("this server has no port for this client; its operator can set "
                     + (needsTls ? "APIDRIVE_MEMBER_TLS_PORT" : "APIDRIVE_MEMBER_PORT or APIDRIVE_MEMBER_TLS_PORT"));
         }
         return servers;

@@ -87,7 +87,7 @@ public final class Members implements StoreConnector {
         }
     }
 
-    /** A removed member gets no more health checks, so it always becomes idle. */
+    /** Removed members are disconnected at their next ping. */
     private void pingUnlessRemoved(MemberConnection connection) {
         if (isRemoved(connection)) {
             connection.close("it was removed");

@@ -120,7 +120,7 @@ class StoragePageIT {
         browser.await("an error", () -> !browser.find("dialog .error").getText().isEmpty());
         browser.assertFitsAndIsAccessible("storage-add-bucket");
         browser.type("SecretKey", Keys.BACK_SPACE, bucket.s3().key().secretAccessKey(), Keys.ENTER);
-        browser.awaitText("S3 bucket · not chosen for your files");
+        browser.awaitText("S3 bucket · unused");
     }
 
     private static void choosePolicy() {

@@ -294,7 +294,7 @@ class CloudAccountsIT {
             browser.await("the Storage page", () -> browser.find("[aria-label^='Add storage']").isDisplayed());
             browser.find("[aria-label^='Add storage']").click();
             consent(browser, () -> browser.driver.findElement(By.xpath("//button[.='Dropbox']")).click());
-            browser.await("the new store", () -> text(browser).contains("Dropbox · not chosen for your files"));
+            browser.await("the new store", () -> text(browser).contains("Dropbox · unused"));
             assertThat(storeNames(name)).hasSize(1);
 
             browser.driver.manage().deleteAllCookies();

@@ -59,7 +59,8 @@ record StoreChunkRoutes(FilesProtocol.Parts parts, Transfers transfers, String s
             parts.mover().moveNow(version, layout);
         } catch (ProblemException e) {
             throw e.problem() != STORE_UNAVAILABLE ? e : STORE_UNAVAILABLE.because("too few "
-                    + location.description() + " work and have room; the chunk needs " + layout.pieces(), e);
+                    + location.description() + " are reachable and have free space; the chunk needs "
+                    + layout.pieces(), e);
         }
     }
 
