@@ -9,6 +9,8 @@ import { icon, iconTile } from '../../../page/icons.js';
 
 const ROOT = new URL('../../../', import.meta.url).href;
 const CLOUDS = drive('storage/clouds');
+const SIGN_IN_HINT = 'A cloud account that you connect for your own files can also sign you in, until you change '
+  + 'your password.';
 const text = (label, name, attributes = {}) => field(label, { name, required: true, ...VERBATIM, ...attributes });
 const secret = (label, name) => text(label, name, { type: 'password', autocomplete: 'new-password' });
 const columns = (...fields) => el('div', { class: 'columns' }, fields);
@@ -43,7 +45,8 @@ export function addStore({ scope, providers, refresh }) {
         choice('screen', 'A computer', () => dialog.show(...computer(scope, choose))),
         choice('bucket', 'An S3 bucket', () => addCloud('s3')),
         choice('globe', 'A WebDAV server', () => addCloud('webdav')),
-        providers.map((provider) => choice('cloud', provider.Name, () => connect(provider, scope)))));
+        providers.map((provider) => choice('cloud', provider.Name, () => connect(provider, scope)))),
+      ...providers.length > 0 && !scope.IsShared ? [el('p', {}, SIGN_IN_HINT)] : []);
   }
   choose();
 }

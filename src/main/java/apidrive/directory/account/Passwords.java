@@ -103,7 +103,10 @@ public final class Passwords {
         }
     }
 
-    /** Changes the password, and ends all other sessions. Throws FORBIDDEN if the old password is wrong. */
+    /**
+     * Changes the password, and ends all other sessions. Cloud accounts no longer sign in, because an intruder may
+     * have connected them. Throws FORBIDDEN if the old password is wrong.
+     */
     public void change(Identity identity, String oldPassword, String password, String client) {
         requireLength(password);
         confirm(identity, oldPassword, client);
@@ -131,6 +134,7 @@ public final class Passwords {
             UUID id = insert(connection, account, hash);
             Sql.run(connection, MOVE_SESSION, id, identity.session().orElseThrow());
             Sql.run(connection, END_PROVIDER_SESSIONS, account.id());
+            Sql.run(connection, END_PROVIDER_SIGN_IN, account.id());
             Audit.recordSuccess(connection, new Audit.Actor(account.name(), client), "change-password",
                     account.name());
             return Sql.run(connection, DELETE_OLD, account.id(), id);

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 
 import apidrive.access.Audit;
 import apidrive.access.MasterKey;
+import apidrive.directory.account.ExternalSignIn;
 import apidrive.directory.right.Caller;
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
@@ -40,6 +41,8 @@ public final class Stores implements StoreSecrets {
     private static final String DRAIN = """
             UPDATE apidrive.store SET is_draining = true
              WHERE store = ? AND space IS NOT DISTINCT FROM ?::integer AND kind <> 'server' RETURNING name""";
+    private static final String SIGN_IN_STORES = """
+            SELECT store FROM apidrive.store WHERE space = ? AND allows_sign_in AND NOT is_draining""";
     private static final String DRAIN_ALL = """
             UPDATE apidrive.store SET is_draining = true, space = NULL, name = 'store of a deleted space'
              WHERE space = (SELECT space FROM apidrive.space WHERE name = ?)""";
@@ -100,11 +103,18 @@ public final class Stores implements StoreSecrets {
         return database.autocommit(connection -> StoreRows.find(connection, id));
     }
 
-    /** Begins to remove a store: jobs move its pieces to other stores, and then delete its row. */
+    /**
+     * Begins to remove a store: jobs move its pieces to other stores, and then delete its row. Throws FORBIDDEN if the
+     * store is its owner's only way to sign in.
+     */
     public void remove(Optional<String> space, UUID id, Caller caller) {
         database.inTransaction(connection -> {
-            String name = Sql.first(connection, DRAIN, row -> row.getString(1), id,
-                    owner(connection, space, caller).orElse(null))
+            Optional<Integer> owner = owner(connection, space, caller);
+            if (owner.isPresent() && isOnlySignIn(connection, space.get(), owner.get(), id)) {
+                throw FORBIDDEN.because("this store is the only way to sign in to the account; ask an administrator "
+                        + "for a password link first");
+            }
+            String name = Sql.first(connection, DRAIN, row -> row.getString(1), id, owner.orElse(null))
                     .orElseThrow(() -> NOT_FOUND.because("there is no such store"));
             audit(connection, caller, "remove-store", space.orElse("all spaces") + " " + name);
             return null;
@@ -188,6 +198,16 @@ public final class Stores implements StoreSecrets {
             throw FORBIDDEN.because("only administrators manage shared stores");
         }
         return space.isEmpty() ? Optional.empty() : Optional.of(ownSpace(connection, space.get(), caller));
+    }
+
+    /** Counts under the lock of the account, so that concurrent calls cannot remove its last two such stores. */
+    private static boolean isOnlySignIn(Connection connection, String name, int space, UUID id) throws SQLException {
+        return signInStores(connection, space).contains(id) && !ExternalSignIn.lock(connection, name).hasPassword()
+                && signInStores(connection, space).size() == 1;
+    }
+
+    private static List<UUID> signInStores(Connection connection, int space) throws SQLException {
+        return Sql.rows(connection, SIGN_IN_STORES, row -> row.getObject(1, UUID.class), space);
     }
 
     private Map<String, String> secrets(Connection connection, String query, UUID store) throws SQLException {

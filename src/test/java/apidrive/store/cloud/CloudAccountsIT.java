@@ -194,11 +194,13 @@ class CloudAccountsIT {
     }
 
     @Test
-    void cs_3_a_password_reset_locks_out_the_provider_account_of_an_intruder() {
+    void cs_3_a_new_password_locks_out_the_provider_account_of_an_intruder() {
         connect(person, DROPBOX, "");
         Person first = session(begin(visitor, DROPBOX, "").complete());
         person.ok("PUT", "/api/drive/account/password", "OldPassword", Person.PASSWORD, "Password", "a new password");
         assertThat(first.status("GET", "/api/drive/account")).isEqualTo(401);
+        assertThat(signIn(visitor, DROPBOX)).isEmpty();
+        connect(person, DROPBOX, "");
         Person second = session(begin(visitor, DROPBOX, "").complete());
 
         String link = Person.token(administrator.ok("POST", "/api/admin/accounts/" + name + "/password-link"));
@@ -224,6 +226,19 @@ class CloudAccountsIT {
         HttpResponse<byte[]> duplicate = begin(visitor.at(withRegistration), BOX, "").complete();
         assertThat(duplicate.statusCode()).isEqualTo(400);
         assertThat(Web.text(duplicate)).contains("sign in first");
+    }
+
+    @Test
+    void a_user_without_a_password_cannot_remove_the_last_way_to_sign_in() {
+        Person browser = session(begin(visitor.at(withRegistration), BOX, "").complete());
+        person = browser.with("X-CSRF-Token", browser.ok("GET", "/api/drive/session").text("Csrf").orElseThrow());
+        name = signIn(visitor, BOX).orElseThrow();
+        String box = statusPath() + "/stores/" + store().text("Id").orElseThrow();
+
+        assertThat(Web.text(person.json("DELETE", box))).contains("only way to sign in");
+
+        connect(person, DROPBOX, "");
+        person.ok("DELETE", box);
     }
 
     @Test
@@ -293,6 +308,7 @@ class CloudAccountsIT {
             browser.find("[href='#storage']").click();
             browser.await("the Storage page", () -> browser.find("[aria-label^='Add storage']").isDisplayed());
             browser.find("[aria-label^='Add storage']").click();
+            browser.await("the hint", () -> text(browser).contains("can also sign you in"));
             consent(browser, () -> browser.driver.findElement(By.xpath("//button[.='Dropbox']")).click());
             browser.await("the new store", () -> text(browser).contains("Dropbox · unused"));
             assertThat(storeNames(name)).hasSize(1);
