@@ -59,8 +59,19 @@ public final class Spaces {
              WHERE name = ?""";
     private static final String SETTINGS =
             "SELECT max_versions, copies, compresses FROM apidrive.space WHERE name = ?";
+    private static final String FEWEST_COPIES = """
+            SELECT min(COALESCE(setting, ?)) FROM apidrive.space, unnest(earlier_copies || copies) AS setting
+             WHERE name = ? GROUP BY space""";
+    /** Remembers the old number of copies while any content or part of the space has chunks. */
     private static final String CONFIGURE = """
-            UPDATE apidrive.space SET max_versions = ?, copies = ?, compresses = ?
+            UPDATE apidrive.space SET max_versions = ?, copies = ?, compresses = ?, earlier_copies = CASE WHEN EXISTS (
+                       SELECT FROM (SELECT space, content AS pin FROM apidrive.content
+                                     UNION ALL SELECT space, pin FROM apidrive.part) AS object
+                        WHERE object.space = space.space AND NOT EXISTS (
+                              SELECT FROM apidrive.piece_set AS moved
+                               WHERE (moved.space, moved.pin) = (object.space, object.pin)
+                                 AND state = 'active' AND release_at IS NULL))
+                   THEN array_remove(earlier_copies, copies) || copies ELSE '{}' END
              WHERE name = ? AND account IS NOT NULL AND (? OR 'account ' || account = ANY (?))""";
     private static final String OF_ACCOUNT = """
             SELECT name FROM apidrive.space
@@ -137,6 +148,13 @@ public final class Spaces {
         return database.autocommit(connection ->
                 Sql.first(connection, SETTINGS, row -> new SpaceSettings(row.getInt(1),
                 Optional.ofNullable(row.getObject(2, Integer.class)), row.getBoolean(3)), name))
+                .orElseThrow(() -> unknown(name));
+    }
+
+    /** Returns the lowest setting for copies under which files in chunks may have been stored. Throws NOT_FOUND. */
+    public int fewestCopies(String name, int defaultCopies) {
+        return database.autocommit(connection ->
+                Sql.first(connection, FEWEST_COPIES, row -> row.getInt(1), defaultCopies, name))
                 .orElseThrow(() -> unknown(name));
     }
 

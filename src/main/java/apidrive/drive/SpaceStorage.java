@@ -64,8 +64,9 @@ public final class SpaceStorage {
 
     /** Calls run one at a time, because each scans the whole space. */
     public synchronized StorageStatus status(String space, Caller caller) {
-        return new StorageStatus(policy(space, caller), StorageReport.of(database, space, caller), chunkCopies(space),
-                network.servers().getAsInt(), network.areChunksLacking().getAsBoolean());
+        return new StorageStatus(policy(space, caller), StorageReport.of(database, space, caller),
+                spaces.fewestCopies(space, network.defaultCopies()), network.servers().getAsInt(),
+                network.areChunksLacking().getAsBoolean());
     }
 
     private int chunkCopies(String space) {

@@ -13,7 +13,7 @@ import apidrive.directory.store.Store;
 /**
  * Where the files of a space are and whether they are safe, in words for its owner.
  *
- * @param chunkCopies      the copies that the space wants of each chunk
+ * @param chunkCopies      the lowest setting for copies under which the chunks of the space may have been stored
  * @param servers          the number of servers in the network, including those that are down
  * @param areChunksLacking whether any chunk of the network has too few copies; chunks do not know their space
  */
@@ -47,8 +47,7 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
         int pieces = layout.requiredPieces(servers);
         String form = layout.data() > 1 ? layout.data() + " + " + layout.parity() + " pieces"
                 : pieces + (pieces == 1 ? " copy" : " copies");
-        return (report.waitingBytes() > 0 ? "Files are moving to " : "Files are stored as ") + form + " "
-                + place(layout.location()) + ". " + safety();
+        return subject() + " " + form + " " + place(layout.location()) + ". " + safety();
     }
 
     /** Says why files that are waiting cannot begin to move; empty if enough stores can take pieces. */
@@ -63,12 +62,24 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
                 + "s are reachable and have free space: " + ready + " of the " + required + " that the files need");
     }
 
+    private String subject() {
+        if (report.waitingBytes() > 0) {
+            return "Files are moving to";
+        }
+        return haveOldFilesFewerCopies() ? "New files are stored as" : "Files are stored as";
+    }
+
+    private boolean haveOldFilesFewerCopies() {
+        return report.waitingBytes() == 0 && report.chunkBytes() > 0
+                && spare(Layout.copies(Location.SERVERS, chunkCopies)) < spare(policy.layout());
+    }
+
     private String safety() {
         return switch (state()) {
             case UNREADABLE -> "Some cannot be read until the storage that failed works again.";
             case DEGRADED -> "Some lack a copy or piece until the storage that failed is back or replaced.";
             case UNPROTECTED -> unprotected();
-            case SAFE -> "They survive the loss of any "
+            case SAFE -> (haveOldFilesFewerCopies() ? "All files" : "They") + " survive the loss of any "
                     + (survivedLosses() == 1 ? "one " + noun() : survivedLosses() + " " + noun() + "s") + ".";
         };
     }

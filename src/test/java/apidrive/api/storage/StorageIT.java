@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -16,6 +17,9 @@ import apidrive.api.account.Person;
 import apidrive.api.object.Web;
 import apidrive.client.Cli;
 import apidrive.client.http.ServerResponse;
+import apidrive.directory.right.Caller;
+import apidrive.drive.SpaceStorage;
+import apidrive.sql.Database;
 import apidrive.store.cloud.TestBucket;
 import apidrive.wire.Document;
 import org.awaitility.Awaitility;
@@ -71,6 +75,28 @@ class StorageIT {
         ben.ok("PUT", "/api/drive/account/spaces/ben", "Copies", 2);
 
         assertThat(policy(status(ben, "ben")).number("ParityPieces")).hasValue(1);
+    }
+
+    @Test
+    void the_status_counts_with_the_copies_that_older_files_have() {
+        Person finn = admin.invite("finn");
+        SpaceStorage onFiveServers = new SpaceStorage(new Database(node.database().runner()),
+                new SpaceStorage.Network(3, () -> 5, () -> false));
+        Caller caller = new Caller("test", "", true, Optional.empty(), Optional.empty(), List.of());
+        String settings = "/api/drive/account/spaces/finn";
+        finn.ok("PUT", settings, "Copies", 1);  // the space is empty, so this leaves no trace
+        finn.ok("PUT", settings, "Copies", null);
+        finn.write(FILES + "finn/a", "a");
+
+        finn.ok("PUT", settings, "Copies", 5);
+        assertThat(onFiveServers.status("finn", caller).summary())
+                .isEqualTo("New files are stored as 5 copies on the servers. "
+                        + "All files survive the loss of any 2 servers.");
+
+        finn.ok("PUT", settings, "Copies", 1);
+        finn.write(FILES + "finn/b", "b");
+        finn.ok("PUT", settings, "Copies", 3);
+        assertThat(onFiveServers.status("finn", caller).summary()).endsWith("Some files have no spare copy.");
     }
 
     @Test
