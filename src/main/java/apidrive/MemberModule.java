@@ -9,6 +9,7 @@ import apidrive.api.auth.Authenticator;
 import apidrive.api.storage.MemberResource;
 import apidrive.config.MemberConfig;
 import apidrive.directory.store.Store;
+import apidrive.directory.store.StoreStates;
 import apidrive.directory.store.Stores;
 import apidrive.peer.PeerStore;
 import apidrive.store.StoreConnector;
@@ -28,7 +29,8 @@ final class MemberModule implements AutoCloseable {
     MemberModule(NodeContext context, Stores stores) {
         this.config = context.config().members();
         this.stores = stores;
-        this.members = new Members(id -> stores.find(id).map(Store::address));
+        this.members = new Members(id -> stores.find(id).map(Store::address),
+                new StoreStates(context.directoryDatabase())::markHealthy);
         this.tls = config.tlsPort().map(port -> createTls(context));
     }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 
 import apidrive.wire.MemberFrame;
 import org.slf4j.Logger;
@@ -42,19 +43,25 @@ final class MemberConnection {
         return handshake.isExtended();
     }
 
-    /** Runs {@code register}, sends STAT before any other command, and reads replies until the connection closes. */
-    void run(Runnable register) {
+    /**
+     * Runs {@code register}, sends STAT before any other command, and reads replies until the connection closes.
+     * {@code onStat} gets the reply to that STAT; its exceptions are ignored.
+     */
+    void run(Runnable register, Consumer<MemberFrame> onStat) {
+        CompletableFuture<MemberFrame> stat = new CompletableFuture<>();
         LOG.info("member connected store={} extended={}", store, isExtended());
         synchronized (writeLock) {
             register.run();
-            send(MemberFrame.command(MemberFrame.Type.STAT, ""), new CompletableFuture<>());
+            send(MemberFrame.command(MemberFrame.Type.STAT, ""), stat);
         }
         try {
             InputStream in = handshake.stream().getInputStream();
+            while (!stat.isDone()) {
+                readReply(in);
+            }
+            stat.thenAccept(onStat);  // only now, so that it does not run under the lock of the pending commands
             while (true) {
-                MemberFrame.Header header = MemberFrame.Header.read(in);
-                pending.beginReply();
-                pending.complete(header.readRest(in));
+                readReply(in);
             }
         } catch (IOException e) {
             close(e.getMessage());
@@ -110,6 +117,12 @@ final class MemberConnection {
         } catch (IOException e) {
             // the socket is closed already
         }
+    }
+
+    private void readReply(InputStream in) throws IOException {
+        MemberFrame.Header header = MemberFrame.Header.read(in);
+        pending.beginReply();
+        pending.complete(header.readRest(in));
     }
 
     private void send(MemberFrame command, CompletableFuture<MemberFrame> reply) {

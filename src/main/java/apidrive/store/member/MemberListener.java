@@ -10,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -88,12 +89,10 @@ public final class MemberListener implements AutoCloseable {
     }
 
     private void start(Socket tcp, Optional<MemberTls> tls) {
-        if (!handshakes.tryAcquire(tcp)) {
-            MemberConnection.abort(tcp);
-            return;
-        }
+        FutureTask<Void> task = new FutureTask<>(() -> serve(tcp, tls), null);
+        handshakes.add(tcp, task);
         try {
-            threads.execute(() -> serve(tcp, tls));
+            threads.execute(task);
         } catch (RejectedExecutionException e) {
             MemberConnection.abort(tcp);  // the listener is closing
         }
@@ -104,12 +103,15 @@ public final class MemberListener implements AutoCloseable {
             authenticate(tcp, tls).ifPresent(handshake -> members.serve(new MemberConnection(handshake, timeouts)));
         } catch (IOException | RuntimeException e) {
             LOG.debug("the handshake of a member failed cause={}", e.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         } finally {
             MemberConnection.abort(tcp);
         }
     }
 
-    private Optional<Handshake> authenticate(Socket tcp, Optional<MemberTls> tls) throws IOException {
+    private Optional<Handshake> authenticate(Socket tcp, Optional<MemberTls> tls)
+            throws IOException, InterruptedException {
         try {
             Future<?> timeout = timer.schedule(() -> MemberConnection.abort(tcp), timeouts.hello().toMillis(),
                     TimeUnit.MILLISECONDS);

@@ -79,7 +79,12 @@ final class MemberStore implements ByteStore {
 
     @Override
     public Usage usage() {
-        MemberProtocol.Stat stat = Optional.of(connection.get().call(command(Type.STAT, "")))
+        return usage(connection.get().call(command(Type.STAT, "")));
+    }
+
+    /** Reads the reply to STAT. Throws STORE_UNAVAILABLE if it is an error. */
+    static Usage usage(MemberFrame statReply) {
+        MemberProtocol.Stat stat = Optional.of(statReply)
                 .filter(MemberFrame::isSuccess).flatMap(reply -> MemberProtocol.Stat.parse(reply.data()))
                 .orElseThrow(() -> failed("read its folder"));
         long used = Math.max(0, stat.used());  // the count of Cloudstrype's client can become negative

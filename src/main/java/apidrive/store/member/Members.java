@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 import apidrive.sql.SqlFailure;
@@ -21,13 +22,18 @@ public final class Members implements StoreConnector {
     private static final int MAX_CONNECTED = 1_000;  // each has a thread
 
     private final Function<UUID, Optional<StoreAddress>> stores;
+    private final BiConsumer<UUID, ByteStore.Usage> markHealthy;
     private final Map<UUID, MemberConnection> connections = new ConcurrentHashMap<>();
     private final Lock lookupLock = new ReentrantLock();  // a flood of GUIDs gets only one database connection
     private boolean isStopped;
 
-    /** {@code stores} looks up a registered store by its id. */
-    public Members(Function<UUID, Optional<StoreAddress>> stores) {
+    /**
+     * @param stores      looks up a registered store by its id
+     * @param markHealthy gets the id and usage of a member that has just connected; its exceptions are ignored
+     */
+    public Members(Function<UUID, Optional<StoreAddress>> stores, BiConsumer<UUID, ByteStore.Usage> markHealthy) {
         this.stores = stores;
+        this.markHealthy = markHealthy;
     }
 
     @Override
@@ -42,8 +48,8 @@ public final class Members implements StoreConnector {
     }
 
     /** Whether the member is registered, and may use this protocol. */
-    boolean mayConnect(UUID store, boolean isExtended) {
-        lookupLock.lock();
+    boolean mayConnect(UUID store, boolean isExtended) throws InterruptedException {
+        lookupLock.lockInterruptibly();
         try {
             return stores.apply(store).filter(address -> MemberClient.mayConnect(address, isExtended)).isPresent();
         } finally {
@@ -54,7 +60,8 @@ public final class Members implements StoreConnector {
     /** Uses this connection instead of the member's previous one. Returns when it is closed. */
     void serve(MemberConnection connection) {
         try {
-            connection.run(() -> add(connection));
+            connection.run(() -> add(connection),
+                    stat -> markHealthy.accept(connection.store(), MemberStore.usage(stat)));
         } finally {
             connections.remove(connection.store(), connection);
         }

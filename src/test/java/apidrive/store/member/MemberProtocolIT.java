@@ -52,8 +52,10 @@ class MemberProtocolIT {
     private static final String KEY_ONLY = "24000000 00000000 '" + KEY + "'";
 
     private final AtomicBoolean isRegistered = new AtomicBoolean(true);
+    private final CompletableFuture<ByteStore.Usage> firstUsage = new CompletableFuture<>();
     private final Members members =
-            new Members(id -> Optional.of(ADDRESS).filter(one -> one.id().equals(id) && isRegistered.get()));
+            new Members(id -> Optional.of(ADDRESS).filter(one -> one.id().equals(id) && isRegistered.get()),
+                    (id, usage) -> firstUsage.complete(usage));
     private final ByteStore store = members.open(ADDRESS);
     private final int port = Ports.next();
     private final List<Wire> wires = new ArrayList<>();
@@ -174,19 +176,27 @@ class MemberProtocolIT {
     }
 
     @Test
-    void limits_unauthenticated_connections_but_keeps_serving_members() throws IOException {
+    void idle_connections_give_way_to_a_member_the_oldest_first() throws IOException {
         Wire member = start(PATIENT).send(STAT_REPLY);
         List<Wire> silent = new ArrayList<>();
         while (silent.size() < HandshakeLimit.MAX_PER_ADDRESS) {
             silent.add(connect());
         }
 
-        assertThatThrownBy(() -> connect().send(HELLO).expect(STAT)).isInstanceOf(SocketException.class);
+        Wire newest = connect();
 
+        silent.get(0).expectReset();
         async(store::usage);
         member.expect(STAT);
-        silent.get(0).send(HELLO).expect(STAT);
-        connect().send(HELLO).expect(STAT);
+        newest.send(HELLO).expect(STAT);
+        silent.get(1).send(HELLO).expect(STAT);
+    }
+
+    @Test
+    void a_member_is_healthy_as_soon_as_it_answers_the_first_stat() throws Exception {
+        start(PATIENT).send(STAT_REPLY);
+
+        assertThat(firstUsage.get()).isEqualTo(new ByteStore.Usage(Optional.of(1024L), 0));
     }
 
     @Test

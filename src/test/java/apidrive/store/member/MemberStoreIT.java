@@ -47,7 +47,8 @@ class MemberStoreIT extends ByteStoreContract {
     private static final Executor THREAD = task -> new Thread(task).start();
     private static final int PORT = Ports.next();
     private static final Map<UUID, StoreAddress> REGISTERED = new ConcurrentHashMap<>();
-    private static final Members MEMBERS = new Members(id -> Optional.ofNullable(REGISTERED.get(id)));
+    private static final Members MEMBERS =
+            new Members(id -> Optional.ofNullable(REGISTERED.get(id)), (id, usage) -> { });
 
     private static MemberTls tls;
     private static MemberListener listener;
@@ -198,7 +199,7 @@ class MemberStoreIT extends ByteStoreContract {
 
     @Test
     void ends_the_list_of_a_member_that_repeats_a_page() throws IOException {
-        Members members = new Members(id -> Optional.empty());
+        Members members = new Members(id -> Optional.empty(), (id, usage) -> { });
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Wire wire = Wire.connect(port.getLocalPort()); Socket accepted = port.accept()) {
             Handshake handshake = new Handshake(accepted, accepted, address.id(), true);

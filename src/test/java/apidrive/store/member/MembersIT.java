@@ -164,7 +164,6 @@ class MembersIT {
         Map<String, Person> people = Map.of("cy", administrator.invite("cy"), "di", administrator.invite("di"));
 
         try (TestMember member = TestMember.register(node, adminToken, disk, "--shared")) {
-            awaitWorking("shared");
             people.forEach((name, person) -> storeOnMembers(name, person));
             people.forEach(MembersIT::awaitReadFromMembers);
 
@@ -268,7 +267,7 @@ class MembersIT {
         return member.text("Guid").orElseThrow();
     }
 
-    /** Waits until the member has reported its capacity to a health check. */
+    /** Waits until the member has reported its capacity. */
     private static void awaitWorking(String name) {
         Awaitility.await().atMost(PATIENCE).until(() -> node.database().number("SELECT count(*) FROM apidrive.store "
                 + "WHERE capacity > 0 AND failing_since IS NULL AND name = '" + name + "'") == 1);

@@ -45,9 +45,9 @@ class CloudstrypeStoresIT {
         Map.of("ada", 1, "ben", 2, "cleo", 2, "dora", 1, "finn", 3, "hal", 1).forEach(CloudstrypeStoresIT::addUser);
         ada = USERS.get("ada");
         bucket.addTo(ada.person(), "ada", "ada-bucket");
-        // A health check that ran before a member connected keeps it out of use until the next one.
-        await(() -> assertThat(node.database().texts(
-                "SELECT name FROM apidrive_view.stores WHERE kind = 'member' AND capacity IS NULL")).isEmpty());
+        // A member prints that it is connected before the node has recorded this.
+        await(() -> assertThat(node.database().texts("SELECT name FROM apidrive.store WHERE kind = 'member' "
+                + "AND (capacity IS NULL OR failing_since IS NOT NULL)")).isEmpty());
     }
 
     @AfterAll
