@@ -63,6 +63,10 @@ public final class MemberCommand implements Callable<Integer> {
 
     private void lend(Path folder, long size, PrintWriter out)
             throws IOException, InterruptedException, ExecutionException {
+        if (settings.guid().isPresent() && Files.notExists(folder)) {  // in a new folder, all pieces would seem lost
+            throw new CommandFailure(ExitCode.FAILED,
+                    folder + " does not exist; mount its disk, or create the folder if the member is new");
+        }
         try (FileChannel lock = FileChannel.open(Files.createDirectories(folder).resolve(LOCK_FILE), CREATE, WRITE)) {
             if (!tryLock(lock)) {
                 throw new CommandFailure(ExitCode.FAILED, "another member is running in " + folder);

@@ -82,6 +82,7 @@ class MemberCommandIT {
                   <add key="name" value="{%s}" /> <add key="path" value="$HOME/lent/"/>
                   <!-- <add key="name" value="old" /> -->
                 </appSettings></configuration>""".formatted(HELLO.toUpperCase(Locale.ROOT)));
+        Files.createDirectory(folder.resolve("lent"));
         Map<String, String> variables = Map.of("HOME", folder.toString(), "ARRAY_SERVER", url, "ARRAY_SIZE", "2GB");
         variables.forEach(System::setProperty);  // the client prefers a system property to its variable
         member = TestMember.start("--config", config, "--size=1KB");
@@ -144,6 +145,17 @@ class MemberCommandIT {
 
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err()).contains(message);
+    }
+
+    @Test
+    void with_a_guid_it_creates_no_folder_in_place_of_an_unmounted_disk() {
+        Path unmounted = folder.resolve("disk");
+
+        Cli.Run run = Cli.run("member", "-s", url, "-n", GUID, "-p", unmounted, "-z", "1KB");
+
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.err()).contains("mount its disk");
+        assertThat(unmounted).doesNotExist();
     }
 
     @Test

@@ -119,9 +119,10 @@ class MembersIT {
     }
 
     @Test
-    void a_member_sends_its_guid_to_no_server_with_another_key_or_an_untrusted_certificate() {
+    void a_member_sends_its_guid_to_no_server_with_another_key_or_an_untrusted_certificate() throws IOException {
         Document member = ada.ok("POST", ROUTE, "Name", "careful");
         String guid = guid(member);
+        Files.createDirectory(folder.resolve("a"));
 
         try (TestMember pinned = TestMember.start("-s", TLS_URL, "-n", guid, "-p", folder.resolve("a"), "-z", "1MB",
                 "--fingerprint", "0".repeat(64));
