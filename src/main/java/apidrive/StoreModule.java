@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import apidrive.access.LoginThrottle;
 import apidrive.api.storage.CloudResource;
 import apidrive.api.storage.ProviderListResource;
 import apidrive.api.storage.ProviderSignIn;
@@ -93,7 +94,7 @@ final class StoreModule implements AutoCloseable {
         Database directory = context.directoryDatabase();
         ProviderSignIn signIn = new ProviderSignIn(access.authenticator(), clouds,
                 new CloudAccounts(directory, stores, context.clock()), new Sessions(directory),
-                config.access().isRegistrationOpen());
+                new LoginThrottle(directory, context.clock()), config.access().isRegistrationOpen());
         return List.of(new CloudResource(access.authenticator(), stores, clouds),
                 new ProviderListResource(clouds.providers(), config.url()),
                 new ProviderSignInResource(signIn, stores, access.providerSignInSigner(), config.url()));

@@ -53,7 +53,7 @@ public final class CloudResource {
                 .orElseThrow(() -> MALFORMED.because("Kind must be s3 or webdav")), fields::text);
         Stores.Draft draft = new Stores.Draft(settings.newAddress(), fields.required("Name"),
                 fields.text("Zone").orElse(""), settings.secrets());
-        clouds.checkNew(draft.address(), draft.secrets());
+        clouds.checkNew(caller.name(), draft.address(), draft.secrets());
         stores.add(space, draft, caller);
         return new Document().with("Id", draft.address().id().toString()).with("Kind", settings.kind().text())
                 .with("Name", draft.name());
@@ -71,7 +71,7 @@ public final class CloudResource {
         Store store = stores.list(space, caller).stream().filter(one -> one.id().equals(wanted)).findFirst()
                 .orElseThrow(() -> NOT_FOUND.because("there is no such store"));
         Map<String, String> secrets = new CloudSettings(store.address().kind(), fields::text).secrets();
-        clouds.checkAgain(store.address(), secrets, stores.samplePieces(wanted));
+        clouds.checkAgain(caller.name(), store.address(), secrets, stores.samplePieces(wanted));
         stores.replaceSecrets(space, wanted, secrets, caller);
     }
 

@@ -1,15 +1,19 @@
 package apidrive.api.storage;
 
+import static apidrive.problem.Problem.BUSY;
 import static apidrive.problem.Problem.FORBIDDEN;
 import static apidrive.problem.Problem.UNAUTHENTICATED;
 
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 
+import apidrive.access.LoginThrottle;
 import apidrive.api.auth.Authenticator;
 import apidrive.directory.account.Sessions;
 import apidrive.directory.right.Caller;
 import apidrive.directory.store.CloudAccounts;
+import apidrive.problem.ProblemException;
 import apidrive.store.cloud.Clouds;
 import apidrive.store.cloud.Grant;
 import jakarta.servlet.http.HttpServletRequest;
@@ -20,7 +24,7 @@ import jakarta.servlet.http.HttpServletRequest;
  * @param isRegistrationOpen whether a visitor with an unknown provider account gets an account
  */
 public record ProviderSignIn(Authenticator authenticator, Clouds clouds, CloudAccounts accounts, Sessions sessions,
-        boolean isRegistrationOpen) {
+        LoginThrottle throttle, boolean isRegistrationOpen) {
     /** Connects the provider account for the session that began the request. Throws UNAUTHENTICATED if it ended. */
     void connect(PendingSignIn pending, String code, HttpServletRequest request) {
         UUID id = pending.session().orElseThrow();
@@ -30,7 +34,7 @@ public record ProviderSignIn(Authenticator authenticator, Clouds clouds, CloudAc
         Sessions.Session session = sessions.find(id).filter(any -> !isOther)
                 .orElseThrow(() -> UNAUTHENTICATED.because("the session that began to connect the account has ended"));
         Caller caller = authenticator.caller(request, Optional.of(session.identity()), Optional.empty());
-        Grant grant = clouds.redeem(pending.authorization(), code);
+        Grant grant = redeem(pending, code, request);
         if (!accounts.isConnected(pending.space(), grant, caller)) {
             clouds.checkNew(grant);
         }
@@ -40,8 +44,26 @@ public record ProviderSignIn(Authenticator authenticator, Clouds clouds, CloudAc
     /** Signs a visitor in. Throws FORBIDDEN if the provider account is unknown and registration is closed. */
     Sessions.Opened signIn(PendingSignIn pending, String code, HttpServletRequest request) {
         Sessions.Device device = authenticator.device(request, Sessions.Kind.BROWSER);
-        Grant grant = clouds.redeem(pending.authorization(), code);
+        Grant grant = redeem(pending, code, request);
         return accounts.signIn(grant, device).orElseGet(() -> register(grant, device));
+    }
+
+    /** Counts failed codes, because each occupies one of the few places for sign-ins. Throws LOCKED_OUT. */
+    private Grant redeem(PendingSignIn pending, String code, HttpServletRequest request) {
+        String client = authenticator.client(request);
+        AtomicReference<ProblemException> failure = new AtomicReference<>();
+        // The target names the client. With one target for all clients, strangers could lock everybody out.
+        return throttle.attempt("provider codes of " + client, client, () -> {
+            try {
+                return Optional.of(clouds.redeem(pending.authorization(), code));
+            } catch (ProblemException e) {
+                if (e.problem() == BUSY) {
+                    throw e;
+                }
+                failure.set(e);
+                return Optional.<Grant>empty();
+            }
+        }).orElseThrow(failure::get);
     }
 
     private Sessions.Opened register(Grant grant, Sessions.Device device) {

@@ -1,12 +1,16 @@
 package apidrive.store.cloud;
 
+import static apidrive.problem.Problem.BUSY;
+
 import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 import apidrive.batch.Bulkhead;
@@ -26,6 +30,7 @@ public final class Clouds implements StoreConnector, AutoCloseable {
     private final Providers providers;
     private final StoreSecrets secrets;
     private final Bulkhead checks = new Bulkhead(MAX_CHECKS, MAX_CHECKS, "too many clouds are being checked", TIMEOUT);
+    private final Set<String> checkingCallers = ConcurrentHashMap.newKeySet();
     /** Separate, so that slow buckets of users cannot keep others from signing in. */
     private final Bulkhead signIns = new Bulkhead(MAX_CHECKS, MAX_CHECKS, "too many people are signing in", TIMEOUT);
 
@@ -41,9 +46,13 @@ public final class Clouds implements StoreConnector, AutoCloseable {
         return open(address, secrets);
     }
 
-    /** Writes, reads and deletes a test piece in a new store. Throws STORE_CHECK_FAILED and BUSY. */
-    public void checkNew(StoreAddress address, Map<String, String> credentials) {
-        check(checks, open(address, new UnsavedSecrets(credentials)), CredentialCheck::checkNew);
+    /**
+     * Writes, reads and deletes a test piece in a new store. Throws STORE_CHECK_FAILED and BUSY.
+     *
+     * @param caller the name of the account or token that asks; each may run one check at a time
+     */
+    public void checkNew(String caller, StoreAddress address, Map<String, String> credentials) {
+        checkFor(caller, open(address, new UnsavedSecrets(credentials)), CredentialCheck::checkNew);
     }
 
     /** Writes, reads and deletes a test piece in the new store of a grant. Throws STORE_CHECK_FAILED and BUSY. */
@@ -54,9 +63,11 @@ public final class Clouds implements StoreConnector, AutoCloseable {
     /**
      * Checks new credentials of an existing store, which must return one of {@code pieces} unless there are none. The
      * store may be full. Throws STORE_CHECK_FAILED and BUSY.
+     *
+     * @param caller the name of the account or token that asks; each may run one check at a time
      */
-    public void checkAgain(StoreAddress address, Map<String, String> credentials, List<UUID> pieces) {
-        check(checks, open(address, new UnsavedSecrets(credentials)), store -> store.checkAgain(pieces));
+    public void checkAgain(String caller, StoreAddress address, Map<String, String> credentials, List<UUID> pieces) {
+        checkFor(caller, open(address, new UnsavedSecrets(credentials)), store -> store.checkAgain(pieces));
     }
 
     /** The providers that this node has a client id for. */
@@ -89,6 +100,17 @@ public final class Clouds implements StoreConnector, AutoCloseable {
     @Override
     public void close() {
         http.close();
+    }
+
+    private void checkFor(String caller, ByteStore store, Consumer<CredentialCheck> steps) {
+        if (!checkingCallers.add(caller)) {
+            throw BUSY.because("another cloud of yours is being checked", TIMEOUT);
+        }
+        try {
+            check(checks, store, steps);
+        } finally {
+            checkingCallers.remove(caller);
+        }
     }
 
     private static void check(Bulkhead limit, ByteStore store, Consumer<CredentialCheck> steps) {

@@ -1,9 +1,13 @@
 package apidrive.store.cloud;
 
+import static apidrive.problem.Problem.STORE_UNAVAILABLE;
+
 import java.net.URI;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
 import org.apache.hc.core5.http.HttpStatus;
 
@@ -14,8 +18,10 @@ import apidrive.store.StoreSecrets;
  * Sends the requests of one store to its provider, and refreshes its tokens. Methods throw STORE_UNAVAILABLE.
  *
  * @param refreshLock admits one refresh of this store at a time, so that waiting callers need no database connection
+ * @param refreshes   limits the refreshes of all stores of the node
  */
-record ProviderApi(OAuthClient client, UUID store, StoreSecrets secrets, Object refreshLock) {
+record ProviderApi(OAuthClient client, UUID store, StoreSecrets secrets, Object refreshLock, Semaphore refreshes) {
+    private static final long REFRESH_WAIT_SECONDS = 60;  // longer than a refresh that runs into its timeout
     private static final int MAX_REDIRECTS = 3;
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
 
@@ -60,7 +66,23 @@ record ProviderApi(OAuthClient client, UUID store, StoreSecrets secrets, Object 
     /** Replaces {@code stale}, unless another caller on any node has done so meanwhile. */
     private Map<String, String> refresh(Map<String, String> stale) {
         synchronized (refreshLock) {
-            return secrets.update(store, current -> current.equals(stale) ? client.refresh(current) : current);
+            acquireRefreshPermit();
+            try {
+                return secrets.update(store, current -> current.equals(stale) ? client.refresh(current) : current);
+            } finally {
+                refreshes.release();
+            }
+        }
+    }
+
+    private void acquireRefreshPermit() {
+        try {
+            if (!refreshes.tryAcquire(REFRESH_WAIT_SECONDS, TimeUnit.SECONDS)) {
+                throw STORE_UNAVAILABLE.because("too many stores are waiting for new tokens from their providers");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw STORE_UNAVAILABLE.because("the wait for new tokens was interrupted", e);
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Semaphore;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
@@ -20,9 +21,11 @@ import apidrive.store.StoreSecrets;
 
 /** Opens the stores of the providers with which the operator has registered an app. Thread-safe. */
 final class Providers {
+    static final int MAX_REFRESHES = 2;  // each holds a database connection while it waits for the provider
     private static final int MAX_FOLDER_IDS = 10_000;
 
     private final Map<Provider, OAuthClient> clients = new EnumMap<>(Provider.class);
+    private final Semaphore refreshes = new Semaphore(MAX_REFRESHES, true);
     private final LoadingCache<UUID, Object> refreshLocks =
             Caffeine.newBuilder().weakValues().executor(Runnable::run).build(store -> new Object());
     private final Cache<UUID, String> boxFolderIds =
@@ -48,7 +51,7 @@ final class Providers {
 
     AccountStore open(StoreAddress address, StoreSecrets secrets) {
         OAuthClient client = client(address.kind());
-        ProviderApi api = new ProviderApi(client, address.id(), secrets, refreshLocks.get(address.id()));
+        ProviderApi api = new ProviderApi(client, address.id(), secrets, refreshLocks.get(address.id()), refreshes);
         return switch (client.provider()) {
             case DROPBOX -> new DropboxStore(api);
             case ONEDRIVE -> new OneDriveStore(api);

@@ -130,6 +130,19 @@ class CloudAccountsIT {
     }
 
     @Test
+    void an_address_that_sends_five_wrong_codes_is_locked_out() {
+        Return back = begin(visitor, DROPBOX, "");
+        String forgetFailures = "DELETE FROM apidrive.sign_in_failure";
+        node.database().execute(forgetFailures);
+        try {
+            assertThat(Stream.generate(() -> back.browser().status("GET", back.path() + "junk")).limit(6))
+                    .containsExactly(400, 400, 400, 400, 400, 429);
+        } finally {
+            node.database().execute(forgetFailures);
+        }
+    }
+
+    @Test
     void cs_12_connects_nothing_after_the_session_has_ended() {
         Return back = begin(person, DROPBOX, "");
 

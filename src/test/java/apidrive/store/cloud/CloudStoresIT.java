@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 import org.junit.jupiter.api.AfterAll;
@@ -214,6 +215,22 @@ class CloudStoresIT {
         new CredentialCheck(store).checkAgain(List.of(UUID.randomUUID(), present));
         assertThatThrownBy(() -> new CredentialCheck(store).checkAgain(List.of(UUID.randomUUID())))
                 .hasMessageContaining("another account");
+    }
+
+    @Test
+    void an_account_runs_one_check_at_a_time() {
+        CompletableFuture<Integer> second = new CompletableFuture<>();
+        Object[] request = bucket.request("Space", "ada", "Name", "second");
+        try (TestServer slow = new TestServer(call -> {
+            second.complete(ada.json("POST", CLOUDS, request).statusCode());
+            call.answer(403);
+        })) {
+            assertThat(ada.json("POST", CLOUDS, "Space", "ada", "Kind", "webdav", "Name", "slow", "Url", slow.url(),
+                    "User", "a", "Password", "b").statusCode()).isEqualTo(422);
+        }
+
+        assertThat(second).isCompletedWithValue(503);
+        ada.ok("POST", CLOUDS, request);
     }
 
     @Test

@@ -202,12 +202,12 @@ abstract class ProviderContract<P extends TestProvider> extends ByteStoreContrac
                         failure -> assertThat(failure.problem()).isEqualTo(STORE_UNAVAILABLE));
     }
 
-    private Providers providers(Map<String, String> settings) {
+    Providers providers(Map<String, String> settings) {
         return new Providers(NodeConfig.of(Settings.of(new Properties(), settings)).clouds(), http,
                 InstantSource.system());
     }
 
-    private StoreSecrets tokens(Providers providers) {
+    StoreSecrets tokens(Providers providers) {
         OAuthClient client = providers.client(provider.provider.kind());
         Authorization request = new Authorization(provider.provider, "https://node.example/", "a", Secret.random());
         URI back = provider.consent(client.consentPage(request));

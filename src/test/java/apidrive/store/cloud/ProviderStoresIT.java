@@ -1,22 +1,70 @@
 package apidrive.store.cloud;
 
+import static apidrive.store.StoreKind.DROPBOX;
+import static java.lang.Thread.State.TIMED_WAITING;
+import static java.lang.Thread.State.WAITING;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Semaphore;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 import apidrive.store.ByteStore;
+import apidrive.store.StoreAddress;
+import apidrive.store.StoreSecrets;
 
 /** The stores of the four providers, against providers on loopback. */
 class ProviderStoresIT {
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    /** Secrets whose update waits for a permit. */
+    private record BlockingSecrets(StoreSecrets secrets, Semaphore permits) implements StoreSecrets {
+        @Override
+        public Map<String, String> read(UUID store) {
+            return secrets.read(store);
+        }
+
+        @Override
+        public Map<String, String> update(UUID store, UnaryOperator<Map<String, String>> change) {
+            permits.acquireUninterruptibly();
+            return secrets.update(store, change);
+        }
+    }
+
     @Nested
     class Dropbox extends ProviderContract<TestDropbox> {
         Dropbox() {
             super(new TestDropbox());
+        }
+
+        @Test
+        void only_two_stores_refresh_their_tokens_at_a_time() {
+            provider.tokenSeconds = 10;  // so each store begins with a refresh
+            Providers providers = providers(provider.settings());
+            Semaphore database = new Semaphore(0);
+            List<Thread> callers = Stream.generate(() -> new BlockingSecrets(tokens(providers), database))
+                    .limit(Providers.MAX_REFRESHES + 1)
+                    .map(secrets -> providers.open(new StoreAddress(UUID.randomUUID(), DROPBOX, Map.of()), secrets))
+                    .map(store -> new Thread(store::usage)).toList();
+
+            callers.forEach(Thread::start);
+            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(callers).extracting(Thread::getState)
+                    .containsExactlyInAnyOrder(WAITING, WAITING, TIMED_WAITING));
+            assertThat(database.getQueueLength()).isEqualTo(Providers.MAX_REFRESHES);
+
+            database.release(callers.size());
+            await().atMost(TIMEOUT).until(() -> callers.stream().noneMatch(Thread::isAlive));
+            assertThat(account.refreshes).hasValue(callers.size());
         }
     }
 
