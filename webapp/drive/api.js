@@ -39,9 +39,11 @@ export async function listFolder(folder) {
   return { items, Rights, unreadable: Entries.length - readable.length };
 }
 
+/** Returns {entries, unreadable}; the last counts the paths that cannot be decrypted. */
 export async function listTrash(Space) {
   const { Entries } = await allPages({ Space, Path: '' }, { trash: true, limit: TRASH_PAGE });
-  return (await decryptEntries({ Space }, Entries, 'Path')).map((entry) => ({ ...entry, Space }));
+  const entries = (await decryptEntries({ Space }, Entries, 'Path')).map((entry) => ({ ...entry, Space }));
+  return { entries, unreadable: Entries.length - entries.length };
 }
 
 export const info = (file) => request('GET', file, { info: true });

@@ -97,7 +97,7 @@ const outerFirst = (items) => items.toSorted((one, other) => one.Path.length - o
 function undoTrash(items) {
   const trashOfSpace = new Map();
   return changeEach(outerFirst(items), async (item) => {
-    trashOfSpace.set(item.Space, trashOfSpace.get(item.Space) ?? await api.listTrash(item.Space));
+    trashOfSpace.set(item.Space, trashOfSpace.get(item.Space) ?? (await api.listTrash(item.Space)).entries);
     const [latest] = trashOfSpace.get(item.Space).filter((entry) => isSame(entry, item))
       .sort((one, other) => Date.parse(other.DeletedAt) - Date.parse(one.DeletedAt));
     if (!latest) {

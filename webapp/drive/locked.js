@@ -17,16 +17,17 @@ const STATES = {
     + 'reload or close this page.', step('Unlock', askToUnlock)],
   unsupported: () => ['Encrypted files need https', 'Browsers can decrypt only on a page that comes over https or from '
     + 'localhost. Open this page over https, or use the command apidrive.', el('span')],
-  new: () => ['These files are encrypted', 'First choose an encryption password. Then a member can give you the key.',
-    step('Choose a password', () => askForFirstPassword(account.name))],
+  needsPassword: () => ['These files are encrypted', 'First choose an encryption password. Then a member can give you '
+    + 'the key.', step('Choose a password', () => askForFirstPassword(account.name))],
   waiting: async () => ['You do not have the key yet', 'Ask a member to open these files and choose “Encryption”. Tell '
     + 'them this fingerprint, in person or by phone.', await withFingerprint(step('Check again', () => {}))],
-  offered: async (space) => [`${offerOf(space).sender} gave you the key`, 'Compare their fingerprint before you use it. '
-    + 'This one is yours:', await withFingerprint(step('Compare fingerprint', () => askToAccept(space)))],
-  contradicted: (space) => ['The encryption here has changed', 'These files were encrypted. Now the server reports '
+  offered: async (space) => [`${offerOf(space).sender} gave you the key`,
+    `Check ${offerOf(space).sender}’s fingerprint before you use the key. Your own fingerprint is:`,
+    await withFingerprint(step('Compare fingerprint', () => askToAccept(space)))],
+  keyChanged: (space) => ['The encryption here has changed', 'These files were encrypted. Now the server reports '
     + 'another key, or none. Ask the members whether one of them did this. Until then, nothing is sent.',
-  button('I know of this change', () => confirmAction('Believe the server?', 'If no member made this change, the '
-      + 'server can read what you store here.', 'Believe it', () => {
+  button('I know of this change', () => confirmAction('Accept this change?', 'If no member made this change, the '
+      + 'server can read what you store here.', 'Accept change', () => {
     forget(space);
     reload();
   }))],

@@ -4,21 +4,26 @@
 import { urlOf } from '../account/shares.js';
 import { el } from '../page/dom.js';
 import { UNREADABLE, droppedTree, fileInput, onDrop } from '../page/drop.js';
-import { FileUpload } from '../page/file-upload.js';
+import { FileUpload, TRANSIENT } from '../page/file-upload.js';
 import { portion, sentence } from '../page/format.js';
 import { pathWarning } from '../page/names.js';
 import { cleanUp } from '../page/unfinished.js';
+import { retryDelay } from '../page/upload.js';
 import { PUBLIC, account } from './account.js';
+import { loadKeys } from './crypto/keyring.js';
 import { uploadEncryption } from './encrypted.js';
 import { createTray, isUnfinished, total } from './tray.js';
 
 const MAX_CONCURRENT = 5; // a browser opens six connections to a server; one is for the page
 const REDRAW_MS = 250;
+const QUEUED = { state: 'queued', sent: 0, waiting: null, note: null };
 const MESSAGES = {
   401: 'You are signed out. Sign in, then upload it again.',
   403: 'You may not add files to this folder.',
   507: 'There is not enough room. Delete files and empty the trash, or ask for more room.',
 };
+
+const failed = (failure) => ({ state: 'failed', note: MESSAGES[failure.status] ?? sentence(failure.message) });
 
 /**
  * Uploads chosen and dropped files to `currentFolder()`, which is {Space, Path, Title} or null, with progress in the
@@ -41,9 +46,18 @@ export function createUploads({ tray, currentFolder, knownTag, onChange, onStore
     enqueue(added);
   }
 
-  function enqueue(some) {
-    some.forEach((item) => Object.assign(item, { state: 'queued', sent: 0, waiting: null, note: null }));
-    queue = queue.concat(some);
+  async function enqueue(some) {
+    const setAll = (changes) => some.forEach((item) => update(item, changes));
+    setAll(QUEUED);
+    redraw();
+    try {
+      await reloadKeys((waiting) => setAll({ state: 'busy', waiting }));
+      setAll(QUEUED);
+      const uncancelled = new Set(items);
+      queue = queue.concat(some.filter((item) => uncancelled.has(item)));
+    } catch (failure) {
+      setAll(failed(failure));
+    }
     advance();
     redraw();
   }
@@ -66,7 +80,7 @@ export function createUploads({ tray, currentFolder, knownTag, onChange, onStore
     running.set(item, upload);
     update(item, { state: 'busy' });
     update(item, await upload.run().then(() => ({ state: 'done', sent: item.size, note: noteOf(item, upload) }),
-      (failure) => ({ state: 'failed', note: MESSAGES[failure.status] ?? sentence(failure.message) })));
+      failed));
     running.delete(item);
     advance();
     if (item.state === 'done') {
@@ -111,13 +125,30 @@ export function createUploads({ tray, currentFolder, knownTag, onChange, onStore
   cleanUp();
   acceptDrops(currentFolder, add);
   addEventListener('beforeunload', (event) => {
-    if (running.size > 0) {
+    if (items.some(isUnfinished)) {
       event.preventDefault();
     }
   });
   const addHere = (files) => add(currentFolder(), files);
   return { rows, chooseFiles: picker({ id: 'upload-files', multiple: true }, addHere),
     chooseFolder: picker({ id: 'upload-folder', webkitdirectory: true }, addHere) };
+}
+
+/** A space may have been encrypted since the page was loaded. Calls `onWait` and retries while the server is away. */
+async function reloadKeys(onWait, attempt = 1) {
+  try {
+    await loadKeys();
+  } catch (failure) {
+    if (failure.status !== 0 && !TRANSIENT.includes(failure.status)) {
+      throw failure;
+    }
+    const delay = retryDelay(attempt);
+    onWait({ reason: 'the server is not available', until: Date.now() + delay });
+    await new Promise((resolve) => {
+      setTimeout(resolve, delay);
+    });
+    await reloadKeys(onWait, attempt + 1);
+  }
 }
 
 function acceptDrops(currentFolder, add) {

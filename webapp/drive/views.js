@@ -57,11 +57,12 @@ async function files(accountLoaded, [space, ...names]) {
   folder.Rights = listing.value?.Rights;
   return { title: titleOf(folder), folder, items: listing.value?.items ?? [], empty: emptyFolder(folder),
     column: isReceived(folder) ? SHARED_BY : SHARED_WITH, about: isEncrypted(folder)
-      ? aboutEncrypted(listing.value.unreadable) : audienceOf(folder) };
+      ? `Encrypted in your browser. The server cannot read these files.${aboutUnreadable(listing.value.unreadable)}`
+      : audienceOf(folder) };
 }
 
-const aboutEncrypted = (unreadable) => `Encrypted in your browser. The server cannot read these files.${unreadable > 0
-  ? ` ${plural(unreadable, 'name')} could not be decrypted. The list is incomplete.` : ''}`;
+const aboutUnreadable = (unreadable) => (unreadable > 0
+  ? ` ${plural(unreadable, 'name')} could not be decrypted. The list is incomplete.` : '');
 
 /** Says who else can see what is in the folder, because a row shows only its own shares. */
 function audienceOf(folder) {
@@ -124,9 +125,10 @@ async function trash(accountLoaded, [name]) {
   if (locked) {
     return { ...locked, title: 'Trash', isTrash: true, space };
   }
-  const entries = await listTrash(space);
+  const { entries, unreadable } = await listTrash(space);
   const about = 'Deleted files and folders can be restored for 30 days.'
-    + (entries.some(({ EndsAt }) => EndsAt.startsWith('9999')) ? ' Versions of S3 objects stay until deleted.' : '');
+    + (entries.some(({ EndsAt }) => EndsAt.startsWith('9999')) ? ' Versions of S3 objects stay until deleted.' : '')
+    + aboutUnreadable(unreadable);
   return { title: 'Trash', isTrash: true, space, column: { ...LOCATION, title: 'Was in' }, about,
     items: entries.map((entry) => ({ ...entry, key: `${entry.Space}/${entry.Number}`, Name: titleOf(entry),
       ModifiedAt: entry.DeletedAt })),

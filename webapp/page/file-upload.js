@@ -11,7 +11,8 @@ import { Upload, requireReadable, retryDelay } from './upload.js';
 const MAX_SINGLE_REQUEST_BYTES = 4 * 1024 ** 2; // larger files are resumable
 const MAX_NUMBER = 1_000; // of a name like "cv (2).pdf"
 const HASHED_BYTES_PER_MS = 1_000; // the rate at which a very slow server turns a resumable upload into a file
-const TRANSIENT = [408, 429, 502, 503, 504];
+/** The statuses after which a request is worth repeating. */
+export const TRANSIENT = [408, 429, 502, 503, 504];
 
 export class FileUpload {
   /** The ?info of a different file that has the wanted name, if there is one. */

@@ -1,4 +1,4 @@
-// The key pair of a person, {privateKey, publicKey}, and the envelopes that it makes and opens. A passphrase is a
+// The key pair of a person, {privateKey, publicKey}, and the envelopes that it makes and opens. An unlock secret is a
 // function that returns the sealer for a salt.
 
 import {
@@ -45,14 +45,14 @@ export async function newKeyPair() {
     publicKey: new Uint8Array(await crypto.subtle.exportKey('raw', pair.publicKey)) };
 }
 
-export async function wrapPrivateKey(own, passphrase, salt = random(SALT_BYTES)) {
-  return join([VERSION], salt, await (await passphrase(salt)).seal(own.publicKey, own.privateKey));
+export async function wrapPrivateKey(own, unlockSecret, salt = random(SALT_BYTES)) {
+  return join([VERSION], salt, await (await unlockSecret(salt)).seal(own.publicKey, own.privateKey));
 }
 
-/** Returns the key pair; null if the passphrase is wrong, or the public key was replaced. */
-export async function openPrivateKey(publicKey, envelope, passphrase) {
+/** Returns the key pair; null if the unlock secret is wrong, or the public key was replaced. */
+export async function openPrivateKey(publicKey, envelope, unlockSecret) {
   const privateKey = envelope[0] === VERSION
-    && await (await passphrase(saltOf(envelope))).open(publicKey, envelope.subarray(SALT_END));
+    && await (await unlockSecret(saltOf(envelope))).open(publicKey, envelope.subarray(SALT_END));
   return privateKey ? { privateKey, publicKey } : null;
 }
 

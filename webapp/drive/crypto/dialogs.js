@@ -21,7 +21,7 @@ const newPasswordFields = () => [
   field('New encryption password', { name: 'first', type: 'password', required: true, minlength: MIN_PASSWORD_LENGTH,
     autocomplete: 'new-password' },
   `At least ${MIN_PASSWORD_LENGTH} characters. Not the password with which you sign in: the server sees that one.`),
-  field('The same again', { name: 'second', type: 'password', required: true, autocomplete: 'new-password' })];
+  field('Repeat the password', { name: 'second', type: 'password', required: true, autocomplete: 'new-password' })];
 
 /** Shows a recovery key or a fingerprint; lines break only between its groups. */
 export const code = (text) => el('code', { class: 'key-text' }, text.split(/(?<=[ -])/)
@@ -81,8 +81,7 @@ export async function showKeys(space, isEmpty) {
   const showGive = async (member) => dialog.show(comparison(dialog, member.Name,
     await fingerprint(fromBase64(member.PublicKey)), 'Give key', async () => {
       await keyring.give(space, member);
-      member.HasKey = true;
-      showOverview();
+      showOverview(`${member.Name} can now accept the key, and needs your fingerprint for that.`);
     }, 'You cannot take the key back.'));
   const showChange = () => dialog.show(form([paragraph('Your recovery key stays the same.'), ...newPasswordFields()],
     [cancel(dialog), submit('Change password')],
@@ -136,7 +135,7 @@ function statusOf({ PublicKey, HasKey }) {
   if (HasKey) {
     return 'Has the key';
   }
-  return PublicKey ? 'Waits for the key' : 'Has not chosen an encryption password yet';
+  return PublicKey ? 'Needs the key, or has yet to accept it' : 'Has not chosen an encryption password yet';
 }
 
 function confirmed({ first, second }) {

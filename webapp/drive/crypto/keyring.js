@@ -28,19 +28,19 @@ export const offerOf = (space) => offers.get(space);
 
 export const ownFingerprint = () => envelopes.fingerprint(own.publicKey);
 
-/** One of plain, contradicted, unsupported, new (no key pair yet), locked, offered, waiting and open. */
+/** One of plain, keyChanged, unsupported, needsPassword, locked, offered, waiting and open. */
 export function stateOf(space) {
   const id = reportedSpace(space)?.KeyId ?? null;
-  return Object.entries({ contradicted: id !== seenId(space), plain: id === null, unsupported: !isSupported,
-    new: !hasKeyPair(), locked: !own, open: keys.get(space)?.id === id, offered: offers.has(space), waiting: true })
-    .find(([, applies]) => applies)[0];
+  return Object.entries({ keyChanged: id !== seenId(space), plain: id === null, unsupported: !isSupported,
+    needsPassword: !hasKeyPair(), locked: !own, open: keys.get(space)?.id === id, offered: offers.has(space),
+    waiting: true }).find(([, applies]) => applies)[0];
 }
 
 /** The key for a request; null in an ordinary space. Throws if the space is encrypted and not open. */
 export function keyOf({ Space }) {
   const state = stateOf(Space);
   if (state !== 'plain' && state !== 'open') {
-    throw new Error('These files are encrypted. Open their top folder to unlock them.');
+    throw new Error('These files are encrypted. Open this space in the sidebar to unlock them.');
   }
   return state === 'open' ? keys.get(Space) : null;
 }
@@ -54,7 +54,7 @@ export async function loadKeys() {
   await openEnvelopes();
 }
 
-/** Believes what the server now says about a space. */
+/** Accepts what the server now reports about a space. */
 export function forget(space) {
   setSeenId(space, null);
 }
@@ -114,9 +114,9 @@ const envelope = async (space, key, recipient) => ({ KeyId: key.id, PublicKey: t
 const byPassword = async (pair, password) => ({ PublicKey: toBase64(pair.publicKey),
   ByPassword: toBase64(await envelopes.wrapPrivateKey(pair, envelopes.password(password))) });
 
-async function openOwn(name, passphrase, failure) {
-  const pair = passphrase
-    && await envelopes.openPrivateKey(fromBase64(reported.Key.PublicKey), fromBase64(reported.Key[name]), passphrase);
+async function openOwn(name, unlockSecret, failure) {
+  const pair = unlockSecret
+    && await envelopes.openPrivateKey(fromBase64(reported.Key.PublicKey), fromBase64(reported.Key[name]), unlockSecret);
   if (!pair) {
     throw new Error(failure);
   }

@@ -1,16 +1,18 @@
 // The key of an encrypted space, and the encryption of names.
 
-import { NO_SALT, createSealer, derive, fromBase64, join, toBase64, toBase64Url, utf8 } from './sealer.js';
+import { NO_SALT, createSealer, derive, fromBase64, join, toBase64, toBase64Url, toHex, utf8 } from './sealer.js';
 
-const SUFFIX = '.e1';
 const KEY_ID_BYTES = 16;
-const MAX_NAME_BYTES = 736; // the most whose encrypted form fits into 1,024 bytes
+const KEY_ID_BYTES_IN_NAME = 4; // lets the server refuse names under an earlier key
+const MAX_NAME_BYTES = 720; // the most whose encrypted form fits into 1,024 bytes
 const NAME_BLOCK_BYTES = 16; // names are padded, to hide their exact length
 const NO_CONTEXT = new Uint8Array();
 
 /** Returns {secret, id, encryptPath, decryptPath}. `decryptPath` gives null unless all names are valid. */
 export async function spaceKey(secret) {
   const names = await createSealer(secret, NO_SALT, 'name');
+  const id = (await derive(secret, NO_SALT, 'key id')).subarray(0, KEY_ID_BYTES);
+  const suffix = `.${toHex(id.subarray(0, KEY_ID_BYTES_IN_NAME))}.e1`;
 
   async function encryptName(name) {
     const bytes = utf8(name);
@@ -18,12 +20,12 @@ export async function spaceKey(secret) {
       throw new Error(`In an encrypted space, a name has at most ${MAX_NAME_BYTES} bytes.`);
     }
     const padding = new Uint8Array((NAME_BLOCK_BYTES - bytes.length % NAME_BLOCK_BYTES) % NAME_BLOCK_BYTES);
-    return toBase64Url(await names.seal(NO_CONTEXT, join(bytes, padding))) + SUFFIX;
+    return toBase64Url(await names.seal(NO_CONTEXT, join(bytes, padding))) + suffix;
   }
 
   /** Accepts only the one form that encryptName gives, so two entries never have the same plain name. */
   async function decryptName(stored) {
-    const padded = await names.open(NO_CONTEXT, fromBase64(stored.replace(SUFFIX, '')));
+    const padded = await names.open(NO_CONTEXT, fromBase64(stored.replace(suffix, '')));
     const name = new TextDecoder('utf-8', { ignoreBOM: true }).decode(padded ?? NO_CONTEXT).replaceAll('\0', '');
     if (/^\.{0,2}$|\//.test(name) || await encryptName(name) !== stored) {
       throw new Error('not a name under this key');
@@ -33,7 +35,7 @@ export async function spaceKey(secret) {
 
   return {
     secret,
-    id: toBase64((await derive(secret, NO_SALT, 'key id')).subarray(0, KEY_ID_BYTES)),
+    id: toBase64(id),
     encryptPath: async (path) => (await Promise.all(path.split('/').map((name) => name && encryptName(name))))
       .join('/'),
     decryptPath: (path) => Promise.all(path.replace(/\/$/, '').split('/').map(decryptName))

@@ -28,7 +28,7 @@ public final class EncryptedSpaces {
               LEFT JOIN apidrive.space_key ON space_key.space = space.space AND space_key.account = ?
              WHERE key_id IS NOT NULL AND %s ORDER BY name""".formatted(IS_OWN);
     private static final String MEMBERS = """
-            SELECT person.account, person.name, public_key, envelope IS NOT NULL
+            SELECT person.account, person.name, public_key, sender IS NOT DISTINCT FROM person.name
               FROM apidrive.space
               JOIN apidrive.account AS person ON NOT is_group AND person.account =
                    ANY (space.account || ARRAY(SELECT member FROM apidrive.membership WHERE group_id = space.account))
@@ -42,9 +42,10 @@ public final class EncryptedSpaces {
     private static final String STOP = """
             WITH deleted AS (DELETE FROM apidrive.space_key WHERE space = ?)
             UPDATE apidrive.space SET key_id = NULL WHERE space = ?""";
-    private static final String HAS_KEY = """
+    /** An account that has not accepted its key may only store its own envelope. */
+    private static final String MAY_GIVE = """
             SELECT 1 FROM apidrive.space JOIN apidrive.space_key USING (space)
-             WHERE space = ? AND key_id = ? AND space_key.account = ?""";
+             WHERE space = ? AND key_id = ? AND space_key.account = ? AND ? IN (sender, ?)""";
     /** Never replaces an envelope that the account stored itself: it may be the last one that opens. */
     private static final String PUT = """
             INSERT INTO apidrive.space_key (space, account, sender, envelope)
@@ -56,7 +57,11 @@ public final class EncryptedSpaces {
     public record Space(String name, byte[] keyId, Optional<String> sender, Optional<byte[]> envelope) {
     }
 
-    /** An account that may use a space. It has no public key until it has chosen an encryption password. */
+    /**
+     * An account that may use a space. It has no public key until it has chosen an encryption password.
+     *
+     * @param hasKey whether it has accepted the key; until then, a member can replace its envelope
+     */
     public record Member(UUID account, String name, Optional<byte[]> publicKey, boolean hasKey) {
     }
 
@@ -113,11 +118,15 @@ public final class EncryptedSpaces {
         database.inTransaction(connection -> {
             Spaces.lock(connection, name, false);
             int space = find(connection, name, account);
-            if (Sql.first(connection, HAS_KEY, row -> true, space, envelope.keyId(), account).isEmpty()) {
-                throw KEY_CONFLICT.because("you do not have this key of the space '" + name + "'");
+            if (Sql.first(connection, MAY_GIVE, row -> true, space, envelope.keyId(), account, actor.name(), member)
+                    .isEmpty()) {
+                throw KEY_CONFLICT.because("you have not accepted this key of the space '" + name + "'");
             }
             Member recipient = members(connection, space).stream().filter(one -> one.name().equals(member))
                     .findFirst().orElseThrow(() -> NOT_FOUND.because("'" + member + "' is not a member"));
+            if (recipient.hasKey()) {
+                throw KEY_CONFLICT.because("'" + member + "' has accepted the key already");
+            }
             put(connection, space, recipient.account(), envelope, actor);
             Audit.recordSuccess(connection, actor, "give-space-key", name + " " + member);
             return null;
@@ -127,7 +136,7 @@ public final class EncryptedSpaces {
     private static void put(Connection connection, int space, UUID account, Envelope envelope, Audit.Actor sender)
             throws SQLException {
         if (Sql.run(connection, PUT, space, sender.name(), envelope.bytes(), account, envelope.publicKey()) == 0) {
-            throw KEY_CONFLICT.because("the account has accepted the key already, or has another public key");
+            throw KEY_CONFLICT.because("this is not the public key of the account");
         }
     }
 

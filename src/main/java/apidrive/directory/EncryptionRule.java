@@ -1,11 +1,13 @@
 package apidrive.directory;
 
+import static apidrive.problem.Problem.KEY_CONFLICT;
 import static apidrive.problem.Problem.SPACE_ENCRYPTED;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
@@ -17,49 +19,67 @@ import apidrive.wire.EncryptedForm;
  * Keeps plain text out of an encrypted space. Every {@link Change} applies this rule, so it covers all protocols. It
  * prevents accidents only: without the key, a node can check the form of a name but not its encryption.
  *
- * <p>The {@code require} methods throw SPACE_ENCRYPTED, and do nothing in other spaces.
+ * <p>The {@code require} methods throw SPACE_ENCRYPTED for plain text in an encrypted space.
+ *
+ * @param suffix the end of the names under the space's key; empty in an ordinary space
  */
-record EncryptionRule(boolean isEncrypted) {
-    private static final String IS_ENCRYPTED = "SELECT key_id IS NOT NULL FROM apidrive.space WHERE name = ?";
-    private static final Pattern NAME = Pattern.compile("[\\w-]{59,}" + Pattern.quote(EncryptedForm.NAME_SUFFIX));
+record EncryptionRule(Optional<String> suffix) {
+    private static final String KEY_ID = "SELECT key_id FROM apidrive.space WHERE name = ? AND key_id IS NOT NULL";
     /** The actions of the change log that store nothing but names and contents. */
     private static final Set<String> ACTIONS = Set.of("write", "create", "move", "copy", "trash", "restore", "delete");
 
     /** Returns the rule of the path's space, after applying it to the path. Throws FORBIDDEN for a stranger. */
     static EncryptionRule check(Connection connection, FilePath path, Caller caller) throws SQLException {
         EncryptionRule rule = new EncryptionRule(
-                Sql.first(connection, IS_ENCRYPTED, row -> row.getBoolean(1), path.space()).orElse(false));
-        if (rule.isEncrypted && !hasEncryptedNames(path)) {
+                Sql.first(connection, KEY_ID, row -> EncryptedForm.nameSuffix(row.getBytes(1)), path.space()));
+        if (rule.isEncrypted() && !hasEncryptedNames(path)) {
             PathLookup.find(connection, path, caller).require(Right.ADD);
             throw plainText();
         }
         return rule;
     }
 
+    /**
+     * Also throws KEY_CONFLICT, in any space, for a name under a key that is not the space's. The encryption may have
+     * stopped or started anew during an upload, and then the envelopes of the upload's key are gone.
+     */
     void requireNames(FilePath path) {
-        if (isEncrypted && !hasEncryptedNames(path)) {
+        if (isEncrypted() && !hasEncryptedNames(path)) {
             throw plainText();
+        }
+        if (names(path).filter(EncryptedForm.NAME.asMatchPredicate())
+                .anyMatch(name -> suffix.filter(name::endsWith).isEmpty())) {
+            throw KEY_CONFLICT.because("this name is encrypted with a key that this space does not have; ask its "
+                    + "members whether they stopped the encryption or started it anew");
         }
     }
 
     /** Requires the media type of encrypted files, and neither headers nor metadata. */
     void requireContent(VersionDraft draft) {
         Label label = draft.object().label();
-        if (isEncrypted && !(label.mediaType().equals(EncryptedForm.MEDIA_TYPE) && label.headers().isEmpty()
+        if (isEncrypted() && !(label.mediaType().equals(EncryptedForm.MEDIA_TYPE) && label.headers().isEmpty()
                 && draft.metadata().isEmpty())) {
             throw plainText();
         }
     }
 
     void requireAction(String action) {
-        if (isEncrypted && !ACTIONS.contains(action)) {
+        if (isEncrypted() && !ACTIONS.contains(action)) {
             throw SPACE_ENCRYPTED.because("an encrypted space has no links, shares, tags or properties; to work "
                     + "together, use the encrypted space of a group");
         }
     }
 
+    private boolean isEncrypted() {
+        return suffix.isPresent();
+    }
+
     private static boolean hasEncryptedNames(FilePath path) {
-        return path.keys().stream().allMatch(key -> NAME.matcher(key.replace("/", "")).matches());
+        return names(path).allMatch(EncryptedForm.NAME.asMatchPredicate());
+    }
+
+    private static Stream<String> names(FilePath path) {
+        return path.keys().stream().map(key -> key.replace("/", ""));
     }
 
     private static RuntimeException plainText() {

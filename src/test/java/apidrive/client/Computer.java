@@ -41,6 +41,13 @@ public record Computer(Path home) {
                 .flatMap(Stream::of).toArray();
     }
 
+    /** Runs a command that must succeed, and returns its warnings. */
+    public String warnings(Object... arguments) {
+        Cli.Run run = run(arguments);
+        assertThat(run.code()).as(run.err()).isZero();
+        return run.err();
+    }
+
     /** Writes a new file with this text. */
     public Path file(String text) {
         try {

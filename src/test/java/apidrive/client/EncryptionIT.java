@@ -33,18 +33,25 @@ import apidrive.api.s3.TestS3;
 import apidrive.client.http.ServerResponse;
 import apidrive.directory.dump.PlainDump;
 import apidrive.wire.Digest;
+import apidrive.wire.EncryptedForm;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Encrypted spaces on the command line, in a network of two nodes. Each test has a space of its own. */
+/** Encrypted spaces on the command line, in a network of two nodes. */
 @Timeout(240)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class EncryptionIT {
     private static final String PASSWORD = "what the server never sees";
     private static final String KEYS = "/api/drive/encryption";
+    private static final String SHARED = "drive:@hidden/";  // starting a space is slow: it stretches the password
+    private static final String FAKE_PUBLIC_KEY = base64("p".repeat(65));
     private static final int LARGE = (16 << 20) + 1;  // the smallest file that cp uploads resumably
 
     @TempDir
@@ -67,6 +74,7 @@ class EncryptionIT {
         adaOnTheWeb = administrator.invite("ada");
         ada = Computer.login(homes, proxy.url(), "ada");
         adasSetup = ada.ok(ada.encryption(PASSWORD, "setup"));
+        encryptedGroup("hidden");
     }
 
     @AfterAll
@@ -78,16 +86,17 @@ class EncryptionIT {
     @AfterEach
     void resetProxy() {
         proxy.refused = line -> false;
+        proxy.lie = body -> body;
         proxy.traffic.clear();
     }
 
     @Test
+    @Order(1)  // reads all rows, which is slow once the large file is stored
     void no_database_log_dump_peer_or_request_has_a_plain_name_or_text() throws Exception {
         Logger logger = Logger.getLogger("apidrive");
         logger.setLevel(Level.ALL);
         try (LogRecorder log = new LogRecorder()) {
-            String space = encryptedGroup("hidden");
-            use(space, "secret");
+            use(SHARED, "secret");
             use("drive:/", "ordinary");
             use("drive:@public/", "published");
             String recoveryKey = find("RK-\\S+", adasSetup);
@@ -115,7 +124,7 @@ class EncryptionIT {
 
     @Test
     void sync_copies_only_what_differs_and_keeps_both_sides_of_a_conflict() throws IOException {
-        String space = encryptedGroup("synced");
+        String space = newFolder("synced");
         Path one = Files.createDirectories(local.resolve("one/empty")).getParent();
         Path other = local.resolve("other");
         for (String name : List.of("b", "a", "gone")) {
@@ -140,7 +149,7 @@ class EncryptionIT {
 
     @Test
     void resumes_a_large_upload_unless_the_file_has_changed() throws IOException {
-        String space = encryptedGroup("large");
+        String space = newFolder("large");
         byte[] bytes = Cli.bytes(LARGE, 1);
         Path file = Files.write(local.resolve("film"), bytes);
         FileTime time = Files.getLastModifiedTime(file);
@@ -174,13 +183,13 @@ class EncryptionIT {
         String setup = bob.ok(bob.encryption("bob's first password", "setup"));
         assertThat(setup).contains("lost forever");
         assertThat(bob.fails("ls", space)).contains("encrypted and locked");
-        assertThat(ada.ok("encryption", "status")).contains("bob waits for the key");
+        assertThat(ada.ok("encryption", "status")).contains("bob needs the key");
 
         assertThat(ada.fails(ada.encryption(PASSWORD, "give", space, "bob", fingerprint(adasSetup))))
                 .contains("another fingerprint");
         ada.ok(ada.encryption(PASSWORD, "give", space, "bob", fingerprint(setup)));
         bob.ok("encryption", "recover", "--recovery-key-file", bob.file(find("RK-\\S+", setup)),
-                "--new-password-file", bob.file(PASSWORD));
+                "--new-password-file", bob.file(PASSWORD), "--login-password-file", bob.file(Person.PASSWORD));
         assertThat(bob.fails(bob.encryption("bob's first password", "unlock"))).contains("not your encryption");
         assertThat(bob.fails(bob.encryption(PASSWORD, "unlock"))).contains("ask ada for their fingerprint");
         assertThat(bob.fails(bob.encryption(PASSWORD, "accept", space, fingerprint(setup))))
@@ -195,9 +204,80 @@ class EncryptionIT {
         }
         bob.ok("encryption", "lock");
         assertThat(bob.fails("ls", space)).contains("encrypted and locked");
-        assertThat(ada.fails("encryption", "reset")).doesNotContain("team");
-        bob.ok("encryption", "reset");
-        assertThat(ada.fails("encryption", "reset")).contains("only you have the key", "team");
+        assertThat(ada.fails(reset(ada))).contains("only you have the key").doesNotContain("team");
+        bob.ok(reset(bob));
+        assertThat(ada.fails(reset(ada))).contains("only you have the key", "team");
+    }
+
+    @Test
+    void the_last_key_stays_until_a_current_member_has_accepted_it() {
+        group("pair");
+        Person kim = memberWithFakeKey("pair", "kim");
+        Person lou = memberWithFakeKey("pair", "lou");
+        String members = KEYS + "/spaces/pair/members";
+        kim.ok("PUT", KEYS + "/spaces/pair", fakeEnvelope("k"));
+        kim.ok("PUT", Person.FILES + "pair/" + fakeName("pair") + "/");
+        Runnable assertKimsKeyStays = () -> assertThat(List.of(kim.json("DELETE", KEYS + "/key"),
+                administrator.json("DELETE", "/api/admin/accounts/kim")))
+                .allMatch(answer -> answer.statusCode() == 409 && new String(answer.body(), UTF_8).contains("pair"));
+
+        kim.ok("PUT", members + "/lou", fakeEnvelope("k"));
+        assertThat(ServerResponse.documents(kim.ok("GET", members), "Entries"))
+                .extracting(member -> member.get("HasKey", Boolean.class).orElseThrow())
+                .containsExactly(false, true, false);
+        assertThat(new String(lou.json("PUT", members + "/ada", fakeEnvelope("k")).body(), UTF_8))
+                .contains("you have not accepted");
+        assertKimsKeyStays.run();
+
+        lou.ok("PUT", members + "/lou", fakeEnvelope("k"));
+        administrator.ok("DELETE", "/api/admin/accounts/pair/members/lou");
+        assertKimsKeyStays.run();
+
+        administrator.ok("PUT", "/api/admin/accounts/pair/members/lou");
+        administrator.ok("DELETE", "/api/admin/accounts/kim");
+        lou.ok("DELETE", Person.FILES + "pair/" + fakeName("pair") + "/");
+        administrator.ok("DELETE", "/api/admin/accounts/lou");
+    }
+
+    @Test
+    void refuses_files_under_a_key_that_the_space_no_longer_has() {
+        Person writer = adaOnTheWeb.with("Content-Type", EncryptedForm.MEDIA_TYPE);
+        group("anew");
+        Person mara = memberWithFakeKey("anew", "mara");
+        mara.ok("PUT", KEYS + "/spaces/anew", fakeEnvelope("1"));
+        String underFirstKey = Person.FILES + "anew/" + fakeName("anew");
+
+        mara.ok("DELETE", KEYS + "/spaces/anew");
+        assertThat(writer.write(underFirstKey, "late")).isEqualTo(409);
+        mara.ok("PUT", KEYS + "/spaces/anew", fakeEnvelope("2"));
+        assertThat(writer.write(underFirstKey, "late")).isEqualTo(409);
+        assertThat(adaOnTheWeb.status("PUT", underFirstKey + "/")).isEqualTo(409);
+        assertThat(writer.write(Person.FILES + "anew/" + fakeName("anew"), "in time")).isEqualTo(201);
+    }
+
+    @Test
+    void the_server_cannot_choose_the_own_space_by_naming_another_account() {
+        Path token = ada.file(adaOnTheWeb.ok("POST", "/api/drive/account/credentials", "Kind", "token", "Name", "a")
+                .text("Secret").orElseThrow());
+        Path password = ada.file(Person.PASSWORD);
+        ada.ok("ls", "--token-file", token);
+        proxy.lie = body -> body.replace("\"ada\"", "\"public\"");
+
+        assertThat(ada.fails("mkdir", "drive:/diverted", "--token-file", token)).contains("name the space");
+        ada.ok("ls", "drive:@ada/", "--token-file", token);
+        assertThat(ada.fails("login", proxy.url(), "--user", "Ada", "--password-file", password))
+                .contains("another account than ada");
+        assertThat(ada.fails("login", proxy.url(), "--user", "ada@example.org", "--password-file", password))
+                .contains("log in with the name");
+    }
+
+    @Test
+    void counts_the_names_in_the_trash_that_cannot_be_decrypted() {
+        String folder = Person.FILES + "hidden/" + fakeName("hidden") + "/";
+        adaOnTheWeb.ok("PUT", folder);
+        adaOnTheWeb.ok("POST", folder + "?trash");
+
+        assertThat(ada.warnings("restore", SHARED)).contains("1 of the names in its trash cannot be decrypted");
     }
 
     @Test
@@ -249,9 +329,8 @@ class EncryptionIT {
     void the_server_refuses_s3_and_never_replaces_the_last_key() {
         try (TestS3 s3 = TestS3.on(network.node(0), "sam")) {
             Person sam = s3.person();
-            String publicKey = base64("p".repeat(65));
-            Object[] pair = {"PublicKey", publicKey, "ByPassword", base64("one"), "ByRecoveryKey", base64("two")};
-            Object[] envelope = {"KeyId", base64("k".repeat(16)), "PublicKey", publicKey, "Envelope", base64("three")};
+            Object[] pair = fakeKeyPair();
+            Object[] envelope = fakeEnvelope("k");
             assertThat(List.of(sam.json("POST", KEYS + "/key", pair), sam.json("PUT", KEYS + "/spaces/sam", envelope)))
                     .allMatch(answer -> answer.statusCode() == 204);
 
@@ -308,6 +387,39 @@ class EncryptionIT {
     private static String encryptedGroup(String name) {
         ada.ok(ada.encryption(PASSWORD, "start", group(name)));
         return "drive:@" + name + "/";
+    }
+
+    private static String newFolder(String name) {
+        ada.ok("mkdir", SHARED + name);
+        return SHARED + name + "/";
+    }
+
+    private static Object[] reset(Computer computer) {
+        return new Object[] {"encryption", "reset", "--login-password-file", computer.file(Person.PASSWORD)};
+    }
+
+    /** The server cannot tell fake keys from real ones, and they need no password. */
+    private static Person memberWithFakeKey(String group, String name) {
+        Person person = administrator.invite(name);
+        administrator.ok("PUT", "/api/admin/accounts/" + group + "/members/" + name);
+        person.ok("POST", KEYS + "/key", fakeKeyPair());
+        return person;
+    }
+
+    private static Object[] fakeKeyPair() {
+        return new Object[] {"PublicKey", FAKE_PUBLIC_KEY, "ByPassword", base64("one"),
+            "ByRecoveryKey", base64("two")};
+    }
+
+    private static Object[] fakeEnvelope(String letter) {
+        return new Object[] {"KeyId", base64(letter.repeat(16)), "PublicKey", FAKE_PUBLIC_KEY,
+            "Envelope", base64("e")};
+    }
+
+    /** A name that the server accepts in the space, but that no key decrypts. */
+    private static String fakeName(String space) {
+        return "A".repeat(59) + EncryptedForm.nameSuffix(HexFormat.of().parseHex(network.node(0).database()
+                .texts("SELECT encode(key_id, 'hex') FROM apidrive.space WHERE name = '" + space + "'").get(0)));
     }
 
     private static String cat(String... paths) {

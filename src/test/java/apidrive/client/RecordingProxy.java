@@ -11,12 +11,13 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 import apidrive.TestNode;
 import com.sun.net.httpserver.HttpExchange;
 
-/** Stands in front of a node, records all that clients send and get, and can refuse requests. */
+/** Stands in front of a node, records all that clients send and get, and can refuse requests or lie. */
 final class RecordingProxy implements AutoCloseable {
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final Pattern NOT_FORWARDED =
@@ -26,6 +27,8 @@ final class RecordingProxy implements AutoCloseable {
     final Queue<String> traffic = new ConcurrentLinkedQueue<>();
     /** Chooses by their request line the requests that get the answer 403. */
     volatile Predicate<String> refused = line -> false;
+    /** Changes the bodies of responses. */
+    volatile UnaryOperator<String> lie = body -> body;
     private final TestNode node;
     private final FakeServer server = FakeServer.start().with((route, exchange) -> forward(exchange));
 
@@ -63,9 +66,10 @@ final class RecordingProxy implements AutoCloseable {
         answer.headers().map().forEach((header, values) -> exchange.getResponseHeaders()
                 .set(header, values.get(0).replace(node.uri("").toString(), url())));
         exchange.getResponseHeaders().remove("Transfer-Encoding");
-        exchange.sendResponseHeaders(answer.statusCode(), answer.body().length == 0 ? -1 : answer.body().length);
-        if (answer.body().length > 0) {
-            exchange.getResponseBody().write(answer.body());
+        byte[] sent = lie.apply(new String(answer.body(), ISO_8859_1)).getBytes(ISO_8859_1);
+        exchange.sendResponseHeaders(answer.statusCode(), sent.length == 0 ? -1 : sent.length);
+        if (sent.length > 0) {
+            exchange.getResponseBody().write(sent);
         }
         exchange.close();
         return true;

@@ -7,6 +7,7 @@ import apidrive.access.Audit;
 import apidrive.api.auth.Authenticator;
 import apidrive.directory.EncryptedSpaces;
 import apidrive.directory.account.AccountKeys;
+import apidrive.directory.account.Identity;
 import apidrive.wire.Document;
 import apidrive.wire.EncryptedForm;
 import apidrive.wire.Format;
@@ -62,7 +63,7 @@ public final class EncryptionResource {
     @Path("key")
     @Consumes(Format.JSON_TYPE)
     public void changePassword(Document body, @Context HttpServletRequest request) {
-        UUID account = account(request);
+        UUID account = signedInAccount(request);
         Fields fields = new Fields(body).only("PublicKey", "ByPassword");
         keys.changePassword(account, publicKey(fields), fields.bytes("ByPassword", 1, MAX_ENVELOPE_BYTES),
                 actor(request));
@@ -71,7 +72,7 @@ public final class EncryptionResource {
     @DELETE
     @Path("key")
     public void deleteKey(@Context HttpServletRequest request) {
-        keys.delete(account(request), actor(request));
+        keys.delete(signedInAccount(request), actor(request));
     }
 
     @PUT
@@ -116,6 +117,13 @@ public final class EncryptionResource {
 
     private UUID account(HttpServletRequest request) {
         return authenticator.require(request).requireAccount();
+    }
+
+    /** A stolen token must not be able to destroy keys. */
+    private UUID signedInAccount(HttpServletRequest request) {
+        Identity identity = authenticator.require(request);
+        identity.requireSession();
+        return identity.requireAccount();
     }
 
     private Audit.Actor actor(HttpServletRequest request) {

@@ -28,9 +28,9 @@ final class AccountKey {
         this.publicKey = publicKey.clone();
     }
 
-    /** Opens the envelope of a private key; empty if the passphrase is wrong, or the public key was replaced. */
-    static Optional<AccountKey> open(byte[] publicKey, byte[] envelope, Passphrase passphrase) {
-        return salt(envelope).flatMap(salt -> passphrase.sealer(salt).open(publicKey, from(SALT_END, envelope)))
+    /** Opens the envelope of a private key; empty if the secret is wrong, or the public key was replaced. */
+    static Optional<AccountKey> open(byte[] publicKey, byte[] envelope, UnlockSecret secret) {
+        return salt(envelope).flatMap(salt -> secret.sealer(salt).open(publicKey, from(SALT_END, envelope)))
                 .map(privateKey -> new AccountKey(privateKey, publicKey));
     }
 
@@ -49,8 +49,8 @@ final class AccountKey {
     }
 
     /** Returns an envelope with the private key. {@code salt} is 32 random bytes. */
-    byte[] wrap(Passphrase passphrase, byte[] salt) {
-        return Bytes.join(VERSION, salt, passphrase.sealer(salt).seal(publicKey, privateKey));
+    byte[] wrap(UnlockSecret secret, byte[] salt) {
+        return Bytes.join(VERSION, salt, secret.sealer(salt).seal(publicKey, privateKey));
     }
 
     /** Returns an envelope with the key of a space for a public key. {@code salt} is 32 random bytes. */

@@ -43,7 +43,7 @@ final class KeyOptions extends ServerOptions {
     }
 
     /** Opens the key pair of the account with the password. */
-    AccountKey own() throws InterruptedException {
+    AccountKey unlockAccountKey() throws InterruptedException {
         if (own == null) {
             own = keys().requireKeyPair()
                     .openByPassword(Prompt.secret("Encryption password", "--password-file", passwordFile));
@@ -62,7 +62,7 @@ final class KeyOptions extends ServerOptions {
             throw new CommandFailure(ExitCode.FAILED, "an encryption password needs at least " + MIN_PASSWORD_LENGTH
                     + " characters");
         }
-        if (file == null && !password.equals(Prompt.secret("The same again", option, null))) {
+        if (file == null && !password.equals(Prompt.secret("Repeat the password", option, null))) {
             throw new CommandFailure(ExitCode.FAILED, "the two passwords differ");
         }
         return password;
@@ -89,7 +89,7 @@ final class KeyOptions extends ServerOptions {
     /** Opens the key of a space if the account made the envelope itself, and so has accepted the key. */
     SpaceKey acceptedKey(ServerKeys.Space space) throws IOException, InterruptedException {
         SpaceKey key = receivedKey(space);
-        if (!Arrays.equals(AccountKey.sender(space.envelope().orElseThrow()), own().publicKey())) {
+        if (!Arrays.equals(AccountKey.sender(space.envelope().orElseThrow()), unlockAccountKey().publicKey())) {
             throw new CommandFailure(ExitCode.FAILED, space.sender() + " gave you the key of drive:@" + space.name()
                     + "/; ask " + space.sender() + " for their fingerprint, then run apidrive encryption accept "
                     + "drive:@" + space.name() + "/ FINGERPRINT");
@@ -102,9 +102,9 @@ final class KeyOptions extends ServerOptions {
         keyring().check(space.name(), Optional.of(space.keyId()));
         byte[] envelope = space.envelope().orElseThrow(() -> new CommandFailure(ExitCode.FAILED, "you do not have the "
                 + "key of drive:@" + space.name() + "/ yet; ask a member to run apidrive encryption give"));
-        return own().unwrap(space.name(), envelope).filter(key -> key.id().equals(space.keyId())).orElseThrow(() ->
-                new CommandFailure(ExitCode.FAILED, "your key of drive:@" + space.name() + "/ is damaged; ask a "
-                + "member to give it to you again"));
+        return unlockAccountKey().unwrap(space.name(), envelope).filter(key -> key.id().equals(space.keyId()))
+                .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, "your key of drive:@" + space.name()
+                + "/ is damaged; ask a member to give it to you again"));
     }
 
     void print(String text) {

@@ -23,7 +23,7 @@ record KeyRoutes(NodeQuery query) {
 
     void createKeyPair(AccountKey own, String password, String recoveryKey) throws InterruptedException {
         query.send("POST", url("/key"), byPassword(own, password)
-                .with("ByRecoveryKey", own.wrap(Passphrase.ofRecoveryKey(recoveryKey).orElseThrow(), salt())));
+                .with("ByRecoveryKey", own.wrap(UnlockSecret.ofRecoveryKey(recoveryKey).orElseThrow(), salt())));
     }
 
     void changePassword(AccountKey own, String password) throws InterruptedException {
@@ -55,7 +55,7 @@ record KeyRoutes(NodeQuery query) {
 
     private static Document byPassword(AccountKey own, String password) {
         return new Document().with("PublicKey", own.publicKey())
-                .with("ByPassword", own.wrap(Passphrase.ofPassword(password), salt()));
+                .with("ByPassword", own.wrap(UnlockSecret.ofPassword(password), salt()));
     }
 
     private static Document envelope(String space, SpaceKey key, AccountKey own, byte[] recipient) {

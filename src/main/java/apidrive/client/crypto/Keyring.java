@@ -49,7 +49,19 @@ public record Keyring(ServerUrl server) {
             return Optional.of(key(space).orElseThrow(() -> new CommandFailure(ExitCode.FAILED,
                     "drive:@" + space + "/ is encrypted and locked; run apidrive encryption unlock")));
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.FAILED, "the keys cannot be read: " + Report.describe(e));
+            throw unreadable(e);
+        }
+    }
+
+    /** Whether this computer knows an encrypted space of the server, locked or not. */
+    public boolean knowsAnySpace() {
+        if (Files.notExists(folder())) {
+            return false;
+        }
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder(), prefix() + "*" + SUFFIX)) {
+            return files.iterator().hasNext();
+        } catch (IOException e) {
+            throw unreadable(e);
         }
     }
 
@@ -61,8 +73,8 @@ public record Keyring(ServerUrl server) {
             }
         } else if (!keyId.equals(Optional.of(lines(space)[0]))) {
             throw new CommandFailure(ExitCode.FAILED, "drive:@" + space + "/ was encrypted, but the server now "
-                    + (keyId.isEmpty() ? "does not say so" : "reports another key") + ", so no name or file was sent. "
-                    + "If you are logged in and know of this change, run apidrive encryption forget drive:@" + space
+                    + (keyId.isEmpty() ? "reports it as not encrypted" : "reports another key") + ", so no name or "
+                    + "file was sent. If a member confirms this change, run apidrive encryption forget drive:@" + space
                     + "/");
         }
     }
@@ -87,7 +99,15 @@ public record Keyring(ServerUrl server) {
     }
 
     private Path file(String space) {
-        return folder().resolve(FileDigest.ofText(server + "\n" + space) + SUFFIX);
+        return folder().resolve(prefix() + FileDigest.ofText(space) + SUFFIX);
+    }
+
+    private String prefix() {
+        return FileDigest.ofText(server.toString()) + "-";
+    }
+
+    private static CommandFailure unreadable(IOException cause) {
+        return new CommandFailure(ExitCode.FAILED, "the keys cannot be read: " + Report.describe(cause));
     }
 
     private static Path folder() {

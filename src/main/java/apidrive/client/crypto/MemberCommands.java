@@ -28,7 +28,8 @@ final class MemberCommands {
                 boolean isUnlocked = options.keyring().key(space.name()).isPresent();
                 options.print("drive:@" + space.name() + "/ is " + (isUnlocked ? "unlocked" : "locked"));
                 for (KeyRoutes.Member member : options.routes().members(space.name())) {
-                    String lack = member.publicKey().isPresent() ? "waits for the key" : "has no encryption password";
+                    String lack = member.publicKey().isPresent() ? "needs the key, or has yet to accept it"
+                            : "has no encryption password";
                     options.print("  " + member.name() + " " + (member.hasKey() ? "has the key" : lack));
                 }
             }
@@ -40,7 +41,7 @@ final class MemberCommands {
     static final class Fingerprint extends KeyCommand {
         @Override
         void run() throws InterruptedException {
-            options.print(AccountKey.fingerprint(options.own().publicKey()));
+            options.print(AccountKey.fingerprint(options.unlockAccountKey().publicKey()));
         }
     }
 
@@ -65,9 +66,10 @@ final class MemberCommands {
                     .publicKey().orElseThrow(() -> new CommandFailure(ExitCode.FAILED,
                             name + " must choose an encryption password first"));
             requireFingerprint(fingerprint, publicKey, name);
-            options.routes().give(space.name(), options.acceptedKey(space), options.own(), name, publicKey);
+            AccountKey own = options.unlockAccountKey();
+            options.routes().give(space.name(), options.acceptedKey(space), own, name, publicKey);
             options.print("To accept the key, " + name + " needs your fingerprint:\n"
-                    + AccountKey.fingerprint(options.own().publicKey()));
+                    + AccountKey.fingerprint(own.publicKey()));
         }
     }
 
@@ -85,7 +87,7 @@ final class MemberCommands {
             ServerKeys.Space space = options.encryptedSpace(path);
             SpaceKey key = options.receivedKey(space);
             byte[] sender = AccountKey.sender(space.envelope().orElseThrow());
-            AccountKey own = options.own();
+            AccountKey own = options.unlockAccountKey();
             if (!Arrays.equals(sender, own.publicKey())) {  // otherwise another device has accepted it
                 requireFingerprint(fingerprint, sender, space.sender());
                 options.routes().give(space.name(), key, own, options.keys().account(), own.publicKey());

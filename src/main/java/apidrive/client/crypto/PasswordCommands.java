@@ -4,6 +4,7 @@ import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Prompt;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The subcommands of {@code encryption} for the key pair of an account. */
@@ -29,7 +30,7 @@ final class PasswordCommands {
                     Do not reuse the password with which you log in: the server sees that one.
                     """);
             String password = options.firstPassword();
-            String recoveryKey = Passphrase.newRecoveryKey();
+            String recoveryKey = UnlockSecret.newRecoveryKey();
             AccountKey own = Curve.generate();
             // Printed first: the server may store the key pair although its answer is lost.
             options.print("""
@@ -47,18 +48,26 @@ final class PasswordCommands {
 
     @Command(name = "password", description = "Changes your encryption password.")
     static final class Change extends KeyCommand {
+        @Mixin
+        private SessionOptions session;
+
         @Option(names = NEW_FILE, paramLabel = "FILE", description = NEW_FILE_HELP)
         private String newPasswordFile;
 
         @Override
         void run() throws InterruptedException {
-            options.routes().changePassword(options.own(), KeyOptions.newPassword(NEW_FILE, newPasswordFile));
+            AccountKey own = options.unlockAccountKey();
+            String password = KeyOptions.newPassword(NEW_FILE, newPasswordFile);
+            session.run(options, routes -> routes.changePassword(own, password));
             options.print(CHANGED);
         }
     }
 
     @Command(name = "recover", description = "Sets a new encryption password with your recovery key.")
     static final class Recover extends KeyCommand {
+        @Mixin
+        private SessionOptions session;
+
         @Option(names = "--recovery-key-file", paramLabel = "FILE",
                 description = "File whose first line is the recovery key. Default: ask.")
         private String recoveryKeyFile;
@@ -70,17 +79,21 @@ final class PasswordCommands {
         void run() throws InterruptedException {
             AccountKey own = options.keys().requireKeyPair()
                     .openByRecoveryKey(Prompt.secret("Recovery key", "--recovery-key-file", recoveryKeyFile));
-            options.routes().changePassword(own, KeyOptions.newPassword(NEW_FILE, newPasswordFile));
+            String password = KeyOptions.newPassword(NEW_FILE, newPasswordFile);
+            session.run(options, routes -> routes.changePassword(own, password));
             options.print(CHANGED);
         }
     }
 
-    @Command(name = "reset", description = {"Deletes your encryption password and recovery key.",
+    @Command(name = "reset", description = {"Deletes your keys for all encrypted spaces, for good.",
         "Members must then give you the keys of their spaces again. Fails if only you have the key of a space."})
     static final class Reset extends KeyCommand {
+        @Mixin
+        private SessionOptions session;
+
         @Override
         void run() throws InterruptedException {
-            options.routes().deleteKeyPair();
+            session.run(options, KeyRoutes::deleteKeyPair);
             options.print("Your keys are deleted from the server. To begin again, run apidrive encryption setup.");
         }
     }

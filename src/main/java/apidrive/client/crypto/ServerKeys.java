@@ -35,13 +35,13 @@ public record ServerKeys(Document document) {
     }
 
     AccountKey openByPassword(String password) {
-        return open("ByPassword", Passphrase.ofPassword(password)).orElseThrow(() -> new CommandFailure(
+        return open("ByPassword", UnlockSecret.ofPassword(password)).orElseThrow(() -> new CommandFailure(
                 ExitCode.FAILED, "that is not your encryption password; if you have lost it, run apidrive encryption "
                 + "recover"));
     }
 
     AccountKey openByRecoveryKey(String text) {
-        return Passphrase.ofRecoveryKey(text).flatMap(key -> open("ByRecoveryKey", key)).orElseThrow(() ->
+        return UnlockSecret.ofRecoveryKey(text).flatMap(key -> open("ByRecoveryKey", key)).orElseThrow(() ->
                 new CommandFailure(ExitCode.FAILED, "that is not your recovery key, which begins with RK-"));
     }
 
@@ -54,8 +54,8 @@ public record ServerKeys(Document document) {
         return this;
     }
 
-    private Optional<AccountKey> open(String envelope, Passphrase passphrase) {
+    private Optional<AccountKey> open(String envelope, UnlockSecret secret) {
         return document.get("Key", Document.class).flatMap(key -> key.bytes("PublicKey").flatMap(publicKey ->
-                key.bytes(envelope).flatMap(bytes -> AccountKey.open(publicKey, bytes, passphrase))));
+                key.bytes(envelope).flatMap(bytes -> AccountKey.open(publicKey, bytes, secret))));
     }
 }

@@ -25,7 +25,7 @@ final class SpaceCommands {
         void run() throws IOException, InterruptedException {
             String space = options.spaceName(path);
             SpaceKey key = SpaceKey.random();
-            options.routes().start(space, key, options.own());
+            options.routes().start(space, key, options.unlockAccountKey());
             options.keyring().store(space, key);
             options.print("drive:@" + space + "/ is encrypted, and unlocked on this computer.\nWithout your "
                     + "encryption password or your recovery key, you cannot get its files back.");
@@ -37,7 +37,7 @@ final class SpaceCommands {
     static final class Unlock extends KeyCommand {
         @Override
         void run() throws IOException, InterruptedException {
-            options.own();
+            options.unlockAccountKey();
             boolean isComplete = true;
             for (ServerKeys.Space space : options.keys().spaces()) {
                 try {
@@ -95,7 +95,8 @@ final class SpaceCommands {
         void run() throws IOException, InterruptedException {
             String space = options.spaceName(path);
             options.keyring().forget(space);
-            options.print("This computer now believes what the server says about drive:@" + space + "/.");
+            options.print("This computer has forgotten the key of drive:@" + space + "/; uploads may now be "
+                    + "unencrypted.");
         }
     }
 }

@@ -18,16 +18,20 @@ import apidrive.wire.EncryptedForm;
  * request, and a move changes nothing below it. Thread-safe.
  */
 public final class SpaceKey {
-    private static final int MAX_NAME_BYTES = 736;  // the most whose encrypted form fits into 1,024 bytes
+    private static final int MAX_NAME_BYTES = 720;  // the most whose encrypted form fits into 1,024 bytes
     private static final int NAME_BLOCK_BYTES = 16;  // names are padded, to hide their exact length
     private static final byte[] NO_CONTEXT = {};
 
     private final byte[] secret;
+    private final byte[] id;
     private final Sealer names;
+    private final String suffix;
 
     SpaceKey(byte[] secret) {
         this.secret = secret.clone();
+        this.id = Arrays.copyOf(Sealer.derive(secret, Sealer.NO_SALT, "key id"), EncryptedForm.KEY_ID_BYTES);
         this.names = new Sealer(secret, Sealer.NO_SALT, "name");
+        this.suffix = EncryptedForm.nameSuffix(id);
     }
 
     static SpaceKey random() {
@@ -60,8 +64,7 @@ public final class SpaceKey {
 
     /** Identifies the key without revealing it, in base64. */
     String id() {
-        return Base64.getEncoder().encodeToString(
-                Arrays.copyOf(Sealer.derive(secret, Sealer.NO_SALT, "key id"), EncryptedForm.KEY_ID_BYTES));
+        return Base64.getEncoder().encodeToString(id);
     }
 
     private String encryptName(String name) {
@@ -71,14 +74,13 @@ public final class SpaceKey {
                     + " bytes");
         }
         byte[] padded = Arrays.copyOf(bytes, bytes.length + Math.floorMod(-bytes.length, NAME_BLOCK_BYTES));
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(names.seal(NO_CONTEXT, padded))
-                + EncryptedForm.NAME_SUFFIX;
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(names.seal(NO_CONTEXT, padded)) + suffix;
     }
 
     /** Accepts only the one form that {@link #encryptName} gives, so two entries never have the same plain name. */
     private Optional<String> decryptName(String stored) {
         try {
-            return names.open(NO_CONTEXT, Base64.getUrlDecoder().decode(stored.replace(EncryptedForm.NAME_SUFFIX, "")))
+            return names.open(NO_CONTEXT, Base64.getUrlDecoder().decode(stored.replace(suffix, "")))
                     .filter(padded -> padded.length <= MAX_NAME_BYTES)
                     .map(padded -> new String(padded, UTF_8).replace("\0", ""))
                     .filter(name -> !name.matches("\\.{0,2}") && !name.contains("/")

@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
@@ -45,12 +46,12 @@ final class DriveFiles {
 
     private final Http http;
     private final ServerUrl server;
-    private final Optional<String> defaultSpace;
+    private final Supplier<String> defaultSpace;
     private final Optional<String> secret;
     private final SpaceKeys keys;
 
     /** {@code secret} proves which files belong to the caller. */
-    DriveFiles(Http http, ServerUrl server, Optional<String> defaultSpace, Optional<String> secret) {
+    DriveFiles(Http http, ServerUrl server, Supplier<String> defaultSpace, Optional<String> secret) {
         this.http = http;
         this.server = server;
         this.defaultSpace = defaultSpace;
@@ -68,8 +69,7 @@ final class DriveFiles {
 
     /** The name of the space that contains the path. */
     String space(DrivePath path) {
-        return path.space().or(() -> defaultSpace).orElseThrow(() -> new CommandFailure(ExitCode.USAGE,
-                "your login is not for " + server + "; log in there, or write drive:@public/ for its public files"));
+        return path.space().orElseGet(defaultSpace);
     }
 
     /** The key of the path's space; empty if it is not encrypted. Throws a {@link CommandFailure} if it is locked. */
@@ -176,17 +176,24 @@ final class DriveFiles {
         return isRemoved(folder, send("DELETE", folder.asFolder(), ""));
     }
 
-    /** Lists the trash of a space: passes each entry that the caller may restore to {@code items}. */
-    void listTrash(DrivePath top, Consumer<Document> items) throws InterruptedException {
+    /**
+     * Lists the trash of a space: passes each entry that the caller may restore to {@code items}. Returns the number
+     * of entries that are left out because their paths cannot be decrypted.
+     */
+    int listTrash(DrivePath top, Consumer<Document> items) throws InterruptedException {
+        int unreadable = 0;
         Optional<String> after = Optional.of("0");
         while (after.isPresent()) {
             Document page = requireSuccess(top,
                     send("GET", top, "?trash&limit=1000&after=" + after.get())).document();
             for (Document item : ServerResponse.documents(page, "Entries")) {
-                decryption(top).map(one -> one.trashItem(item)).orElse(Optional.of(item)).ifPresent(items);
+                Optional<Document> plain = decryption(top).map(one -> one.trashItem(item)).orElse(Optional.of(item));
+                plain.ifPresent(items);
+                unreadable += plain.isEmpty() ? 1 : 0;
             }
             after = page.text("Next");
         }
+        return unreadable;
     }
 
     /** Moves an item of the trash back to its old path. */

@@ -3,10 +3,12 @@ package apidrive.client.drive;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Report;
+import apidrive.client.crypto.Keyring;
 import apidrive.client.http.Http;
 import apidrive.client.login.Login;
 import apidrive.client.login.ServerOptions;
@@ -75,18 +77,30 @@ final class DriveOptions extends ServerOptions {
     }
 
     /**
-     * The space that {@code drive:/} refers to: the account's own, or the public space if there is no account. Empty
-     * if the login is for another server: with a fallback to the public space, a different spelling of the server's
-     * URL would publish private files.
+     * The space that {@code drive:/} refers to: the account's own, or the public space if there is no account. The
+     * supplier throws if the login is for another server: with a fallback to the public space, a different spelling of
+     * the server's URL would publish private files. It also throws if only the server's word names the account of a
+     * token, and the server could thus divert files from an encrypted space to an ordinary one.
      */
-    private Optional<String> defaultSpace() throws InterruptedException {
+    private Supplier<String> defaultSpace() throws InterruptedException {
         if (givenToken().isEmpty()) {
-            return Login.read().isEmpty() ? Optional.of(DriveFiles.PUBLIC) : Login.at(server()).map(Login::account);
+            Optional<String> own = Login.read().isEmpty() ? Optional.of(DriveFiles.PUBLIC)
+                    : Login.at(server()).map(Login::account);
+            return () -> own.orElseThrow(() -> new CommandFailure(ExitCode.USAGE, "your login is not for " + server()
+                    + "; log in there, or write drive:@public/ for its public files"));
         }
         Document session = query().get(server().api("session"));
         if (session.text("Name").isEmpty()) {
             throw new CommandFailure(ExitCode.FAILED, server() + " does not accept the token of --token-file");
         }
-        return Optional.of(session.text("Account").orElse(DriveFiles.PUBLIC));
+        String reported = session.text("Account").orElse(DriveFiles.PUBLIC);
+        if (new Keyring(server()).knowsAnySpace()
+                && Login.at(server()).filter(login -> login.account().equals(reported)).isEmpty()) {
+            return () -> {
+                throw new CommandFailure(ExitCode.USAGE, "you have encrypted spaces on " + server() + ", so with "
+                        + "--token-file, name the space: write drive:@NAME/ instead of drive:/");
+            };
+        }
+        return () -> reported;
     }
 }

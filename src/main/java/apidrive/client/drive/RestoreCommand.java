@@ -47,7 +47,11 @@ public final class RestoreCommand implements Callable<Integer> {
     private void restoreOrList(DrivePath path, DriveFiles files) throws InterruptedException {
         DrivePath top = path.top();
         List<Document> trash = new ArrayList<>();
-        files.listTrash(top, trash::add);
+        int unreadable = files.listTrash(top, trash::add);
+        if (unreadable > 0) {
+            spec.commandLine().getErr().println("apidrive: " + top + ": " + unreadable + " of the names in its trash "
+                    + "cannot be decrypted; they were changed on the server");
+        }
         if (path.equals(top)) {
             PrintWriter out = spec.commandLine().getOut();
             trash.forEach(item -> out.printf(ROW, Table.value(item, "DeletedAt"), top, Table.value(item, "Path")));

@@ -43,6 +43,10 @@ final class SpaceKeys {
         } catch (CompletionException e) {
             throw new CommandFailure(ExitCode.FAILED, RequestFailure.of(e).messageFor(server));
         }
+        if (answer.isUnauthorized() && http.sendsToken(server.api("encryption"))) {
+            throw new CommandFailure(ExitCode.FAILED, server + " does not accept your token; to log in again, run "
+                    + "apidrive login URL");
+        }
         if (answer.isUnauthorized() || answer.status() == FORBIDDEN) {
             return new Document();
         }

@@ -139,6 +139,11 @@ public final class Http implements Closeable {
         }
     }
 
+    /** Whether a request to this URL carries a token. */
+    public boolean sendsToken(URI url) {
+        return tokens.of(HttpRequest.newBuilder(url).build()).isPresent();
+    }
+
     /** Runs the task on a thread of the HTTP client after {@code delay}. */
     public Future<?> after(Duration delay, Runnable task) {
         return timer.schedule(() -> executor.execute(task), delay.toNanos(), TimeUnit.NANOSECONDS);

@@ -3,6 +3,7 @@ package apidrive.client.login;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
@@ -10,6 +11,7 @@ import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Prompt;
 import apidrive.client.cli.UserFolders;
+import apidrive.client.crypto.Keyring;
 import apidrive.client.http.NodeQuery;
 import apidrive.client.http.ServerUrl;
 import apidrive.client.http.Tokens;
@@ -46,12 +48,16 @@ public final class LoginCommand implements Callable<Integer> {
         if (server.isInsecure()) {
             warn(server + " does not use https: others on the network can read your password, token and files");
         }
-        Document credentials = new Document().with("Name", user == null ? Prompt.name() : user)
-                .with("Password", Prompt.password(passwordFile));
+        String name = (user == null ? Prompt.name() : user).strip().toLowerCase(Locale.ROOT);
+        if (isEmail(name) && new Keyring(server).knowsAnySpace()) {
+            throw new CommandFailure(ExitCode.USAGE, "you have encrypted spaces on " + server + ", so log in with the "
+                    + "name of your account instead of your e-mail address");
+        }
+        Document credentials = new Document().with("Name", name).with("Password", Prompt.password(passwordFile));
         Document session = new NodeQuery(server, Tokens.NONE).send("POST", server.api("jwt"), credentials);
         String jwt = member(session, "AccessToken");
         try {
-            save(createToken(jwt));
+            save(createToken(jwt, name));
         } finally {
             revoke(server, jwt, "the session that created the token");
         }
@@ -61,10 +67,21 @@ public final class LoginCommand implements Callable<Integer> {
         return ExitCode.DONE;
     }
 
-    private Login createToken(String jwt) throws InterruptedException {
+    /** Refuses a token for another account: {@code drive:/} would then be a space that may not be encrypted. */
+    private Login createToken(String jwt, String name) throws InterruptedException {
         Document request = new Document().with("Kind", "token").with("Name", "apidrive on " + computerName());
         Document token = new NodeQuery(server, jwt).send("POST", server.api("account/credentials"), request);
-        return new Login(server, member(token, "User"), member(token, "Secret"));
+        Login login = new Login(server, member(token, "User"), member(token, "Secret"));
+        if (!isEmail(name) && !login.account().equals(name)) {
+            revoke(server, login.token(), "the new token");
+            throw new CommandFailure(ExitCode.FAILED, server + " answered with another account than " + name
+                    + ", so the login is not saved");
+        }
+        return login;
+    }
+
+    private static boolean isEmail(String name) {
+        return name.contains("@");
     }
 
     private void save(Login login) throws InterruptedException {

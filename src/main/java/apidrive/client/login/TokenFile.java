@@ -17,7 +17,7 @@ public final class TokenFile {
     }
 
     /** Whether the text can be sent in a header. */
-    static boolean isValid(String text) {
+    public static boolean isValid(String text) {
         return text.matches("[\\x21-\\x7E]+");
     }
 

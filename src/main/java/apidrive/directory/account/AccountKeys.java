@@ -2,6 +2,8 @@ package apidrive.directory.account;
 
 import static apidrive.problem.Problem.KEY_CONFLICT;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -25,15 +27,24 @@ public final class AccountKeys {
     private static final String LOCK_SPACES = """
             SELECT 1 FROM apidrive.space WHERE space IN (SELECT space FROM apidrive.space_key WHERE account = ?)
              ORDER BY space FOR NO KEY UPDATE""";
+    /** Another key counts only if a current member has accepted it, which proves that its envelope opens. */
     private static final String WITHOUT_OTHER_KEY = """
-            SELECT name FROM apidrive.space_key AS own JOIN apidrive.space USING (space)
-             WHERE own.account = ?
-               AND NOT EXISTS (SELECT FROM apidrive.space_key WHERE space = own.space AND account <> own.account)
-             ORDER BY name""";
+            SELECT space.name, EXISTS (SELECT FROM apidrive.entry WHERE entry.space = own.space AND parent IS NOT NULL)
+              FROM apidrive.space_key AS own JOIN apidrive.space ON space.space = own.space
+             WHERE own.account = ? AND NOT EXISTS (
+                   SELECT FROM apidrive.space_key AS other
+                     JOIN apidrive.membership ON member = other.account AND group_id = space.account
+                     JOIN apidrive.account AS person ON person.account = other.account AND person.name = other.sender
+                    WHERE other.space = own.space AND other.account <> own.account)
+             ORDER BY space.name""";
     private static final String DELETE = "DELETE FROM apidrive.account_key WHERE account = ?";
 
     /** A public key, and its private key in two envelopes. */
     public record Key(byte[] publicKey, byte[] byPassword, byte[] byRecoveryKey) {
+    }
+
+    /** A space whose key only one account has. */
+    private record LastKey(String space, boolean hasFiles) {
     }
 
     private final Database database;
@@ -75,16 +86,32 @@ public final class AccountKeys {
     /** Deletes a key pair with its envelopes. Throws KEY_CONFLICT if a space would lose its last key. */
     public void delete(UUID account, Audit.Actor actor) {
         database.inTransaction(connection -> {
-            Sql.rows(connection, LOCK, row -> true, account);
-            Sql.rows(connection, LOCK_SPACES, row -> true, account);
-            List<String> spaces = Sql.rows(connection, WITHOUT_OTHER_KEY, row -> row.getString(1), account);
+            List<String> spaces = lockLastKeys(connection, account).stream().map(LastKey::space).toList();
             if (!spaces.isEmpty()) {
                 throw KEY_CONFLICT.because("only you have the key of " + String.join(", ", spaces)
-                        + "; give it to a member, or empty the space and stop its encryption");
+                        + "; let a member accept it, or empty the space and stop its encryption");
             }
             Sql.run(connection, DELETE, account);
             Audit.recordSuccess(connection, actor, "delete-encryption-key", actor.name());
             return null;
         });
+    }
+
+    /** Throws KEY_CONFLICT if deleting the account would destroy the last key of a space that has files. */
+    static void requireDeletable(Connection connection, Account account) throws SQLException {
+        List<String> spaces = lockLastKeys(connection, account.id()).stream().filter(LastKey::hasFiles)
+                .map(LastKey::space).toList();
+        if (!spaces.isEmpty()) {
+            throw KEY_CONFLICT.because("only '" + account.name() + "' has the key of the encrypted files of "
+                    + String.join(", ", spaces) + "; another member must accept the key first, or delete these files "
+                    + "and empty the trash");
+        }
+    }
+
+    private static List<LastKey> lockLastKeys(Connection connection, UUID account) throws SQLException {
+        Sql.rows(connection, LOCK, row -> true, account);
+        Sql.rows(connection, LOCK_SPACES, row -> true, account);
+        return Sql.rows(connection, WITHOUT_OTHER_KEY, row -> new LastKey(row.getString(1), row.getBoolean(2)),
+                account);
     }
 }

@@ -182,11 +182,15 @@ public final class Accounts {
         Sql.run(connection, SET_EMAIL, email, id);
     }
 
-    /** Deletes an account or group. Throws NOT_FOUND, and FOLDER_NOT_EMPTY if its space or trash contains anything. */
+    /**
+     * Deletes an account or group. Throws NOT_FOUND, FOLDER_NOT_EMPTY if its space or trash contains anything, and
+     * KEY_CONFLICT if it has the last key of a group's encrypted files.
+     */
     public void delete(String name, Audit.Actor actor) {
         database.inTransaction(connection -> {
             Account account = find(connection, BY_NAME, name);
             Spaces.delete(connection, account.name());
+            AccountKeys.requireDeletable(connection, account);
             Shares.deleteAllOf(connection, account.id());
             Audit.recordSuccess(connection, actor, "delete-account", account.name());
             return Sql.run(connection, DELETE, account.id());

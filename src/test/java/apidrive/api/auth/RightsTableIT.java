@@ -76,7 +76,8 @@ class RightsTableIT {
             account | GET account, GET people, GET shares, POST shares, GET shares/received, DELETE shares/{id}
             account | GET account/spaces/{name}, PUT account/spaces/{name}
             account | POST storage/clouds, PUT storage/clouds/{id}/credentials
-            account | GET encryption, POST encryption/key, PUT encryption/key, DELETE encryption/key
+            account | GET encryption, POST encryption/key
+            session | PUT encryption/key, DELETE encryption/key
             account | PUT encryption/spaces/{name}, DELETE encryption/spaces/{name}
             account | GET encryption/spaces/{name}/members, PUT encryption/spaces/{name}/members/{member}
             account | GET account/uploads, DELETE account/uploads/{id}

@@ -51,7 +51,7 @@ class EncryptedPagesIT extends PageFixture {
 
     @Test
     void the_browser_and_the_command_line_read_what_the_other_wrote() throws IOException {
-        signInAsNew("mara", node.uri("/account/"));
+        Person mara = signInAsNew("mara", node.uri("/account/"));
         browser.click("Encrypt this space");
         browser.awaitText("lost forever");
         browser.assertFitsAndIsAccessible("encryption-start");
@@ -104,7 +104,15 @@ class EncryptedPagesIT extends PageFixture {
         browser.click("Undo");
         browser.awaitText("1 folder · 4 files");
         computer.ok(computer.encryption("a second password", "password", "--new-password-file",
-                computer.file(PASSWORD)));
+                computer.file(PASSWORD), "--login-password-file", computer.file(Person.PASSWORD)));
+
+        String damaged = Person.FILES + "mara/" + "A".repeat(59) + node.database().texts("""
+                SELECT '.' || left(encode(key_id, 'hex'), 8) || '.e1/' FROM apidrive.space WHERE name = 'mara'""")
+                .get(0);
+        mara.ok("PUT", damaged);
+        mara.ok("POST", damaged + "?trash");
+        browser.click("Trash");
+        browser.awaitText("1 name could not be decrypted");
 
         List<String> requests = browser.driver.manage().logs().get(LogType.PERFORMANCE).getAll().stream()
                 .map(LogEntry::getMessage).filter(message -> message.contains("\"Network.requestWillBeSent"))
@@ -118,13 +126,19 @@ class EncryptedPagesIT extends PageFixture {
         administrator.json("POST", "/api/admin/accounts", "Name", "family", "IsGroup", true);
         Computer jonas = member("jonas");
         String jonasPrint = fingerprint(jonas.ok(jonas.encryption(PASSWORD, "setup")));
-        jonas.ok(jonas.encryption(PASSWORD, "start", "drive:@family/"));
-        jonas.ok("mkdir", "drive:@family/Holidays");
         Computer nina = member("nina");
         String ninaPrint = fingerprint(nina.ok(nina.encryption(PASSWORD, "setup")));
         signInAsNew("lea", node.uri("/account/"));
         administrator.status("PUT", "/api/admin/accounts/family/members/lea");
         browser.driver.get(node.uri("/drive/#files/family/").toString());
+        browser.awaitText("This folder is empty");
+        jonas.ok(jonas.encryption(PASSWORD, "start", "drive:@family/"));
+        jonas.ok("mkdir", "drive:@family/Holidays");
+        browser.choose("#upload-files", Files.writeString(folder.resolve("secret-stale.txt"), "secret-text"));
+        browser.awaitText("Open this space in the sidebar");
+        assertThat(browser.driver.manage().logs().get(LogType.PERFORMANCE).getAll())
+                .noneMatch(entry -> entry.getMessage().contains("secret-stale"));
+        browser.driver.navigate().refresh();
         browser.click("Choose a password");
         choosePassword();
         browser.awaitText("You do not have the key yet");
@@ -137,11 +151,12 @@ class EncryptedPagesIT extends PageFixture {
         confirm(jonasPrint, "Accept key");
         browser.awaitText("Holidays");
         browser.click("Encryption");
-        browser.awaitText("Waits for the key");
+        browser.awaitText("Needs the key");
         browser.assertFitsAndIsAccessible("encryption-members");
         browser.click("Give key: nina");
         confirm(ninaPrint, "Give key");
-        browser.awaitText("Your fingerprint");
+        browser.awaitText("nina can now accept the key");
+        assertThat(browser.text()).contains("Needs the key");
         nina.ok(nina.encryption(PASSWORD, "accept", "drive:@family/", leaPrint));
         assertThat(nina.ok("ls", "drive:@family/")).contains("Holidays/");
 
@@ -160,12 +175,13 @@ class EncryptedPagesIT extends PageFixture {
         browser.awaitText("only on a page that comes over https");
     }
 
-    private static void signInAsNew(String name, URI page) {
-        administrator.invite(name);
+    private static Person signInAsNew(String name, URI page) {
+        Person person = administrator.invite(name);
         browser.driver.executeCdpCommand("Network.clearBrowserCookies", Map.of());
         browser.open(page);
         browser.type("name", name, Keys.TAB, Person.PASSWORD, Keys.ENTER);
         browser.awaitText("Upload your first files");
+        return person;
     }
 
     private static Computer member(String name) throws IOException {

@@ -56,8 +56,8 @@ class FormatTest {
 
     @Test
     void the_longest_name_fits_into_the_directory() {
-        assertThat(key.encryptPath("a".repeat(736))).hasSizeLessThanOrEqualTo(1_024);
-        assertThatThrownBy(() -> key.encryptPath("a".repeat(737))).hasMessageContaining("at most 736 bytes");
+        assertThat(key.encryptPath("a".repeat(720))).hasSizeLessThanOrEqualTo(1_024);
+        assertThatThrownBy(() -> key.encryptPath("a".repeat(721))).hasMessageContaining("at most 720 bytes");
     }
 
     @Test
@@ -78,10 +78,10 @@ class FormatTest {
     void envelopes_match_the_vectors() {
         AccountKey sender = pair("Sender");
         AccountKey recipient = pair("Recipient");
-        Passphrase typed = Passphrase.ofRecoveryKey(text(vectors, "RecoveryKey").toLowerCase().replace('-', ' '))
+        UnlockSecret typed = UnlockSecret.ofRecoveryKey(text(vectors, "RecoveryKey").toLowerCase().replace('-', ' '))
                 .orElseThrow();
 
-        assertThat(sender.wrap(Passphrase.ofPassword(text(vectors, "Password")), salt))
+        assertThat(sender.wrap(UnlockSecret.ofPassword(text(vectors, "Password")), salt))
                 .isEqualTo(hex(vectors, "ByPassword"));
         assertThat(sender.wrap(typed, salt)).isEqualTo(hex(vectors, "ByRecoveryKey"));
         assertThat(sender.wrap(key, "team", recipient.publicKey(), salt)).isEqualTo(hex(vectors, "Envelope"));
@@ -94,7 +94,7 @@ class FormatTest {
     void an_envelope_opens_only_unchanged_and_for_its_space_and_recipient() {
         byte[] envelope = hex(vectors, "Envelope");
         AccountKey recipient = pair("Recipient");
-        Passphrase recovery = Passphrase.ofRecoveryKey(text(vectors, "RecoveryKey")).orElseThrow();
+        UnlockSecret recovery = UnlockSecret.ofRecoveryKey(text(vectors, "RecoveryKey")).orElseThrow();
 
         assertThat(recipient.unwrap("other", envelope)).isEmpty();
         assertThat(Curve.generate().unwrap("team", envelope)).isEmpty();

@@ -128,7 +128,7 @@ class LoginIT {
     void a_revoked_token_asks_for_a_login_and_can_log_out() throws IOException {
         ok("lost", "login", node.uri(""), "--user", "ada", "--password-file", password);
         web.call("DELETE", "/api/drive/session", null, "Authorization", "Bearer " + token("lost"));
-        assertThat(failure("lost", "cp", file("a"), "drive:/")).contains("apidrive login");
+        assertThat(failure("lost", "cp", file("a"), "drive:/")).contains("log in again", "apidrive login");
         ok("lost", "logout");
     }
 

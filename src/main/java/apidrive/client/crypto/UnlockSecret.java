@@ -10,14 +10,14 @@ import javax.crypto.spec.PBEKeySpec;
 
 /** What a person types to open the private key: the encryption password, or the recovery key. */
 @FunctionalInterface
-interface Passphrase {
+interface UnlockSecret {
     /** What OWASP recommends for PBKDF2-HMAC-SHA256. Browsers have no memory-hard function. */
     int ITERATIONS = 600_000;
     int RECOVERY_KEY_BYTES = 16;
 
     Sealer sealer(byte[] salt);
 
-    static Passphrase ofPassword(String password) {
+    static UnlockSecret ofPassword(String password) {
         char[] normalized = Normalizer.normalize(password, Normalizer.Form.NFC).toCharArray();
         return salt -> {
             try {
@@ -31,7 +31,7 @@ interface Passphrase {
     }
 
     /** Ignores case, spaces and hyphens; empty if the text is not a recovery key. */
-    static Optional<Passphrase> ofRecoveryKey(String text) {
+    static Optional<UnlockSecret> ofRecoveryKey(String text) {
         String digits = text.toUpperCase(Locale.ROOT).replaceAll("[\\s-]", "").replaceFirst("^RK", "");
         return digits.matches("[0-9A-F]{" + 2 * RECOVERY_KEY_BYTES + "}")
                 ? Optional.of(salt -> new Sealer(HexFormat.of().parseHex(digits), salt, "recovery"))
