@@ -42,6 +42,15 @@ final class RightsModel {
         return rights.containsAll(List.of(needed));
     }
 
+    boolean hasRight(String actor, String path) {
+        return allows(actor, path, "see") || allows(actor, path, "add");
+    }
+
+    /** Whether the actor has a right to the folder, or to anything in it. */
+    boolean hasRightWithin(String actor, String folder) {
+        return entries.keySet().stream().anyMatch(path -> contains(folder, path) && hasRight(actor, path));
+    }
+
     void move(String from, String to) {
         List.copyOf(entries.keySet()).stream().filter(path -> contains(from, path))
                 .forEach(path -> entries.put(to + path.substring(from.length()), entries.remove(path)));

@@ -24,6 +24,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -40,7 +42,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Three people, their group and an outsider with links work at random through two nodes, of which one forwards. Each
- * request succeeds exactly if {@link RightsModel} allows it, and all files have the bytes that the model has.
+ * request succeeds exactly if {@link RightsModel} allows it, and all files have the bytes that the model has. For each
+ * request, a person picks one of the {@link FileClients}.
  *
  * <p>{@code -Dapidrive-test.minutes=60} runs for an hour at a gentle pace; {@code -Dapidrive-test.seed} repeats a run.
  */
@@ -50,13 +53,16 @@ class TeamworkIT {
     private static final Duration PAUSE = Duration.ofMillis(250);
     private static final int MAX_ENTRIES = 30;
     private static final int AUDIT_EVERY = 100;
+    private static final Pattern HREF = Pattern.compile("href>/dav/([^<]+)<");
 
     private final long seed = Long.getLong("apidrive-test.seed", System.nanoTime());
     private final Random random = new Random(seed);
     private final RightsModel model = new RightsModel();
     private final Map<String, List<Person>> clients = new HashMap<>();
     private final List<String> links = new ArrayList<>();
-    private final Map<Boolean, Integer> outcomes = new TreeMap<>();
+    private final Map<String, List<FileClient>> fileClients = new HashMap<>();
+    /** Counts the allowed and the refused requests of each protocol. */
+    private final Map<String, Integer> outcomes = new TreeMap<>();
     private int step;
 
     @Test
@@ -70,32 +76,60 @@ class TeamworkIT {
             for (String name : PEOPLE) {
                 Person person = admin.invite(name);
                 clients.put(name, List.of(person, person.at(network.node(0))));
+                fileClients.put(name, connect(name));
             }
+            clients.put("clerk", List.of(admin.invite("clerk")));
+            admin.ok("PUT", "/api/admin/accounts/team/members/clerk");
+            Stream.of("ada/bucket/", "ada/bucket/a", "ada/bucket/b").forEach(path -> {  // S3 needs a bucket
+                model.entries.put(path, path.endsWith("/") ? "" : "first bytes of " + path);
+                client("ada").write(FILES + path, model.entries.get(path));
+            });
             List<Runnable> actions = List.of(this::add, this::add, this::add, this::change, this::read, this::move,
                     this::move, this::delete, this::share, this::share, this::unshare, this::joinOrLeave,
                     this::useOtherProtocols);
             Instant end = Instant.now().plus(Duration.ofMinutes(MINUTES));
-            for (step = 1; step <= Rounds.of(300, 600) || Instant.now().isBefore(end); step++) {
-                pick(actions).run();
-                if (step % AUDIT_EVERY == 0) {
-                    audit();
-                }
-                LockSupport.parkNanos(MINUTES == 0 ? 0 : PAUSE.toNanos());
+            while (step < Rounds.of(300, 600) || Instant.now().isBefore(end)) {
+                do {
+                    step++;
+                    pick(actions).run();
+                    LockSupport.parkNanos(MINUTES == 0 ? 0 : PAUSE.toNanos());
+                } while (step % AUDIT_EVERY != 0);
+                audit();
             }
-            audit();
-            LoggerFactory.getLogger(getClass()).warn("seed={} steps={} allowed={}", seed, step - 1, outcomes);
-            assertThat(outcomes).containsKeys(true, false);
+            LoggerFactory.getLogger(getClass()).warn("seed={} steps={} requests={}", seed, step, outcomes);
+            assertThat(outcomes).containsKeys("Native allowed", "Native refused");
         }
+    }
+
+    /** Returns a person's clients for each protocol and node. */
+    private List<FileClient> connect(String name) {
+        String credentials = "/api/drive/account/credentials";
+        String password = client(name).ok("POST", credentials, "Kind", "app-password", "Name", "a").text("Secret")
+                .orElseThrow();
+        Document key = client(name).ok("POST", credentials, "Kind", "access-key", "Name", "a");
+        return clients.get(name).stream().<FileClient>flatMap(person -> Stream.of(
+                new FileClients.Native(person, path -> FILES + path),
+                new FileClients.Dav(person.signedOut().basic(password), name, model),
+                new FileClients.Cloudstrype(person, name, model, this::uid),
+                new FileClients.S3(person.signedOut(), name, model, key))).toList();
+    }
+
+    /** The clerk is always a member of the group, and does nothing else. */
+    private String uid(String path) {
+        String space = FileClients.space(path);
+        return Web.document(client(space.equals("team") ? "clerk" : space).call("GET",
+                "/api/filesystem/info?depth=0&space=" + space + "&path=" + FileClients.inSpace(path), null))
+                .text("id").orElseThrow();
     }
 
     private void add() {
         String folder = folder();
         String actor = actor(folder);
         boolean isFolder = random.nextInt(3) == 0;
-        String path = folder + "n" + step + (isFolder ? "/" : "");
+        String path = folder + "no" + step + (isFolder ? "/" : "");
         String content = isFolder ? "" : content();
-        if (model.entries.size() < MAX_ENTRIES
-                && send(actor, "PUT", path, content, model.allows(actor, path, "add"))) {
+        if (model.entries.size() < MAX_ENTRIES && send(actor, client -> client.reachesNew(path),
+                client -> client.add(path, content), model.allows(actor, path, "add")).isPresent()) {
             model.entries.put(path, content);
         }
     }
@@ -104,9 +138,8 @@ class TeamworkIT {
         file().ifPresent(path -> {
             String actor = actor(path);
             String content = content();
-            HttpResponse<byte[]> answer = client(actor).with("If-Match", "*")
-                    .call("PUT", url(actor, path), content.getBytes(UTF_8));
-            if (check(answer, actor, model.allows(actor, path, "change"))) {
+            if (send(actor, client -> client.reaches(path), client -> client.change(path, content),
+                    model.allows(actor, path, "change")).isPresent()) {
                 model.entries.put(path, content);
             }
         });
@@ -118,11 +151,10 @@ class TeamworkIT {
     }
 
     private void read(String actor, String path) {
-        HttpResponse<byte[]> answer = client(actor).call("GET", url(actor, path), null);
         boolean isFolder = path.endsWith("/");
-        if (check(answer, actor, model.allows(actor, path, isFolder ? "see" : "read")) && !isFolder) {
-            assertThat(Web.text(answer)).as("seed %d, %s", seed, path).isEqualTo(model.entries.get(path));
-        }
+        send(actor, client -> client.reaches(path), client -> client.read(path),
+                model.allows(actor, path, isFolder ? "see" : "read")).filter(text -> !isFolder)
+                .ifPresent(text -> assertThat(text).as("seed %d, %s", seed, path).isEqualTo(model.entries.get(path)));
     }
 
     private void move() {
@@ -132,14 +164,13 @@ class TeamworkIT {
             return;
         }
         String actor = pick(PEOPLE);
-        String to = folder + "n" + step + (from.endsWith("/") ? "/" : "");
-        String[] target = to.split("/", 2);
-        boolean isSameSpace = from.startsWith(target[0] + "/");
+        String to = folder + "no" + step + (from.endsWith("/") ? "/" : "");
+        boolean isSameSpace = FileClients.space(from).equals(FileClients.space(to));
         boolean isRename = from.matches(Pattern.quote(folder) + "[^/]+/?");
         boolean isAllowed = model.allows(actor, from, "change")
                 && (isRename || model.allows(actor, from, "read", "delete") && model.allows(actor, to, "add"))
                 && (!isSameSpace || model.allows(actor, to, "see"));
-        if (send(actor, "POST", from + "?space=" + target[0] + "&move=" + target[1], "", isAllowed)) {
+        if (send(actor, client -> client.canMove(from, to), client -> client.move(from, to), isAllowed).isPresent()) {
             model.shares.removeIf(share -> !isSameSpace && RightsModel.contains(from, share.path()));
             model.move(from, to);
         }
@@ -150,7 +181,8 @@ class TeamworkIT {
         String actor = actor(path);
         boolean isFolderOfLink = path.endsWith("/") && url(actor, path).equals(actor + "/");
         boolean isAllowed = model.allows(actor, path, "delete") && !isFolderOfLink;
-        if (!isTop(path) && send(actor, "DELETE", path + "?recursive", "", isAllowed)) {
+        if (!isTop(path)
+                && send(actor, client -> client.reaches(path), client -> client.delete(path), isAllowed).isPresent()) {
             model.delete(path);
         }
     }
@@ -219,7 +251,7 @@ class TeamworkIT {
 
             assertThat(client("admin").call("GET", FILES + path, null).body()).isEqualTo(bytes);
             model.entries.put(path, content());  // the old bytes are public now
-            send("admin", "PUT", path, model.entries.get(path), true);
+            assertThat(client("admin").write(FILES + path, model.entries.get(path))).isBetween(200, 204);
         });
     }
 
@@ -233,17 +265,32 @@ class TeamworkIT {
         assertThat(Stream.of("ada/", "team/").mapToInt(space -> 1 + client("admin")
                 .ok("GET", FILES + space + "?recursive").get("Entries", List.class).orElseThrow().size()).sum())
                 .as("entries, seed %d", seed).isEqualTo(model.entries.size());
+        PEOPLE.forEach(this::auditDav);
         links.removeIf(link -> !check(client(link).call("GET", link + "?info", null), link, share(link).isPresent()));
     }
 
-    private boolean send(String actor, String method, String path, String body, boolean isAllowed) {
-        return check(client(actor).call(method, url(actor, path), body.getBytes(UTF_8)), actor, isAllowed);
+    /** In folders that the person may not see, WebDAV lists only the way to the person's shares. */
+    private void auditDav(String person) {
+        FileClient dav = pick(fileClients.get(person).stream().filter(FileClients.Dav.class::isInstance).toList());
+        model.entries.keySet().stream().filter(path -> path.endsWith("/") && !dav.reaches(path)).forEach(folder ->
+                assertThat(HREF.matcher(Web.text(dav.read(folder))).results().map(href -> href.group(1)))
+                        .as("seed %d, %s lists %s", seed, person, folder)
+                        .allMatch(path -> model.hasRightWithin(person, path)));
+    }
+
+    /** Sends a request through one of the actor's clients that can send it. Returns the body, if it is allowed. */
+    private Optional<String> send(String actor, Predicate<FileClient> canSend,
+            Function<FileClient, HttpResponse<byte[]>> request, boolean isAllowed) {
+        FileClient client = pick(fileClients.getOrDefault(actor, List.of(
+                new FileClients.Native(client(actor), path -> url(actor, path)))).stream().filter(canSend).toList());
+        HttpResponse<byte[]> answer = request.apply(client);
+        outcomes.merge(client.getClass().getSimpleName() + (isAllowed ? " allowed" : " refused"), 1, Integer::sum);
+        return check(answer, actor, isAllowed) ? Optional.of(Web.text(answer)) : Optional.empty();
     }
 
     private boolean check(HttpResponse<byte[]> answer, String actor, boolean isAllowed) {
         assertThat(answer.statusCode()).as("seed %d, step %d, %s: %s %s", seed, step, actor, answer, Web.text(answer))
-                .isIn(isAllowed ? List.of(200, 201, 204) : List.of(401, 403, 404, 412));
-        outcomes.merge(isAllowed, 1, Integer::sum);
+                .isIn(isAllowed ? List.of(200, 201, 204, 207) : List.of(401, 403, 404, 409, 412));
         return isAllowed;
     }
 
