@@ -33,6 +33,7 @@ import apidrive.api.http.ContentNegotiation;
 import apidrive.api.http.DocumentWriter;
 import apidrive.api.http.ProblemMapper;
 import apidrive.api.route.ExactPathFilter;
+import apidrive.api.route.Protocol;
 import apidrive.api.route.ProtocolFilter;
 import apidrive.api.web.PageFilter;
 import apidrive.config.NodeConfig;
@@ -123,6 +124,11 @@ public final class Node implements AutoCloseable {
     /** The filters that a request passes, in order, before it reaches a servlet or resource. */
     List<Filter> filters() {
         return filters;
+    }
+
+    /** The protocols besides the native API. */
+    List<Protocol> protocols() {
+        return drive.protocols();
     }
 
     /** The JAX-RS resources and providers. */

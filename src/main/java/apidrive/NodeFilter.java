@@ -54,7 +54,7 @@ final class NodeFilter implements Filter {
         reason = text;
     }
 
-    /** Returns the servlets, resources and providers that answer requests. */
+    /** Returns the servlets, protocols, resources and providers that answer requests. */
     List<Object> parts() {
         return parts;
     }
@@ -94,6 +94,7 @@ final class NodeFilter implements Filter {
             filter.init(config);
         }
         parts.addAll(node.servlets());
+        parts.addAll(node.protocols());
         parts.addAll(application.getInstances());
         all = filters;
     }

@@ -10,6 +10,7 @@ import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
+import apidrive.api.route.Protocol;
 import apidrive.config.NodeConfig;
 import apidrive.config.Settings;
 import org.eclipse.jetty.ee10.servlet.DefaultServlet;
@@ -116,9 +117,14 @@ public final class TestNode implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + ((ServerConnector) server.getConnectors()[0]).getLocalPort() + path);
     }
 
-    /** Returns the servlets of the web application, and the resources and providers of its JAX-RS application. */
+    /** Returns the servlets and protocols, and the resources and providers of the JAX-RS application. */
     public List<Object> resources() {
         return filter.parts();
+    }
+
+    /** Returns the protocols besides the native API. */
+    public List<Protocol> protocols() {
+        return filter.parts().stream().filter(Protocol.class::isInstance).map(Protocol.class::cast).toList();
     }
 
     /** Returns the number of requests for this path that the node has answered. */

@@ -3,6 +3,7 @@ package apidrive.api.auth;
 import static apidrive.api.account.Person.FILES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 import apidrive.OpenApi;
 import apidrive.TestNode;
 import apidrive.api.account.Person;
+import apidrive.api.cloudstrype.CloudstrypeProtocol;
 import apidrive.api.object.Web;
 import apidrive.config.ProtocolName;
 import apidrive.config.PublicAccess;
@@ -30,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Every right against every route and protocol. A route without a row in these tables fails the first test. */
+/** Every right against every route and protocol. A route without a row in these tables fails a test. */
 @Timeout(240)
 class RightsTableIT {
     /** The rights that a request in a shared folder needs. Each request has a file or folder of its own. */
@@ -50,6 +52,22 @@ class RightsTableIT {
             read                    | GET file, HEAD file, GET folder/?zip, GET picture?thumbnail=96
             add                     | PUT new, PUT new-folder/
             delete                  | DELETE deleted, DELETE gone/""");
+    /** WebDAV; the destination follows {@code >}. */
+    private static final List<Row> BY_DAV = rows("""
+            see                     | PROPFIND file, PROPFIND folder/
+            read                    | GET file, HEAD file
+            add                     | PUT new, MKCOL new-folder/
+            read add                | COPY file>copy, COPY folder/>folder-copy/
+            change                  | MOVE renamed>other-name, PROPPATCH file, LOCK picture
+            change read delete add  | MOVE moved>folder/moved
+            read change             | COPY file>replaced
+            read change delete      | MOVE consumed>replaced
+            delete                  | DELETE deleted, DELETE gone/""");
+    private static final Map<String, String> BODIES = Map.of(
+            "POST ?zip", "{\"Names\":[\"file\"]}",
+            "PROPPATCH file", "<propertyupdate xmlns='DAV:'><set><prop><a xmlns='a:'/></prop></set></propertyupdate>",
+            "LOCK picture", "<lockinfo xmlns='DAV:'><lockscope><shared/></lockscope><locktype><write/></locktype>"
+                    + "</lockinfo>");
     /** The rights that Cloudstrype requests need; its clients name a shared file by its uid. */
     private static final List<Row> BY_UID = rows("""
             see                     | GET /api/filesystem/info/~, GET /api/v1/me/files/by-uid:~:
@@ -148,24 +166,37 @@ class RightsTableIT {
                     write | PUT /a.txt, DELETE /{sha512}, PUT /refreshpeers.html"""));
 
     private record Row(List<String> needs, String method, String path) {
-        byte[] body() {
-            return method.equals("POST") && path.equals("?zip") ? "{\"Names\":[\"file\"]}".getBytes(UTF_8) : null;
+        /** Sends the request for a folder, which has this URL and this path in its space. */
+        HttpResponse<byte[]> send(Person client, String url, String folder) {
+            String[] names = path.replace("~", folder).split(">");
+            return (names.length == 1 ? client : client.with("Destination", url + names[1])).with("Depth",
+                    method.equals("PROPFIND") ? "1" : "infinity").call(method, url + names[0],
+                    BODIES.getOrDefault(method + " " + path, "").getBytes(UTF_8));
         }
 
         String route() {
             return path.startsWith("/") ? path : "/api/drive/" + path;
+        }
+
+        /** Returns the route with values for its parameters. */
+        String example() {
+            return route().replace("{space}", "public").replace("{sha512}", "0".repeat(128))
+                    .replaceAll("\\{\\w+}", UUID.randomUUID().toString());
         }
     }
 
     private static TestNode node;
     private static Person owner;
     private static Person guest;
+    private static Person guestsProgram;
 
     @BeforeAll
     static void start() {
         node = TestNode.start();
         owner = Person.administrator(node).invite("owner");
         guest = Person.administrator(node).invite("guest");
+        guestsProgram = guest.signedOut().basic(guest.ok("POST", "/api/drive/account/credentials",
+                "Kind", "app-password", "Name", "a").text("Secret").orElseThrow());
         Stream.of("file", "folder/a", "renamed", "moved", "replaced", "consumed", "trashed", "deleted", "gone/a")
                 .forEach(name -> owner.write(FILES + "owner/template/" + name, "original"));
         owner.call("PUT", FILES + "owner/template/picture", Pictures.of("png", 2, 2));
@@ -183,6 +214,34 @@ class RightsTableIT {
         assertThat(PROTOCOLS).containsOnlyKeys(ProtocolName.values());
     }
 
+    @Test
+    void every_webdav_method_has_a_row() {
+        assertThat(PROTOCOLS.get(ProtocolName.DAV).stream().map(Row::method))
+                .contains(Web.header(guest.call("OPTIONS", "/dav/", null), "Allow").split(", "));
+    }
+
+    @Test
+    void every_cloudstrype_route_has_a_row() {
+        List<CloudstrypeProtocol> protocols = node.protocols().stream().filter(CloudstrypeProtocol.class::isInstance)
+                .map(CloudstrypeProtocol.class::cast).toList();
+
+        assertThat(protocols).hasSize(2).allSatisfy(protocol -> assertThat(protocol.routes().stream()
+                .filter(route -> PROTOCOLS.get(protocol.name()).stream().noneMatch(row ->
+                        route.methods().contains(row.method())
+                                && route.path().matcher(row.example().split("\\?")[0]).matches()))
+                .map(route -> route.methods() + " " + route.path())).isEmpty());
+    }
+
+    @Test
+    void every_hifadhi_route_has_a_row() {
+        List<String> rows = PROTOCOLS.get(ProtocolName.HIFADHI).stream()
+                .map(row -> row.method() + " " + row.path().replaceAll("/api/v1/|K@a|\\?.*", "")).toList();
+
+        assertThat(node.protocols()).filteredOn(protocol -> protocol.name() == ProtocolName.HIFADHI).singleElement()
+                .extracting("routes", MAP).values().flatMap(routes -> (List<?>) routes).extracting("method", "path")
+                .map(route -> route.toList().get(0) + " " + route.toList().get(1)).isNotEmpty().isSubsetOf(rows);
+    }
+
     /** AccountsTest, LinksTest and SignInTest cover the routes that authenticate by a secret in the request. */
     @ParameterizedTest
     @EnumSource(PublicAccess.class)
@@ -192,8 +251,7 @@ class RightsTableIT {
                 "nothing" + List.of("", " read", " read write").get(access.ordinal()), stranger,
                 "nothing read write sign-in", stranger.bearer(Person.administrator(node)
                         .ok("POST", "/api/admin/tokens", "Name", "a", "Kind", "writer").text("Token").orElseThrow()),
-                "nothing read write sign-in account", stranger.basic(guest.ok("POST", "/api/drive/account/credentials",
-                        "Kind", "app-password", "Name", "a").text("Secret").orElseThrow()),
+                "nothing read write sign-in account", guestsProgram,
                 "nothing read write sign-in account session", guest);
         List<Row> rows = Stream.concat(routes(), PROTOCOLS.values().stream().flatMap(List::stream))
                 .filter(row -> !row.needs().contains("secret")).toList();
@@ -202,9 +260,7 @@ class RightsTableIT {
             clients.forEach((has, client) -> {
                 Person there = client.at(other).with("SHARD-KEY", "wrong");
                 for (Row row : rows) {
-                    int status = there.status(row.method(), row.route().replace("{space}", "public")
-                            .replace("{sha512}", "0".repeat(128))
-                            .replaceAll("\\{\\w+}", UUID.randomUUID().toString()));
+                    int status = there.status(row.method(), row.example());
 
                     assertThat(status).as("%s", row).isLessThan(500);
                     assertThat(status != 401 && status != 403).as("%s for '%s': %d", row, has, status)
@@ -225,6 +281,9 @@ class RightsTableIT {
                     String linked = copyOfTemplate();
                     check(BY_LINK, rights, guest.signedOut(), owner.link("owner/" + linked, "Rights", rights) + "/",
                             linked);
+                    String mounted = copyOfTemplate();
+                    owner.share("owner/" + mounted, "With", "guest", "Rights", rights);
+                    check(BY_DAV, rights, guestsProgram, "/dav/owner/" + mounted, mounted);
                 });
     }
 
@@ -282,11 +341,11 @@ class RightsTableIT {
 
     private static void check(List<Row> rows, List<String> rights, Person client, String url, String folder) {
         for (Row row : rows) {
-            HttpResponse<byte[]> answer = client.call(row.method(), url + row.path().replace("~", folder), row.body());
+            HttpResponse<byte[]> answer = row.send(client, url, folder);
             List<String> missing = row.needs().stream().filter(right -> !rights.contains(right)).toList();
             String what = row + " with " + rights + ": " + Web.text(answer);
             if (missing.isEmpty()) {
-                assertThat(answer.statusCode()).as(what).isBetween(200, 204);
+                assertThat(answer.statusCode()).as(what).isBetween(200, 207);
             } else if (!rights.contains("see") || row.method().equals("HEAD")) {
                 assertThat(answer.statusCode()).as(what).isIn(403, 404);
             } else {
