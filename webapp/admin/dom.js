@@ -7,9 +7,9 @@ export { el, svg };
 const PHONE_COLUMNS = 3; // on a phone, a table with more columns shows each row as a card
 
 /**
- * A table, or the sentence `empty` if there are no rows. Columns are {title, cell(row), kind, spoken, has(row)}: `kind`
- * is a CSS class, and `spoken` shows the title only to screen readers. If `has` is false for a row, its cell is empty;
- * if it is false for all rows, the column is hidden. key(row) identifies a row across updates.
+ * A table, or the sentence `empty` if there are no rows. Columns are {title, cell(row), kind, spoken, has(row)}:
+ * `kind` is a CSS class, and `spoken` shows the title only to screen readers. If `has` is false for a row, its cell is
+ * empty; if it is false for all rows, the column is hidden. key(row) identifies a row across updates.
  */
 export function table(caption, allColumns, rows, empty, key = () => null) {
   if (rows.length === 0) {

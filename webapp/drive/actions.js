@@ -27,7 +27,8 @@ export function actionsFor(items, view) {
     isOneDownload && save && { label: 'Download', icon: 'download', run: () => save(items) },
     isOne && mayShare(first) && { label: 'Share', icon: 'link', run: () => share(first) },
     isOne && !view.folder && foldersAbove(first).length > 0
-      && { label: 'Show in folder', icon: 'folder', isMenuOnly: true, run: () => location.assign(hashInParent(first)) },
+      && { label: 'Show in folder', icon: 'folder', isMenuOnly: true,
+        run: () => location.assign(hashInParent(first)) },
   ], [
     isOne && allow('change') && { label: 'Rename', icon: 'pen', shortcut: 'F2', run: () => rename(first) },
     allow('read', 'change', 'delete') && { label: 'Move', icon: 'move', run: () => move(items) },

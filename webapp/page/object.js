@@ -31,8 +31,8 @@ export function isId(text) {
 }
 
 /**
- * Returns an object's {id, url, name, type, size, encoding, sha256, sha512}. `name` is null if it is unknown, `size` if
- * a proxy removed the header. Throws NotFound, or TransientError if a retry may help.
+ * Returns an object's {id, url, name, type, size, encoding, sha256, sha512}. `name` is null if it is unknown, `size`
+ * if a proxy removed the header. Throws NotFound, or TransientError if a retry may help.
  */
 export async function describe(id) {
   const answer = await request(address(id), 'HEAD');

@@ -34,7 +34,8 @@ export const database = {
         { title: 'State', spoken: true,
           cell: (row) => (row.EndsAt && new Date(row.EndsAt) < Date.now()
             ? el('span', { class: 'pill warm' }, 'expired') : '') },
-      ], filled), empty > 0 && el('p', { class: 'hint' }, `${plural(empty, 'partition is', 'partitions are')} empty.`)),
+      ], filled),
+      empty > 0 && el('p', { class: 'hint' }, `${plural(empty, 'partition is', 'partitions are')} empty.`)),
       tableCard('Running statements', [
         { title: 'Statement', kind: 'sql mono', cell: (row) => row.Sql },
         { title: 'Duration', kind: 'number', cell: (row) => ms(row.Ms) },

@@ -41,7 +41,8 @@ export const network = {
       morphChildren(box.copies, [copiesCard(repair.Copies, here.Members)]);
       morphChildren(box.count, [countServers(list, here)]);
       morphChildren(box.servers, servers.draw(node.Id, risk.Servers));
-      morphChildren(box.state, ownState(here, node, repair.Drain, known.get(node.Id)?.Slots.Used ?? repair.Drain.Left));
+      const used = known.get(node.Id)?.Slots.Used ?? repair.Drain.Left;
+      morphChildren(box.state, ownState(here, node, repair.Drain, used));
     };
 
     /** Reloads the values that take the server longer to compute. */

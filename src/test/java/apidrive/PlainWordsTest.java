@@ -17,6 +17,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keeps code, pages and documentation to the words in {@code src/site/markdown/glossary.md}. */
 class PlainWordsTest {
@@ -57,9 +59,10 @@ class PlainWordsTest {
                 .filter(advice -> line.contains("As the other") || line.contains("As {@link")))).isEmpty();
     }
 
-    @Test
-    void lines_of_java_end_before_column_120() throws IOException {
-        assertThat(faults(".java", line -> Optional.of("the line is too long")
+    @ParameterizedTest
+    @ValueSource(strings = {".java", ".js", ".mjs"})
+    void lines_of_code_end_before_column_120(String suffix) throws IOException {
+        assertThat(faults(suffix, line -> Optional.of("the line is too long")
                 .filter(advice -> line.length() > MAX_LINE_LENGTH))).isEmpty();
     }
 

@@ -23,5 +23,6 @@ export function countServers({ servers, next }, network) {
   const all = next === null ? servers.length : Alive + Suspect + Dead;
   const offline = next === null ? servers.filter(isOffline).length : Dead;
   const noneOffline = all === 1 ? 'no others known' : 'all online';
-  return `${plural(all, 'server', 'servers')}, ${offline ? plural(offline, 'is offline', 'are offline') : noneOffline}`;
+  const state = offline ? plural(offline, 'is offline', 'are offline') : noneOffline;
+  return `${plural(all, 'server', 'servers')}, ${state}`;
 }

@@ -126,7 +126,8 @@ const storesFailing = ({ FailingStores, Stores }) => ({
 });
 
 const serverFull = ({ Id, Url, Slots: { Used, Total } }, tools) => ({
-  key: `full ${Id}`, state: `server ${fullness(Used, Total)}`, title: `Server ${host(Url)} is ${fullness(Used, Total)}`,
+  key: `full ${Id}`, state: `server ${fullness(Used, Total)}`,
+  title: `Server ${host(Url)} is ${fullness(Used, Total)}`,
   text: 'Delete files, add a server, or raise APIDRIVE_SLOTS if its disk has room.',
   actions: [['Free deleted files', () => freeDeleted(tools)], ['Add a server', addServer]],
 });
