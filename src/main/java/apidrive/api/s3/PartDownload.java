@@ -9,13 +9,21 @@ import java.util.Optional;
 
 import apidrive.api.s3.request.S3Request;
 import apidrive.directory.Multipart;
+import apidrive.directory.ObjectKey;
 import jakarta.servlet.http.HttpServletResponse;
 import org.gaul.s3proxy.S3ErrorCode;
 import org.gaul.s3proxy.S3ProxyException;
 import org.gaul.s3proxy.checksum.FlexChecksum;
+import org.gaul.s3proxy.checksum.MpuChecksums;
 
-/** Translates {@code ?partNumber} of a multipart object, which S3Proxy refuses, into the range of that part. */
-record PartDownload(S3Request request, List<Multipart.Part> parts, int index) {
+/**
+ * Translates {@code ?partNumber} of a multipart object, which S3Proxy refuses, into the range of that part.
+ *
+ * @param checksumType {@code COMPOSITE} or {@code FULL_OBJECT}, if the object has a checksum and the client asks
+ */
+record PartDownload(S3Request request, List<Multipart.Part> parts, int index, Optional<String> checksumType) {
+    private static final String CHECKSUM_MODE = "x-amz-checksum-mode";
+
     /** Returns empty unless the request reads a part of a multipart object. Parts are counted from 1, without gaps. */
     static Optional<PartDownload> of(S3Storage storage, S3Call call) {
         S3Request request = call.request();
@@ -26,15 +34,20 @@ record PartDownload(S3Request request, List<Multipart.Part> parts, int index) {
             throw MALFORMED.because("a request has either partNumber or Range");
         }
         int number = MultipartUploads.partNumber(request);
-        List<Multipart.Part> parts = storage.multiparts().partsOfObject(call.key(request.bucket(), request.key()),
-                request.parameter("versionId"), call.caller());
+        ObjectKey key = call.key(request.bucket(), request.key());
+        Optional<String> versionId = request.parameter("versionId");
+        List<Multipart.Part> parts = storage.multiparts().partsOfObject(key, versionId, call.caller());
         if (parts.isEmpty()) {
             return Optional.empty();
         }
         if (number > parts.size()) {
             throw new S3ProxyException(S3ErrorCode.INVALID_PART);
         }
-        return Optional.of(new PartDownload(request, parts, number - 1));
+        Optional<String> checksumType = request.header(CHECKSUM_MODE)
+                .flatMap(mode -> storage.keys().find(key, versionId, call.caller()))
+                .flatMap(version -> version.attributes().checksum().values().stream().findAny())
+                .map(MpuChecksums::checksumType);
+        return Optional.of(new PartDownload(request, parts, number - 1, checksumType));
     }
 
     /** Sets the headers that describe the part, and returns the request for its range. */
@@ -50,7 +63,8 @@ record PartDownload(S3Request request, List<Multipart.Part> parts, int index) {
                     '"' + Multipart.entityTag(parts.stream().map(Multipart.Part::md5).toList()) + '"');
         }
         response.setHeader("x-amz-mp-parts-count", Integer.toString(parts.size()));
-        if (headers.remove("x-amz-checksum-mode") != null) {
+        if (headers.remove(CHECKSUM_MODE) != null) {
+            checksumType.ifPresent(type -> response.setHeader("x-amz-checksum-type", type));
             part.checksum().forEach((name, value) -> response.setHeader(FlexChecksum.valueOf(name).header(), value));
         }
         Map<String, String> parameters = new HashMap<>(request.parameters());

@@ -137,6 +137,12 @@ class MultipartIT {
     }
 
     @Test
+    void a_part_has_the_checksum_type_of_its_object() {
+        assertThat(client.headObject(request -> request.bucket(large).key("file").partNumber(2)
+                .checksumMode(ChecksumMode.ENABLED)).checksumType()).isEqualTo(ChecksumType.COMPOSITE);
+    }
+
+    @Test
     void the_completion_stores_only_one_chunk() {
         assertThat(s3.node().database().number(
                 "SELECT count(*) FROM apidrive.pin JOIN apidrive.content ON pin = content WHERE multipart_tag ~ '-2'"))
