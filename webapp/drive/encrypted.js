@@ -62,7 +62,8 @@ export async function saveDecrypted(file, version) {
 /** Describes an encrypted file for the viewer. */
 export const viewable = (file) => ({ ...file, save: () => saveDecrypted(file), async load(signal) {
   if (file.Size > MAX_PREVIEW_BYTES) {
-    throw new Error(`Encrypted files of more than ${bytes(MAX_PREVIEW_BYTES)} have no preview. Download it to open it.`);
+    throw new Error(`Encrypted files of more than ${bytes(MAX_PREVIEW_BYTES)} have no preview. `
+      + 'Download it to open it.');
   }
   const blob = await decrypted(file, file.MediaType, '', signal);
   signal.throwIfAborted();

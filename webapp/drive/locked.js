@@ -13,14 +13,14 @@ const step = (label, act) => button(label, () => Promise.resolve(act()).then(rel
 
 /** For each state of a space: the heading, the text, and the next step. */
 const STATES = {
-  locked: () => ['These files are encrypted', 'Unlock them with your encryption password. They stay unlocked until you '
-    + 'reload or close this page.', step('Unlock', askToUnlock)],
-  unsupported: () => ['Encrypted files need https', 'Browsers can decrypt only on a page that comes over https or from '
-    + 'localhost. Open this page over https, or use the command apidrive.', el('span')],
+  locked: () => ['These files are encrypted', 'Unlock them with your encryption password. They stay unlocked until '
+    + 'you reload or close this page.', step('Unlock', askToUnlock)],
+  unsupported: () => ['Encrypted files need https', 'Browsers can decrypt only on a page that comes over https or '
+    + 'from localhost. Open this page over https, or use the command apidrive.', el('span')],
   needsPassword: () => ['These files are encrypted', 'First choose an encryption password. Then a member can give you '
     + 'the key.', step('Choose a password', () => askForFirstPassword(account.name))],
-  waiting: async () => ['You do not have the key yet', 'Ask a member to open these files and choose “Encryption”. Tell '
-    + 'them this fingerprint, in person or by phone.', await withFingerprint(step('Check again', () => {}))],
+  waiting: async () => ['You do not have the key yet', 'Ask a member to open these files and choose “Encryption”. '
+    + 'Tell them this fingerprint, in person or by phone.', await withFingerprint(step('Check again', () => {}))],
   offered: async (space) => [`${offerOf(space).sender} gave you the key`,
     `Check ${offerOf(space).sender}’s fingerprint before you use the key. Your own fingerprint is:`,
     await withFingerprint(step('Compare fingerprint', () => askToAccept(space)))],

@@ -32,7 +32,8 @@ const [json, done] = arguments;
     check(`plain ${Size}`, await digest(await content.decrypt(key, stored.stream())), await digest(plain));
     const changes = [...cuts.filter((cut) => cut < StoredSize).map((cut) => [stored.slice(0, cut)]), [stored, 'x']];
     if (Size > 131_072) {
-      changes.push([stored.slice(0, 96), stored.slice(65_660, 131_224), stored.slice(96, 65_660), stored.slice(131_224)]);
+      changes.push([stored.slice(0, 96), stored.slice(65_660, 131_224), stored.slice(96, 65_660),
+        stored.slice(131_224)]);
     }
     for (const parts of changes) {
       check(`changed ${Size}`, await content.decrypt(key, new Blob(parts).stream()).catch(() => null), null);

@@ -38,8 +38,9 @@ export function askToEncrypt(space, title, account) {
     + 'still sees sizes, times and how folders are nested.'),
   paragraph('Links, sharing of single files, search, thumbnails, WebDAV and S3 will not work here.'), warning(LOSS)];
   if (!keyring.isSupported) {
-    dialog.show(paragraph('Browsers can encrypt only on a page that comes over https or from localhost. Open this page '
-      + 'over https, or use the command apidrive.'), el('div', { class: 'buttons' }, button('Close', dialog.close)));
+    dialog.show(paragraph('Browsers can encrypt only on a page that comes over https or from localhost. Open this '
+      + 'page over https, or use the command apidrive.'),
+    el('div', { class: 'buttons' }, button('Close', dialog.close)));
   } else if (keyring.hasKeyPair()) {
     dialog.show(form([...about, passwordField()], [cancel(dialog), submit('Encrypt')],
       ({ encryption }) => keyring.unlock(encryption).then(start)));
@@ -104,7 +105,8 @@ export async function showKeys(space, isEmpty) {
 /** Asks for a first password, and shows the recovery key. Stores nothing until the user has kept that key. */
 function showNewPassword(dialog, about, account, then) {
   const recoveryKey = newRecoveryKey();
-  const sheet = el('div', { class: 'key-part recovery' }, el('h3', {}, `Recovery key of ${account} at ${location.host}`),
+  const sheet = el('div', { class: 'key-part recovery' },
+    el('h3', {}, `Recovery key of ${account} at ${location.host}`),
     code(recoveryKey),
     el('small', {}, 'It opens your encrypted files in API Drive if you forget your encryption password. Keep it '
       + 'secret, and away from this computer.'));
@@ -125,8 +127,8 @@ function showNewPassword(dialog, about, account, then) {
 
 /** Public keys come from the server, so only people can confirm them. */
 function comparison(dialog, name, expected, label, act, more = '') {
-  return form([paragraph(`Ask ${name} for their fingerprint, in person or by phone. If it differs from this one, stop: `
-    + `the key is not theirs. ${more}`), code(expected),
+  return form([paragraph(`Ask ${name} for their fingerprint, in person or by phone. If it differs from this one, `
+    + `stop: the key is not theirs. ${more}`), code(expected),
   option(`${name} told me this same fingerprint`, { type: 'checkbox', name: 'compared', required: true })],
   [cancel(dialog), submit(label)], act);
 }

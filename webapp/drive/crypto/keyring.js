@@ -116,7 +116,8 @@ const byPassword = async (pair, password) => ({ PublicKey: toBase64(pair.publicK
 
 async function openOwn(name, unlockSecret, failure) {
   const pair = unlockSecret
-    && await envelopes.openPrivateKey(fromBase64(reported.Key.PublicKey), fromBase64(reported.Key[name]), unlockSecret);
+    && await envelopes.openPrivateKey(fromBase64(reported.Key.PublicKey), fromBase64(reported.Key[name]),
+      unlockSecret);
   if (!pair) {
     throw new Error(failure);
   }

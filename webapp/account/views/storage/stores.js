@@ -20,8 +20,8 @@ const KINDS = {
 const NEARLY_FULL = 0.9;
 
 /**
- * `owner` is that of add-store.js, with the `url` of its stores and, for a space, its `policy`. The servers are one row,
- * which appears only while they have pieces.
+ * `owner` is that of add-store.js, with the `url` of its stores and, for a space, its `policy`. The servers are one
+ * row, which appears only while they have pieces.
  */
 export function storeList(stores, owner) {
   const servers = stores.filter(({ Kind, Pieces }) => Kind === 'server' && Pieces > 0);
@@ -82,8 +82,8 @@ function remove(store, stores, { url, policy, refresh }) {
   const rest = stores.filter((other) => other !== store);
   const isNeeded = policy && usableStores([store], policy.Location) > 0
     && usableStores(rest, policy.Location) < policy.DataPieces + policy.ParityPieces;
-  const text = [store.Pieces > 0 ? `Its ${bytes(store.Bytes)} move to other storage first. If you can, keep it working `
-    + 'until it disappears from this list.' : 'It holds no files.',
+  const text = [store.Pieces > 0 ? `Its ${bytes(store.Bytes)} move to other storage first. If you can, keep it `
+    + 'working until it disappears from this list.' : 'It holds no files.',
   isNeeded && 'Too little storage is left without it: add more, or choose another place for your files.'];
   confirmAction(`Remove “${store.Name}”?`, text.filter(Boolean).join(' '), 'Remove',
     () => send('DELETE', `${url}/${store.Id}`).then(refresh));
