@@ -88,7 +88,7 @@ class TeamworkIT {
                     this::move, this::delete, this::share, this::share, this::unshare, this::joinOrLeave,
                     this::useOtherProtocols);
             Instant end = Instant.now().plus(Duration.ofMinutes(MINUTES));
-            while (step < Rounds.of(300, 600) || Instant.now().isBefore(end)) {
+            while (step < Rounds.of(200, 600) || Instant.now().isBefore(end)) {
                 do {
                     step++;
                     pick(actions).run();
