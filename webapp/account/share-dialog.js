@@ -59,7 +59,7 @@ function linkPanel(target, create) {
       MaxDownloads: values.limit && !limit.hidden ? Number(values.limit) : undefined,
     });
     show(copyField('Your new link', share.Url, 'primary'), qrCode(share.Url),
-      el('div', { class: 'buttons' }, button('Create another link', () => show(settings), 'quiet')));
+      el('div', { class: 'buttons' }, button('Create another link', () => show(settings))));
   });
   const panel = el('div', { class: 'stack' }, settings);
   const show = (...children) => {

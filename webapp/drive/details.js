@@ -107,7 +107,8 @@ function versionList(file, all) {
 }
 
 function about(item) {
-  const facts = { Type: isFolder(item) ? 'Folder' : item.MediaType, Size: item.Size >= 0 && plural(item.Size, 'byte'),
+  const type = item.MediaType === 'application/octet-stream' ? 'File' : item.MediaType;
+  const facts = { Type: isFolder(item) ? 'Folder' : type, Size: item.Size >= 0 && plural(item.Size, 'byte'),
     Changed: item.ModifiedAt && timeOf(item), Location: locationOf(item) };
   return [el('h3', {}, 'About'), el('dl', {}, Object.entries(facts).filter(([, value]) => value)
     .flatMap(([name, value]) => [el('dt', {}, name), el('dd', {}, value)]))];

@@ -52,7 +52,7 @@ export function showFrame(currentView, uploads) {
 /** In an encrypted space, a search would find nothing, and would send the server a name that it should not know. */
 function allowSearch(isAllowed) {
   Object.assign(byId('search'), { disabled: !isAllowed,
-    placeholder: isAllowed ? 'Search all files' : 'No search here' });
+    placeholder: isAllowed ? 'Search all files' : 'Search is off' });
 }
 
 /** Leaves elements that have not changed in place, so that they keep the focus. */

@@ -16,7 +16,7 @@ export const audit = {
       table('Audit', [
         { title: 'When', kind: 'nowrap', cell: (row) => at(row.At) },
         { title: 'Who', cell: (row) => row.Actor },
-        { title: 'From', kind: 'mono', cell: (row) => row.Client ?? 'this machine' },
+        { title: 'From', kind: 'mono', cell: (row) => row.Client?.replace(/\/32$/, '') ?? 'this machine' },
         { title: 'Action', cell: (row) => row.Action },
         { title: 'Subject', kind: 'mono', cell: (row) => row.Subject },
         { title: 'Outcome',
@@ -31,7 +31,7 @@ export const audit = {
       rows.push(...older);
       draw();
     });
-    view.replaceChildren(head('Audit', 'Append-only, even for the owner of the tables'), box);
+    view.replaceChildren(head('Audit', 'Entries cannot be changed or deleted'), box);
     draw();
   },
 };

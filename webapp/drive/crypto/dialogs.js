@@ -52,7 +52,7 @@ export function askToEncrypt(space, title, account) {
 
 /** Creates the key pair of an account that has joined an encrypted group. */
 export function askForFirstPassword(account) {
-  const dialog = openDialog('Choose an encryption password');
+  const dialog = openDialog('Set up encryption');
   showNewPassword(dialog, [warning(LOSS)], account, dialog.close);
   return dialog.closed;
 }

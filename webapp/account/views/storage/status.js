@@ -42,7 +42,7 @@ export function sharedStores(providers) {
   return live(url, 'part', (stores, refresh) => [
     el('div', { class: 'head' },
       el('div', {}, el('h2', {}, 'Shared storage'),
-        el('p', {}, 'Every account and group may use these. Only administrators manage them.')),
+        el('p', {}, 'Storage that every account and group may use. Only administrators manage it.')),
       button('Add shared storage', () => addStore({ ...owner, refresh }))),
     storeList(stores, { ...owner, refresh }),
   ]);

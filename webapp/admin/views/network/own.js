@@ -15,7 +15,7 @@ export function ownState(here, node, drain, used) {
   const name = here.State;
   const refused = Object.entries(here.Refused).filter(([, times]) => times > 0);
   return [
-    el('p', {}, 'It is ', state(name), ` ${CHOICES.find(([value]) => value === name)?.[2] ?? ''}`),
+    el('p', {}, state(name), ` ${CHOICES.find(([value]) => value === name)?.[2] ?? ''}`),
     el('div', { class: 'choices', role: 'group', 'aria-label': 'State of this server' },
       ...CHOICES.map(([value, title, meaning]) =>
       el('button', {
@@ -26,7 +26,7 @@ export function ownState(here, node, drain, used) {
     here.Mismatch ? el('p', { class: 'notice bad' }, el('strong', {}, 'A server is incompatible.'),
       ` ${here.Mismatch}.`) : null,
     facts([['Network', `${here.Name}, ${here.Closed ? 'closed: its servers share a key' : 'open'}`],
-      ['Health', here.Health === 0 ? 'other servers answer normally' : `slow or cut off, ${here.Health} of 8`],
+      ['Health', here.Health === 0 ? 'good' : `slow or cut off, ${here.Health} of 8`],
       ['Refused', refused.length ? refused.map(([reason, times]) => `${spaced(reason)}: ${count(times)}`).join(', ')
         : null],
       ['Id', el('span', { class: 'mono' }, node.Id)], ['Started', at(node.StartedAt)], ['Java', node.Java],

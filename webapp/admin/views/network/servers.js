@@ -80,7 +80,7 @@ export class Servers {
         { title: 'Load', kind: 'number',
           cell: (server) => (isOffline(server) || server.Load === null ? '–' : percent(server.Load, 1)) },
         { title: 'Last seen', kind: 'nowrap', cell: (server) => lastSeen(server, own) },
-        { title: 'Only copy', kind: 'number', has: (server) => lost.get(server.Id),
+        { title: 'Chunks only here', kind: 'number', has: (server) => lost.get(server.Id),
           cell: (server) => onlyCopies(lost.get(server.Id)) },
         { title: 'Version', cell: (server) => server.Version },
         { title: 'Actions', spoken: true, has: (server) => isOffline(server) && server.Id !== own,

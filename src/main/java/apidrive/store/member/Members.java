@@ -44,7 +44,7 @@ public final class Members implements StoreConnector {
     /** Throws STORE_UNAVAILABLE if the member is not connected. */
     MemberConnection connection(UUID store) {
         return Optional.ofNullable(connections.get(store))
-                .orElseThrow(() -> STORE_UNAVAILABLE.because("the desktop member is not connected"));
+                .orElseThrow(() -> STORE_UNAVAILABLE.because("the computer is not connected"));
     }
 
     /** Whether the member is registered, and may use this protocol. */
