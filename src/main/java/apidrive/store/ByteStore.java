@@ -5,23 +5,17 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 
+import apidrive.directory.store.Piece;
+import apidrive.directory.store.StoreUsage;
+
 /**
  * A place that stores pieces: a server's database, a desktop member, a bucket or a cloud account. A store is not
  * trusted, so callers verify what it returns. Every method throws STORE_UNAVAILABLE if the store fails, refuses the
  * credentials, or does not answer within a bounded time. Thread-safe.
  */
 public interface ByteStore {
-    /** The size of the largest piece. */
-    int MAX_BYTES = 1 << 20;
-
-    /**
-     * How full a store is, in bytes.
-     *
-     * @param capacity empty if the store has no limit, or does not report it
-     * @param used     includes data that others have put there; 0 if the store does not report it
-     */
-    record Usage(Optional<Long> capacity, long used) {
-    }
+    /** The size of the largest value, in bytes. */
+    int MAX_BYTES = Piece.MAX_BYTES;
 
     /**
      * Stores 1 to {@link #MAX_BYTES} bytes durably. A key is only ever used for the same bytes, so a repeated call
@@ -42,5 +36,5 @@ public interface ByteStore {
     boolean list(Consumer<List<UUID>> pages);
 
     /** Asks the store how full it is. This is also the health check, so it must be cheap. */
-    Usage usage();
+    StoreUsage usage();
 }

@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
+import apidrive.directory.store.StoreUsage;
 import apidrive.problem.ProblemException;
 import org.junit.jupiter.api.Test;
 
@@ -85,7 +86,7 @@ public abstract class ByteStoreContract {
 
     @Test
     protected void reports_no_more_use_than_capacity() {
-        ByteStore.Usage usage = store().usage();
+        StoreUsage usage = store().usage();
 
         assertThat(usage.used()).isBetween(0L, usage.capacity().orElse(Long.MAX_VALUE));
     }

@@ -1,8 +1,8 @@
 package apidrive.api.drive;
 
+import apidrive.api.http.ProblemAnswers;
 import apidrive.chunk.ChunkInfo;
 import apidrive.chunk.OffHeapResponse;
-import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
 import apidrive.wire.ChunkId;
 import apidrive.wire.Document;
@@ -32,19 +32,13 @@ public final class ChunkDocuments {
         return new Document().with("Id", id).with("ExpiresAt", expiresAt);
     }
 
-    /** A problem document (RFC 9457), plus {@code Message} for clients of the original API Drive. */
-    public static Document problem(Problem problem, String detail) {
-        return new Document().with("type", problem.type()).with("title", problem.title())
-                .with("status", problem.status()).with("detail", detail).with("Message", detail);
-    }
-
     /**
      * One failed result of a batch; {@code id} is null if the item was malformed. {@code RetryAfter}, in seconds,
      * replaces the Retry-After header of a single request.
      */
     static Document failed(ChunkId id, ProblemException failure) {
         Document document = new Document().with("Id", id);
-        problem(failure.problem(), failure.detail()).members().forEach(document::with);
+        ProblemAnswers.document(failure.problem(), failure.detail()).members().forEach(document::with);
         failure.retryAfter().ifPresent(wait -> document.with("RetryAfter", Math.max(1, wait.toSeconds())));
         return document;
     }

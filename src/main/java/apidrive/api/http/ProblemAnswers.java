@@ -14,7 +14,6 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import apidrive.api.drive.ChunkDocuments;
 import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
 import apidrive.sql.Outage;
@@ -67,7 +66,7 @@ public final class ProblemAnswers {
         Matcher route = ROUTE.matcher(request.getRequestURI());
         LOG.error("request failed instance={} method={} route={}", instance, request.getMethod(),
                 route.find() ? route.group() : "other", thrown);
-        return answer(INTERNAL, ChunkDocuments.problem(INTERNAL, "An error has occurred.")
+        return answer(INTERNAL, document(INTERNAL, "An error has occurred.")
                 .with("instance", "urn:uuid:" + instance), request);
     }
 
@@ -75,6 +74,12 @@ public final class ProblemAnswers {
     public static Answer refusal(RuntimeException thrown, HttpServletRequest request) {
         ContentNegotiation.negotiate(request);
         return of(thrown, request);
+    }
+
+    /** A problem document (RFC 9457), plus {@code Message} for clients of the original API Drive. */
+    public static Document document(Problem problem, String detail) {
+        return new Document().with("type", problem.type()).with("title", problem.title())
+                .with("status", problem.status()).with("detail", detail).with("Message", detail);
     }
 
     static ProblemException noRoute(HttpServletRequest request) {
@@ -99,7 +104,7 @@ public final class ProblemAnswers {
 
     private static Answer answer(Problem problem, String detail, Optional<Duration> retryAfter,
             HttpServletRequest request) {
-        Answer answer = answer(problem, ChunkDocuments.problem(problem, detail), request);
+        Answer answer = answer(problem, document(problem, detail), request);
         retryAfter.ifPresent(wait -> answer.with("Retry-After", Math.max(1, wait.toSeconds())));
         return answer;
     }

@@ -13,6 +13,9 @@ import apidrive.wire.Digest;
  * @param isDamaged whether it has no place, or its store has lost or changed it
  */
 public record Piece(int number, int size, Digest sha256, Optional<Place> place, boolean isDamaged) {
+    /** The size of the largest piece. */
+    public static final int MAX_BYTES = 1 << 20;
+
     /** A key in a store. Each attempt to write a piece uses a new key, so a late deletion never hits a newer piece. */
     public record Place(Store store, UUID key) {
     }

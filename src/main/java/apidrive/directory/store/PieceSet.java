@@ -4,8 +4,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.UUID;
 
-import apidrive.store.ByteStore;
-
 /** The pieces of one encrypted content or part in one layout. */
 public record PieceSet(int space, UUID id, Layout layout) {
     /** The columns of {@code piece_set} that {@link #read} reads. */
@@ -13,7 +11,7 @@ public record PieceSet(int space, UUID id, Layout layout) {
 
     /** The number of bytes of the content in each stripe but the last. */
     public int stripeBytes() {
-        return layout.data() * ByteStore.MAX_BYTES;
+        return layout.data() * Piece.MAX_BYTES;
     }
 
     /** Returns the number of stripes for {@code size} bytes. */

@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.store.ByteStore;
 import apidrive.store.StoreAddress;
 
 /**
@@ -17,7 +16,7 @@ import apidrive.store.StoreAddress;
  * @param failure    empty if the last health check passed
  */
 public record Store(StoreAddress address, Optional<Integer> space, String name, String zone, boolean isDraining,
-        ByteStore.Usage usage, Optional<Failure> failure) {
+        StoreUsage usage, Optional<Failure> failure) {
     /** Since when the health checks fail, and why the last one did. */
     public record Failure(Instant since, String error) {
     }

@@ -13,7 +13,6 @@ import java.util.UUID;
 
 import apidrive.sql.Instants;
 import apidrive.sql.Sql;
-import apidrive.store.ByteStore;
 import apidrive.store.StoreAddress;
 import apidrive.store.StoreKind;
 import apidrive.wire.Document;
@@ -72,7 +71,7 @@ final class StoreRows {
     static Store store(ResultSet row) throws SQLException {
         StoreAddress address = new StoreAddress(row.getObject(1, UUID.class),
                 StoreKind.parse(row.getString(2)).orElseThrow(), map(row.getString(3)));
-        ByteStore.Usage usage = new ByteStore.Usage(Optional.ofNullable(row.getObject(8, Long.class)), row.getLong(9));
+        StoreUsage usage = new StoreUsage(Optional.ofNullable(row.getObject(8, Long.class)), row.getLong(9));
         Optional<Store.Failure> failure = row.getString(11) == null ? Optional.empty()
                 : Optional.of(new Store.Failure(Instants.instant(row, 10), row.getString(11)));
         return new Store(address, Optional.ofNullable(row.getObject(4, Integer.class)), row.getString(5),

@@ -7,7 +7,6 @@ import java.util.UUID;
 
 import apidrive.sql.Database;
 import apidrive.sql.Sql;
-import apidrive.store.ByteStore;
 
 /** The stores of all spaces, as the background jobs read and update them. Thread-safe. */
 public final class StoreStates {
@@ -51,7 +50,7 @@ public final class StoreStates {
         database.autocommit(connection -> Sql.run(connection, SAVE_SERVER, id, url, zone, isDraining));
     }
 
-    public void markHealthy(UUID store, ByteStore.Usage usage) {
+    public void markHealthy(UUID store, StoreUsage usage) {
         database.autocommit(connection -> Sql.run(connection, HEALTHY,
                 usage.capacity().map(bytes -> Math.max(0, bytes)).orElse(null), Math.max(0, usage.used()), store));
     }

@@ -6,8 +6,8 @@ import java.util.UUID;
 
 import apidrive.directory.store.Store;
 import apidrive.directory.store.StoreStates;
+import apidrive.directory.store.StoreUsage;
 import apidrive.problem.ProblemException;
-import apidrive.store.ByteStore;
 import apidrive.store.StoreConnector;
 import apidrive.store.StoreKind;
 import org.slf4j.Logger;
@@ -53,7 +53,7 @@ final class StoreCheck implements ParallelJob.Task {
     private void check(Store store, Instant now) {
         checkedAt = now;
         try {
-            ByteStore.Usage usage = connector.open(store.address()).usage();
+            StoreUsage usage = connector.open(store.address()).usage();
             if (store.failure().isPresent()) {
                 LOG.info("a store answers again store={}", id);
             }

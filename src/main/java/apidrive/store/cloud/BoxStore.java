@@ -8,12 +8,12 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import org.apache.hc.core5.http.HttpStatus;
-
 import apidrive.config.CloudConfig.Endpoint;
+import apidrive.directory.store.StoreUsage;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
+import com.github.benmanes.caffeine.cache.Cache;
+import org.apache.hc.core5.http.HttpStatus;
 
 /**
  * Stores each piece as the file {@code apidrive-STORE/KEY}, by the Box API 2.0. Box knows files by id, and its search
@@ -59,9 +59,10 @@ record BoxStore(ProviderApi api, Cache<UUID, String> folderIds) implements Accou
     }
 
     @Override
-    public Usage usage() {
+    public StoreUsage usage() {
         Json user = user();
-        return new Usage(user.number("space_amount"), user.number("space_used").orElseThrow(user.reply()::unexpected));
+        return new StoreUsage(user.number("space_amount"),
+                user.number("space_used").orElseThrow(user.reply()::unexpected));
     }
 
     @Override

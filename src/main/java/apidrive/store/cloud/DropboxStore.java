@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-import org.apache.hc.core5.http.HttpStatus;
-
 import apidrive.config.CloudConfig.Endpoint;
+import apidrive.directory.store.StoreUsage;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
+import org.apache.hc.core5.http.HttpStatus;
 
 /** Stores each piece as the file {@code apidrive-STORE/KEY} in the app's folder, by the Dropbox API v2. */
 record DropboxStore(ProviderApi api) implements AccountStore {
@@ -46,11 +46,11 @@ record DropboxStore(ProviderApi api) implements AccountStore {
     }
 
     @Override
-    public Usage usage() {
+    public StoreUsage usage() {
         Json usage = call("users/get_space_usage");
         Json allocation = usage.object("allocation");
         // The allocation of a team has the use of all its members.
-        return new Usage(allocation.number("allocated").filter(bytes -> bytes > 0),
+        return new StoreUsage(allocation.number("allocated").filter(bytes -> bytes > 0),
                 allocation.number("used").or(() -> usage.number("used")).orElseThrow(usage.reply()::unexpected));
     }
 

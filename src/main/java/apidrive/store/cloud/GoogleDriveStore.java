@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-import org.apache.hc.core5.http.HttpStatus;
-
 import apidrive.config.CloudConfig.Endpoint;
+import apidrive.directory.store.StoreUsage;
 import apidrive.wire.Document;
 import apidrive.wire.Format;
+import org.apache.hc.core5.http.HttpStatus;
 
 /**
  * Stores each piece as the file {@code apidrive-STORE-KEY} in the hidden folder for app data, by the Drive API v3.
@@ -63,10 +63,10 @@ record GoogleDriveStore(ProviderApi api) implements AccountStore {
     }
 
     @Override
-    public Usage usage() {
+    public StoreUsage usage() {
         Json quota = Json.ofSuccess(send(api.request("GET", "/drive/v3/about?fields=storageQuota")))
                 .object("storageQuota");
-        return new Usage(quota.number("limit"), quota.number("usage").orElseThrow(quota.reply()::unexpected));
+        return new StoreUsage(quota.number("limit"), quota.number("usage").orElseThrow(quota.reply()::unexpected));
     }
 
     @Override

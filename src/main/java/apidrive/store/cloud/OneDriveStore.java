@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-import org.apache.hc.core5.http.HttpStatus;
-
 import apidrive.config.CloudConfig.Endpoint;
+import apidrive.directory.store.StoreUsage;
+import org.apache.hc.core5.http.HttpStatus;
 
 /** Stores each piece as the file {@code apidrive-STORE/KEY} in the app's folder, by Microsoft Graph v1.0. */
 record OneDriveStore(ProviderApi api) implements AccountStore {
@@ -42,7 +42,7 @@ record OneDriveStore(ProviderApi api) implements AccountStore {
 
     /** With access to its own folder only, an app may be denied the quota of the drive. */
     @Override
-    public Usage usage() {
+    public StoreUsage usage() {
         CloudReply reply = api.send(api.request("GET", "/me/drive"));
         boolean isDenied = reply.status() == HttpStatus.SC_FORBIDDEN;
         Json item = Json.ofSuccess(isDenied ? api.send(api.request("GET", APP_FOLDER)) : reply);
@@ -51,7 +51,7 @@ record OneDriveStore(ProviderApi api) implements AccountStore {
         Optional<Long> total = quota.number("total").filter(bytes -> bytes > 0);
         // Unlike "used", the difference includes the recycle bin and mail attachments.
         Optional<Long> used = total.flatMap(bytes -> quota.number("remaining").map(rest -> Math.max(0, bytes - rest)));
-        return new Usage(total, used.or(() -> quota.number("used")).orElse(0L));
+        return new StoreUsage(total, used.or(() -> quota.number("used")).orElse(0L));
     }
 
     @Override

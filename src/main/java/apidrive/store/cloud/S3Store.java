@@ -13,6 +13,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import apidrive.directory.store.StoreUsage;
 import apidrive.problem.ProblemException;
 import apidrive.store.ByteStore;
 import apidrive.store.StoreAddress;
@@ -93,9 +94,9 @@ final class S3Store implements ByteStore {
 
     /** S3 reports neither capacity nor use, so this only checks that the bucket can be listed. */
     @Override
-    public Usage usage() {
+    public StoreUsage usage() {
         page(Optional.empty(), 1);
-        return new Usage(Optional.empty(), 0);
+        return new StoreUsage(Optional.empty(), 0);
     }
 
     private PieceNames.Page page(Optional<String> cursor, int size) {

@@ -20,6 +20,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import apidrive.directory.store.StoreUsage;
 import apidrive.store.ByteStore;
 import apidrive.store.StoreAddress;
 
@@ -111,10 +112,10 @@ final class WebDavStore implements ByteStore {
     }
 
     @Override
-    public Usage usage() {
+    public StoreUsage usage() {
         Xml quota = multistatus(propfind(root, 0, TYPE + QUOTA));
         long used = bytes(quota, "quota-used-bytes").orElse(0L);
-        return new Usage(bytes(quota, "quota-available-bytes").map(available -> used + available), used);
+        return new StoreUsage(bytes(quota, "quota-available-bytes").map(available -> used + available), used);
     }
 
     /** Nextcloud writes a negative number for "no limit". */

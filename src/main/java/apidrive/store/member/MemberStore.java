@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
+import apidrive.directory.store.StoreUsage;
 import apidrive.problem.ProblemException;
 import apidrive.store.ByteStore;
 import apidrive.wire.MemberFrame;
@@ -32,7 +33,7 @@ final class MemberStore implements ByteStore {
     @Override
     public void put(UUID key, byte[] data) {
         if (!connection.get().call(command(Type.PUT, key.toString(), data)).isSuccess()) {
-            Usage usage = usage();
+            StoreUsage usage = usage();
             boolean isFull = usage.capacity().filter(capacity -> capacity - usage.used() < data.length).isPresent();
             throw isFull ? STORE_FULL.because("the desktop member is full") : failed("write a piece");
         }
@@ -78,17 +79,18 @@ final class MemberStore implements ByteStore {
     }
 
     @Override
-    public Usage usage() {
+    public StoreUsage usage() {
         return usage(connection.get().call(command(Type.STAT, "")));
     }
 
     /** Reads the reply to STAT. Throws STORE_UNAVAILABLE if it is an error. */
-    static Usage usage(MemberFrame statReply) {
+    static StoreUsage usage(MemberFrame statReply) {
         MemberProtocol.Stat stat = Optional.of(statReply)
                 .filter(MemberFrame::isSuccess).flatMap(reply -> MemberProtocol.Stat.parse(reply.data()))
                 .orElseThrow(() -> failed("read its folder"));
         long used = Math.max(0, stat.used());  // the count of Cloudstrype's client can become negative
-        return new Usage(stat.capacity() < 0 ? Optional.empty() : Optional.of(Math.max(stat.capacity(), used)), used);
+        return new StoreUsage(stat.capacity() < 0 ? Optional.empty() : Optional.of(Math.max(stat.capacity(), used)),
+                used);
     }
 
     private static List<String> idsAfter(MemberConnection member, String last) {

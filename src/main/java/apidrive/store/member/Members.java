@@ -12,6 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
+import apidrive.directory.store.StoreUsage;
 import apidrive.sql.SqlFailure;
 import apidrive.store.ByteStore;
 import apidrive.store.StoreAddress;
@@ -22,7 +23,7 @@ public final class Members implements StoreConnector {
     private static final int MAX_CONNECTED = 1_000;  // each has a thread
 
     private final Function<UUID, Optional<StoreAddress>> stores;
-    private final BiConsumer<UUID, ByteStore.Usage> markHealthy;
+    private final BiConsumer<UUID, StoreUsage> markHealthy;
     private final Map<UUID, MemberConnection> connections = new ConcurrentHashMap<>();
     private final Lock lookupLock = new ReentrantLock();  // a flood of GUIDs gets only one database connection
     private boolean isStopped;
@@ -31,7 +32,7 @@ public final class Members implements StoreConnector {
      * @param stores      looks up a registered store by its id
      * @param markHealthy gets the id and usage of a member that has just connected; its exceptions are ignored
      */
-    public Members(Function<UUID, Optional<StoreAddress>> stores, BiConsumer<UUID, ByteStore.Usage> markHealthy) {
+    public Members(Function<UUID, Optional<StoreAddress>> stores, BiConsumer<UUID, StoreUsage> markHealthy) {
         this.stores = stores;
         this.markHealthy = markHealthy;
     }

@@ -5,6 +5,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 
+import apidrive.directory.store.StoreUsage;
+
 /** The pieces of one directory in this node's own database. */
 final class LocalStore extends PagedStore {
     private final PieceTable table;
@@ -31,7 +33,7 @@ final class LocalStore extends PagedStore {
     }
 
     @Override
-    public Usage usage() {
+    public StoreUsage usage() {
         return table.usage();
     }
 

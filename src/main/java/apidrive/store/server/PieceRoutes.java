@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
 
+import apidrive.directory.store.StoreUsage;
 import apidrive.peer.transport.PeerRoute;
 import apidrive.store.ByteStore;
 
@@ -69,7 +70,7 @@ public final class PieceRoutes {
         return new UUID(bytes.getLong(), bytes.getLong());
     }
 
-    private static ByteBuffer writeUsage(ByteStore.Usage usage) {
+    private static ByteBuffer writeUsage(StoreUsage usage) {
         return ByteBuffer.allocate(USAGE_BYTES).putLong(usage.capacity().orElseThrow()).putLong(usage.used()).flip();
     }
 

@@ -14,6 +14,7 @@ import java.util.function.BooleanSupplier;
 import apidrive.batch.Bulkhead;
 import apidrive.chunk.Slots;
 import apidrive.chunk.postgres.SlotCounter;
+import apidrive.directory.store.StoreUsage;
 import apidrive.problem.ProblemException;
 import apidrive.sql.Database;
 import apidrive.sql.Disk;
@@ -132,11 +133,11 @@ public final class PieceTable {
     }
 
     /** Counts whole slots, also those of chunks. The capacity is lower if the disk has less room than the slots. */
-    ByteStore.Usage usage() {
+    StoreUsage usage() {
         long used = inTransaction(slots::used);
         long freeSlots = new Slots(slots.total(), used).free();
         long room = isDiskFull() ? 0 : Math.min(freeSlots * Chunk.MAX_BYTES, disk.room().orElse(Long.MAX_VALUE));
-        return new ByteStore.Usage(Optional.of(used * Chunk.MAX_BYTES + room), used * Chunk.MAX_BYTES);
+        return new StoreUsage(Optional.of(used * Chunk.MAX_BYTES + room), used * Chunk.MAX_BYTES);
     }
 
     private boolean isDiskFull() {

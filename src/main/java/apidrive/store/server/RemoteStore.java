@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 
+import apidrive.directory.store.StoreUsage;
 import apidrive.peer.transport.PeerClient;
 import apidrive.peer.transport.PeerFailure;
 import apidrive.problem.ProblemException;
@@ -55,13 +56,13 @@ final class RemoteStore extends PagedStore {
     }
 
     @Override
-    public Usage usage() {
+    public StoreUsage usage() {
         ByteBuffer answer = ByteBuffer.wrap(call(PieceRoutes.USAGE, USAGE_TIMEOUT, USAGE_BYTES));
         requireValid(answer.remaining() == USAGE_BYTES);
         long capacity = answer.getLong();
         long used = answer.getLong();
         requireValid(0 <= used && used <= capacity);
-        return new Usage(Optional.of(capacity), used);
+        return new StoreUsage(Optional.of(capacity), used);
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import apidrive.directory.store.StoreUsage;
 import apidrive.store.ByteStore;
 
 /** A real store that a test can switch off, damage, or make lie. */
@@ -80,7 +81,7 @@ final class FaultyStore implements ByteStore {
     }
 
     @Override
-    public Usage usage() {
+    public StoreUsage usage() {
         return reach().usage();
     }
 

@@ -10,13 +10,13 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 import apidrive.directory.store.Store;
-import apidrive.store.ByteStore;
+import apidrive.directory.store.StoreUsage;
 import apidrive.store.StoreAddress;
 import apidrive.store.StoreKind;
 import org.junit.jupiter.api.Test;
 
 class StoreChoiceTest {
-    private static final ByteStore.Usage EMPTY = new ByteStore.Usage(Optional.empty(), 0);
+    private static final StoreUsage EMPTY = new StoreUsage(Optional.empty(), 0);
 
     @Test
     void uses_each_zone_once_before_any_twice() {
@@ -41,9 +41,9 @@ class StoreChoiceTest {
 
     @Test
     void skips_stores_that_are_full_failing_or_draining() {
-        Store fits = store("", false, new ByteStore.Usage(Optional.of(100L), 90), Optional.empty());
+        Store fits = store("", false, new StoreUsage(Optional.of(100L), 90), Optional.empty());
         List<Store> stores = List.of(fits,
-                store("", false, new ByteStore.Usage(Optional.of(100L), 91), Optional.empty()),
+                store("", false, new StoreUsage(Optional.of(100L), 91), Optional.empty()),
                 store("", false, EMPTY, Optional.of(new Store.Failure(Instant.EPOCH, "off"))),
                 store("", true, EMPTY, Optional.empty()));
 
@@ -54,7 +54,7 @@ class StoreChoiceTest {
         return store(zone, false, EMPTY, Optional.empty());
     }
 
-    private static Store store(String zone, boolean isDraining, ByteStore.Usage usage,
+    private static Store store(String zone, boolean isDraining, StoreUsage usage,
             Optional<Store.Failure> failure) {
         return new Store(new StoreAddress(UUID.randomUUID(), StoreKind.MEMBER, Map.of()), Optional.empty(), "store",
                 zone, isDraining, usage, failure);

@@ -15,6 +15,18 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
+import apidrive.DocumentedCommands;
+import apidrive.Ports;
+import apidrive.TestNode;
+import apidrive.api.account.Person;
+import apidrive.api.object.Web;
+import apidrive.directory.store.StoreUsage;
+import apidrive.problem.ProblemException;
+import apidrive.store.ByteStore;
+import apidrive.store.ByteStoreContract;
+import apidrive.store.StoreAddress;
+import apidrive.store.StoreKind;
+import apidrive.wire.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
@@ -22,18 +34,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import apidrive.DocumentedCommands;
-import apidrive.Ports;
-import apidrive.TestNode;
-import apidrive.api.account.Person;
-import apidrive.api.object.Web;
-import apidrive.problem.ProblemException;
-import apidrive.store.ByteStore;
-import apidrive.store.ByteStoreContract;
-import apidrive.store.StoreAddress;
-import apidrive.store.StoreKind;
-import apidrive.wire.Document;
 
 /** Buckets and WebDAV folders as stores, on the S3 and WebDAV servers of a real node. */
 class CloudStoresIT {
@@ -123,7 +123,7 @@ class CloudStoresIT {
 
                 store.put(UUID.randomUUID(), bytes(300));
 
-                assertThat(store.usage()).isEqualTo(new ByteStore.Usage(Optional.of(5_000L), 300));
+                assertThat(store.usage()).isEqualTo(new StoreUsage(Optional.of(5_000L), 300));
             }
         }
     }

@@ -18,22 +18,22 @@ import java.util.Properties;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import apidrive.access.Secret;
+import apidrive.api.account.Person;
+import apidrive.config.NodeConfig;
+import apidrive.config.Settings;
+import apidrive.directory.store.StoreUsage;
+import apidrive.problem.ProblemException;
+import apidrive.store.ByteStore;
+import apidrive.store.ByteStoreContract;
+import apidrive.store.StoreAddress;
+import apidrive.store.StoreSecrets;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import apidrive.access.Secret;
-import apidrive.api.account.Person;
-import apidrive.config.NodeConfig;
-import apidrive.config.Settings;
-import apidrive.problem.ProblemException;
-import apidrive.store.ByteStore;
-import apidrive.store.ByteStoreContract;
-import apidrive.store.StoreAddress;
-import apidrive.store.StoreSecrets;
 
 /** The tests that the store of every provider passes. Each test has a new account. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -81,7 +81,7 @@ abstract class ProviderContract<P extends TestProvider> extends ByteStoreContrac
 
         assertThat(store.profile())
                 .isEqualTo(new Profile(account.uid, Optional.of("Ada L."), Optional.of(account.email)));
-        assertThat(store.usage()).isEqualTo(new ByteStore.Usage(Optional.of(account.capacity), 700));
+        assertThat(store.usage()).isEqualTo(new StoreUsage(Optional.of(account.capacity), 700));
     }
 
     @Test

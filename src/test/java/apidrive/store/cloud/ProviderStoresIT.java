@@ -15,13 +15,13 @@ import java.util.concurrent.Semaphore;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Test;
-
+import apidrive.directory.store.StoreUsage;
 import apidrive.store.ByteStore;
 import apidrive.store.StoreAddress;
 import apidrive.store.StoreSecrets;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
 
 /** The stores of the four providers, against providers on loopback. */
 class ProviderStoresIT {
@@ -84,7 +84,7 @@ class ProviderStoresIT {
         void is_healthy_without_the_right_to_read_the_quota() {
             provider.deniesQuota = true;
 
-            assertThat(store().usage()).isEqualTo(new ByteStore.Usage(Optional.empty(), 0));
+            assertThat(store().usage()).isEqualTo(new StoreUsage(Optional.empty(), 0));
         }
 
         @Test

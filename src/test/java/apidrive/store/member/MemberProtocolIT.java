@@ -30,6 +30,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import apidrive.Ports;
+import apidrive.directory.store.StoreUsage;
 import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
 import apidrive.store.ByteStore;
@@ -52,7 +53,7 @@ class MemberProtocolIT {
     private static final String KEY_ONLY = "24000000 00000000 '" + KEY + "'";
 
     private final AtomicBoolean isRegistered = new AtomicBoolean(true);
-    private final CompletableFuture<ByteStore.Usage> firstUsage = new CompletableFuture<>();
+    private final CompletableFuture<StoreUsage> firstUsage = new CompletableFuture<>();
     private final Members members =
             new Members(id -> Optional.of(ADDRESS).filter(one -> one.id().equals(id) && isRegistered.get()),
                     (id, usage) -> firstUsage.complete(usage));
@@ -169,9 +170,9 @@ class MemberProtocolIT {
 
         old.expectReset();
         assertFails(interrupted, STORE_UNAVAILABLE);
-        CompletableFuture<ByteStore.Usage> usage = async(store::usage);
+        CompletableFuture<StoreUsage> usage = async(store::usage);
         fresh.expect(STAT).send(STAT_REPLY).close();
-        assertThat(usage.join()).isEqualTo(new ByteStore.Usage(Optional.of(1024L), 0));
+        assertThat(usage.join()).isEqualTo(new StoreUsage(Optional.of(1024L), 0));
         assertFails(async(store::usage), STORE_UNAVAILABLE);
     }
 
@@ -196,7 +197,7 @@ class MemberProtocolIT {
     void a_member_is_healthy_as_soon_as_it_answers_the_first_stat() throws Exception {
         start(PATIENT).send(STAT_REPLY);
 
-        assertThat(firstUsage.get()).isEqualTo(new ByteStore.Usage(Optional.of(1024L), 0));
+        assertThat(firstUsage.get()).isEqualTo(new StoreUsage(Optional.of(1024L), 0));
     }
 
     @Test
@@ -231,11 +232,11 @@ class MemberProtocolIT {
     @Test
     void corrects_the_negative_numbers_of_an_original_client() throws IOException {
         Wire wire = start(PATIENT).send(STAT_REPLY);
-        CompletableFuture<ByteStore.Usage> usage = async(store::usage);
+        CompletableFuture<StoreUsage> usage = async(store::usage);
 
         wire.expect(STAT).send("04 01 00000000 10000000 ffffffffffffffff fdffffffffffffff");
 
-        assertThat(usage.join()).isEqualTo(new ByteStore.Usage(Optional.empty(), 0));
+        assertThat(usage.join()).isEqualTo(new StoreUsage(Optional.empty(), 0));
     }
 
     private CompletableFuture<Void> refusePut(Wire wire, String stat) throws IOException {

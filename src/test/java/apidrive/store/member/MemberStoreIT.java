@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import apidrive.Ports;
 import apidrive.TestMember;
 import apidrive.client.Cli;
+import apidrive.directory.store.StoreUsage;
 import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
 import apidrive.store.ByteStore;
@@ -108,11 +109,11 @@ class MemberStoreIT extends ByteStoreContract {
 
         start("1kb");
 
-        assertThat(store.usage()).isEqualTo(new ByteStore.Usage(Optional.of(1_536L), 1_536));
+        assertThat(store.usage()).isEqualTo(new StoreUsage(Optional.of(1_536L), 1_536));
         assertFails(() -> store.put(UUID.randomUUID(), bytes(1)), STORE_FULL);
         assertThat(store.get(key)).contains(bytes(1_536));
         store.delete(key);
-        assertThat(store.usage()).isEqualTo(new ByteStore.Usage(Optional.of(1_024L), 0));
+        assertThat(store.usage()).isEqualTo(new StoreUsage(Optional.of(1_024L), 0));
     }
 
     @Test

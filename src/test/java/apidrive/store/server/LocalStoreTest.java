@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import apidrive.Ports;
 import apidrive.TestDatabase;
 import apidrive.chunk.postgres.SlotCheck;
+import apidrive.directory.store.StoreUsage;
 import apidrive.problem.Problem;
 import apidrive.problem.ProblemException;
 import apidrive.sql.Database;
@@ -85,7 +86,7 @@ class LocalStoreTest extends ByteStoreContract {
 
         store.delete(large);
         assertThat(store.usage())
-                .isEqualTo(new ByteStore.Usage(Optional.of(20L * Chunk.MAX_BYTES), 4L * Chunk.MAX_BYTES));
+                .isEqualTo(new StoreUsage(Optional.of(20L * Chunk.MAX_BYTES), 4L * Chunk.MAX_BYTES));
     }
 
     @Test
