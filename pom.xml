@@ -639,7 +639,7 @@
           <packagingExcludes>WEB-INF/lib/pdfjs-dist-*.jar,WEB-INF/lib/chart.js-*.jar,WEB-INF/lib/jackrabbit-webdav-*.jar</packagingExcludes>
           <archive>
             <manifest>
-              <mainClass>apidrive.launch.Main</mainClass>
+              <mainClass>apidrive.app.launch.Main</mainClass>
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
           </archive>
@@ -651,7 +651,7 @@
             <resource>
               <directory>${project.build.outputDirectory}</directory>
               <includes>
-                <include>apidrive/launch/Main*.class</include>
+                <include>apidrive/app/launch/Main*.class</include>
               </includes>
             </resource>
           </webResources>

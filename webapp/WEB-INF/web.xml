@@ -6,7 +6,7 @@
   <!-- No jar is searched for annotations or fragments: everything is registered by the listener. -->
   <absolute-ordering/>
   <listener>
-    <listener-class>apidrive.NodeListener</listener-class>
+    <listener-class>apidrive.app.NodeListener</listener-class>
   </listener>
   <welcome-file-list>
     <welcome-file>index.html</welcome-file>

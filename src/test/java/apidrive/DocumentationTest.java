@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-import apidrive.config.Setting;
-import apidrive.problem.Problem;
+import apidrive.common.config.Setting;
+import apidrive.common.problem.Problem;
 import org.junit.jupiter.api.Test;
 
 /** The documentation agrees with the code, and its links lead somewhere. */

@@ -13,11 +13,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-import apidrive.admin.AdminCaller;
-import apidrive.api.account.Person;
-import apidrive.api.object.Web;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.api.accounts.Person;
+import apidrive.api.admin.AdminCaller;
+import apidrive.api.objects.Web;
+import apidrive.app.TestNetwork;
+import apidrive.app.TestNode;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-import apidrive.wire.ChunkId;
+import apidrive.common.wire.ChunkId;
 
 /** Stores and retrievals that arrive at a modest rate while something else is measured. */
 final class BackgroundLoad {

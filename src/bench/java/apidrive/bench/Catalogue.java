@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-import apidrive.wire.ChunkId;
+import apidrive.common.wire.ChunkId;
 
 /** Lists all contenders in table order, with their comparisons. Listing starts no server. */
 final class Catalogue {

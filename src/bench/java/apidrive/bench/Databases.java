@@ -10,10 +10,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
 
+import apidrive.app.postgres.EmbeddedDatabase;
+import apidrive.common.sql.Database;
 import apidrive.directory.account.Credential;
 import apidrive.directory.account.Credentials;
-import apidrive.sql.Database;
-import apidrive.sql.EmbeddedDatabase;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 

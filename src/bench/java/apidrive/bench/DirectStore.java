@@ -6,12 +6,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import apidrive.placement.Placement;
-import apidrive.wire.ChunkId;
-import apidrive.wire.Digest;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
-import apidrive.wire.NodeId;
+import apidrive.common.placement.Placement;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Digest;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.common.wire.NodeId;
 
 /**
  * Stores chunks as a client that knows the server list does: it computes each id and sends the chunk to its first

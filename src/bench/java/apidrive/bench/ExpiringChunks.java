@@ -7,7 +7,7 @@ import java.time.Instant;
 
 import apidrive.chunk.Lease;
 import apidrive.chunk.postgres.PostgresChunkStore;
-import apidrive.sql.Database;
+import apidrive.common.sql.Database;
 import com.zaxxer.hikari.HikariDataSource;
 
 /** Test data: many chunks that expire at once, and a plain table with the same bytes. */

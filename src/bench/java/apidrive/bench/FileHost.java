@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import apidrive.wire.Digest;
+import apidrive.common.wire.Digest;
 
 /** A file server, and the files that it keeps for read benchmarks. */
 final class FileHost {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 
-import apidrive.wire.Digest;
+import apidrive.common.wire.Digest;
 
 /** Reads files from a file server in random order. */
 final class FileRetrieve implements Contender {

@@ -3,7 +3,7 @@ package apidrive.bench;
 import java.util.List;
 import java.util.UUID;
 
-import apidrive.wire.ChunkId;
+import apidrive.common.wire.ChunkId;
 
 /** The servers and test data that contenders share. Each server starts on first use. */
 final class Hosts {

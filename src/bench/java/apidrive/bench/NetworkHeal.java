@@ -13,9 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 
+import apidrive.common.wire.ChunkId;
 import org.postgresql.PGConnection;
-
-import apidrive.wire.ChunkId;
 
 /** Compares healing after the loss of one of five nodes with COPY from one database into another. */
 final class NetworkHeal implements Section {

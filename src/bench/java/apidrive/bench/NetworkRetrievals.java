@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 
-import apidrive.wire.ChunkId;
+import apidrive.common.wire.ChunkId;
 
 /**
  * Measures reads from five local nodes: chunks from a replica and from another node, and a file from five nodes and

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import apidrive.Ports;
+import apidrive.testing.Ports;
 
 /** Debian's nginx as a file server, with its WebDAV module. It never flushes files. */
 final class NginxProcess implements Server {

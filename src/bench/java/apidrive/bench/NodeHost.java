@@ -5,10 +5,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-import apidrive.wire.Chunk;
-import apidrive.wire.ChunkId;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 
 /**
  * A node of this run.

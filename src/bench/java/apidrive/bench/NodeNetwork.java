@@ -13,8 +13,8 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-import apidrive.Ports;
-import apidrive.wire.ChunkId;
+import apidrive.common.wire.ChunkId;
+import apidrive.testing.Ports;
 
 /** A network with three copies of each chunk. Each node has its own zone, and a database on the shared server. */
 final class NodeNetwork {

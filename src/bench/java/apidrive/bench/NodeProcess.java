@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-import apidrive.sql.EmbeddedDatabase;
+import apidrive.app.postgres.EmbeddedDatabase;
 
 /** A node as its operator runs it: {@code java -jar apidrive.war serve}, on a database of the run's server. */
 final class NodeProcess implements Server {

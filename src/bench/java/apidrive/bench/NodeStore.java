@@ -10,8 +10,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-import apidrive.wire.BsonSequence;
-import apidrive.wire.Digest;
+import apidrive.common.wire.BsonSequence;
+import apidrive.common.wire.Digest;
 
 /** Stores chunks through a node's HTTP API, with one connection per client. */
 final class NodeStore implements Contender {

@@ -11,9 +11,8 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 
+import apidrive.app.postgres.EmbeddedDatabase;
 import com.sun.tools.attach.VirtualMachine;
-
-import apidrive.sql.EmbeddedDatabase;
 
 /**
  * Profiles a contender: async-profiler draws a flame graph of each JVM, and {@code pg_stat_statements} lists the

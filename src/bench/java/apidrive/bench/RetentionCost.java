@@ -15,9 +15,9 @@ import apidrive.chunk.Lease;
 import apidrive.chunk.Put;
 import apidrive.chunk.postgres.PostgresChunkStore;
 import apidrive.chunk.postgres.PostgresInventory;
-import apidrive.sql.Database;
-import apidrive.wire.Chunk;
-import apidrive.wire.ChunkId;
+import apidrive.common.sql.Database;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
 import com.zaxxer.hikari.HikariDataSource;
 
 /** Measures the cost of keeping objects: the WAL of a month with one full scrub, and the disk space of pins. */

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import apidrive.wire.Chunk;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 
 /** Fills a node with very many chunks of 16 bytes, to measure rows and look-ups rather than bytes. */
 final class SmallChunks {

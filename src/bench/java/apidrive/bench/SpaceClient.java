@@ -2,15 +2,16 @@ package apidrive.bench;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import apidrive.wire.Document;
-import apidrive.wire.Format;
-import com.google.common.hash.Hashing;
 import java.io.IOException;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.Map;
+
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import com.google.common.hash.Hashing;
 
 /** Makes requests for a private space. It signs them itself: an SDK would take much CPU time from the node. */
 final class SpaceClient {

@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-import apidrive.Ports;
-import apidrive.sql.EmbeddedDatabase;
+import apidrive.app.postgres.EmbeddedDatabase;
+import apidrive.testing.Ports;
 
 /**
  * A node in Debian's Tomcat, with its own base folder and with settings from the environment. Tomcat's limit of 100

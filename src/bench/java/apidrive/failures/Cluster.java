@@ -19,8 +19,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 
-import apidrive.wire.Format;
-import apidrive.wire.NodeId;
+import apidrive.common.wire.Format;
+import apidrive.common.wire.NodeId;
 
 /** A network of real processes in three zones. Each node has its own folder, database and {@link PeerProxy}. */
 final class Cluster implements AutoCloseable {

@@ -19,9 +19,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
-import apidrive.Ports;
-import apidrive.launch.WarProcess;
-import apidrive.sql.EmbeddedDatabase;
+import apidrive.app.launch.WarProcess;
+import apidrive.app.postgres.EmbeddedDatabase;
+import apidrive.testing.Ports;
 
 /**
  * A process of the packaged WAR, with its own folder and PostgreSQL. A test can stop it, kill it, kill its database or

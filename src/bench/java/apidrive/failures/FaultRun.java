@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 
-import apidrive.launch.Clients;
+import apidrive.app.launch.Clients;
 
 /**
  * Injects one fault after another while clients store and retrieve, and prints the progress. At the end it verifies

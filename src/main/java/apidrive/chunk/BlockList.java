@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 
-import apidrive.wire.ChunkId;
+import apidrive.common.wire.ChunkId;
 
 /**
  * The chunks that administrators blocked. A node neither stores nor serves a blocked chunk, and deletes its bytes a

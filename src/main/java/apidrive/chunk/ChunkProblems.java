@@ -1,15 +1,15 @@
 package apidrive.chunk;
 
-import static apidrive.problem.Problem.CHUNK_BLOCKED;
-import static apidrive.problem.Problem.CHUNK_DAMAGED;
-import static apidrive.problem.Problem.CHUNK_NOT_FOUND;
-import static apidrive.problem.Problem.ID_TAKEN;
-import static apidrive.problem.Problem.NO_FREE_SLOT;
-import static apidrive.problem.Problem.OBJECT_DELETED;
+import static apidrive.common.problem.Problem.CHUNK_BLOCKED;
+import static apidrive.common.problem.Problem.CHUNK_DAMAGED;
+import static apidrive.common.problem.Problem.CHUNK_NOT_FOUND;
+import static apidrive.common.problem.Problem.ID_TAKEN;
+import static apidrive.common.problem.Problem.NO_FREE_SLOT;
+import static apidrive.common.problem.Problem.OBJECT_DELETED;
 
-import apidrive.problem.Problem;
-import apidrive.problem.ProblemException;
-import apidrive.wire.ChunkId;
+import apidrive.common.problem.Problem;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.ChunkId;
 
 /** Creates exceptions for chunks that were refused. */
 public final class ChunkProblems {

@@ -1,7 +1,7 @@
 package apidrive.chunk;
 
-import static apidrive.problem.Problem.CHUNK_BLOCKED;
-import static apidrive.problem.Problem.CHUNK_NOT_FOUND;
+import static apidrive.common.problem.Problem.CHUNK_BLOCKED;
+import static apidrive.common.problem.Problem.CHUNK_NOT_FOUND;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -17,10 +17,10 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-import apidrive.batch.Bulkhead;
-import apidrive.batch.GroupCommit;
-import apidrive.batch.ReadBatcher;
-import apidrive.wire.ChunkId;
+import apidrive.common.batch.Bulkhead;
+import apidrive.common.batch.GroupCommit;
+import apidrive.common.batch.ReadBatcher;
+import apidrive.common.wire.ChunkId;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -238,7 +238,7 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
     }
 
     /** The job that writes renewed leases. */
-    public apidrive.job.Job renewals() {
+    public apidrive.common.job.Job renewals() {
         return renewals;
     }
 

@@ -2,9 +2,9 @@ package apidrive.chunk;
 
 import java.util.Optional;
 
-import apidrive.problem.Problem;
-import apidrive.problem.ProblemException;
-import apidrive.wire.ChunkId;
+import apidrive.common.problem.Problem;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.ChunkId;
 
 /**
  * The result of reading one chunk: either the chunk, or a refusal, in which case {@code stored} is null.

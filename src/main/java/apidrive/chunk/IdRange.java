@@ -8,8 +8,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 
-import apidrive.wire.ChunkId;
-import apidrive.wire.IdPrefix;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.IdPrefix;
 
 /** Ids from {@code first} to {@code last}, both inclusive, in PostgreSQL's order. */
 public record IdRange(UUID first, UUID last) {

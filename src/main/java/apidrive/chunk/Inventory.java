@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
-import apidrive.manifest.StoredObject;
-import apidrive.wire.ChunkId;
-import apidrive.wire.IdPrefix;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.IdPrefix;
 
 /**
  * The chunks of this node, for jobs and for comparisons with peers. Results include only undamaged chunks that have a

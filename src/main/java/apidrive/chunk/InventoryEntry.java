@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.UUID;
 
-import apidrive.wire.ChunkId;
+import apidrive.common.wire.ChunkId;
 
 /**
  * A chunk that this node has, not expired and not damaged.

@@ -9,9 +9,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 
-import apidrive.sql.Database;
-import apidrive.sql.Instants;
-import apidrive.sql.Sql;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
 
 /**
  * The running time of the node, in which leases are measured. It stops while the node is off, and ignores jumps of the
@@ -38,7 +38,7 @@ public final class LeaseClock implements InstantSource {
     private final Database database;
     private volatile Reading last;
 
-    /** Ticks once; throws {@link apidrive.sql.SqlFailure} when the database does not answer. */
+    /** Ticks once; throws {@link apidrive.common.sql.SqlFailure} when the database does not answer. */
     public LeaseClock(Database database) {
         this.database = database;
         tick();

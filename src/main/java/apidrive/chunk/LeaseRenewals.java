@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-import apidrive.job.Job;
-import apidrive.wire.ChunkId;
+import apidrive.common.job.Job;
+import apidrive.common.wire.ChunkId;
 
 /**
  * Writes lease renewals in batches in the background, so that retrievals do not wait for them. A crash loses the last

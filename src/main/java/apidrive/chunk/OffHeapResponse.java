@@ -3,9 +3,9 @@ package apidrive.chunk;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-import apidrive.wire.Chunk;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 
 /**
  * A ready-made BSON response to a retrieve request, including the chunk's bytes. It is held off-heap, so the operating

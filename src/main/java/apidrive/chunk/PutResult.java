@@ -3,7 +3,7 @@ package apidrive.chunk;
 import java.time.Instant;
 import java.util.Optional;
 
-import apidrive.problem.Problem;
+import apidrive.common.problem.Problem;
 
 /**
  * The result of storing one chunk: either the end of its lease, or a refusal, in which case {@code leasedUntil} is

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Optional;
 
-import apidrive.wire.Chunk;
+import apidrive.common.wire.Chunk;
 
 /**
  * A chunk that was read, and whose bytes match its id.

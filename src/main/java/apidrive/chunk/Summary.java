@@ -1,6 +1,6 @@
 package apidrive.chunk;
 
-import apidrive.wire.IdPrefix;
+import apidrive.common.wire.IdPrefix;
 
 /**
  * A checksum of the chunks in one partition that should have the same number of copies. If two nodes have

@@ -23,8 +23,8 @@
  * </ol>
  *
  * <p>{@link apidrive.chunk.ChunkService} is the entry point. Concurrent stores share a transaction
- * ({@link apidrive.batch.GroupCommit}), and each is answered after the commit was flushed. Retrievals are answered
- * from a {@link apidrive.chunk.ChunkCache}, or share statements ({@link apidrive.batch.ReadBatcher}).
+ * ({@link apidrive.common.batch.GroupCommit}), and each is answered after the commit was flushed. Retrievals are
+ * answered from a {@link apidrive.chunk.ChunkCache}, or share statements ({@link apidrive.common.batch.ReadBatcher}).
  * {@link apidrive.chunk.LeaseRenewals} collects the leases that retrievals extend and writes them together.
  * {@link apidrive.chunk.Inventory} lists chunks for peers and jobs.
  *
@@ -39,8 +39,8 @@
  * {@link apidrive.chunk.postgres.SlotCounter} counts slots in the transaction that allocates them. The count is split
  * over several rows, because a single row would serialize all commits.
  *
- * <p>{@link apidrive.chunk.BlockList} lists the chunks that an administrator blocked. Each {@link apidrive.fsck.Check}
- * compares tables that must agree, page by page, and repairs each {@link apidrive.fsck.Finding} in its own transaction
- * after checking it again.
+ * <p>{@link apidrive.chunk.BlockList} lists the chunks that an administrator blocked. Each
+ * {@link apidrive.common.fsck.Check} compares tables that must agree, page by page, and repairs each
+ * {@link apidrive.common.fsck.Finding} in its own transaction after checking it again.
  */
 package apidrive.chunk;

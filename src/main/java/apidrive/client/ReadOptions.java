@@ -2,9 +2,9 @@ package apidrive.client;
 
 import java.util.Optional;
 
+import apidrive.client.chunks.ExtraServerOptions;
 import apidrive.client.http.Tokens;
 import apidrive.client.login.TokenFile;
-import apidrive.client.transfer.ExtraServerOptions;
 import picocli.CommandLine.Option;
 
 /** The options of commands that read the chunks of a manifest. */

@@ -5,8 +5,8 @@ import java.util.concurrent.Callable;
 
 import apidrive.client.cli.ExitCode;
 import apidrive.client.login.ServerOptions;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,16 +1,16 @@
 package apidrive.directory;
 
-import static apidrive.problem.Problem.BUCKET_NOT_FOUND;
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.BUCKET_NOT_FOUND;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.UUID;
 
+import apidrive.common.sql.Sql;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
-import apidrive.sql.Sql;
 
 /** An S3 bucket: a folder at the top of a space. {@code entry} is the number of the folder. */
 public record Bucket(int space, long entry, Versioning versioning) {
@@ -22,13 +22,13 @@ public record Bucket(int space, long entry, Versioning versioning) {
     public enum Versioning { NEVER, ENABLED, SUSPENDED }
 
     /** Finds a bucket, and checks a right to everything in it. Throws BUCKET_NOT_FOUND and FORBIDDEN. */
-    static Bucket require(Connection connection, String space, String name, Caller caller, Right right)
+    public static Bucket require(Connection connection, String space, String name, Caller caller, Right right)
             throws SQLException {
         return require(connection, PathLookup.find(connection, path(space, name), caller), right);
     }
 
     /** Returns the bucket of a path, and checks a right to the path. Throws BUCKET_NOT_FOUND and FORBIDDEN. */
-    static Bucket require(Connection connection, Found found, Right right) throws SQLException {
+    public static Bucket require(Connection connection, Found found, Right right) throws SQLException {
         if (found.entries().size() < 2 || !found.inherited().has(Right.SEE)) {
             throw BUCKET_NOT_FOUND.because("there is no such bucket");
         }
@@ -45,7 +45,7 @@ public record Bucket(int space, long entry, Versioning versioning) {
                 found.entries().get(1)).orElse(Versioning.NEVER);
     }
 
-    static FilePath path(String space, String name) {
+    public static FilePath path(String space, String name) {
         if (name.contains("/")) {
             throw MALFORMED.because("the name of a bucket contains no slash");
         }
@@ -53,7 +53,7 @@ public record Bucket(int space, long entry, Versioning versioning) {
     }
 
     /** Returns the id for a new version or delete marker; null, as in S3, unless versioning is enabled. */
-    UUID newVersionId() {
+    public UUID newVersionId() {
         return versioning == Versioning.ENABLED ? UUID.randomUUID() : null;
     }
 }

@@ -1,7 +1,7 @@
 package apidrive.directory;
 
-import static apidrive.problem.Problem.FILE_EXISTS;
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.FILE_EXISTS;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -20,7 +20,7 @@ import apidrive.directory.right.Rights;
  * A transaction that changes files or folders for a caller. {@link Directory#change} has locked the space, so no other
  * transaction moves or deletes a folder there before this one ends.
  */
-final class Change {
+public final class Change {
     private static final int MAX_NUMBERED = 20;  // tries "(2)" to "(20)", then a random number
 
     /**
@@ -53,15 +53,15 @@ final class Change {
         this.encryption = encryption;
     }
 
-    Connection connection() {
+    public Connection connection() {
         return connection;
     }
 
-    Caller caller() {
+    public Caller caller() {
         return caller;
     }
 
-    Instant now() {
+    public Instant now() {
         return now;
     }
 
@@ -71,22 +71,22 @@ final class Change {
     }
 
     /** Counts the bytes of parts against the quota; they are negative if parts were removed. */
-    void addBytes(long bytes) {
+    public void addBytes(long bytes) {
         addedBytes += bytes;
     }
 
-    Instant releaseAt() {
+    public Instant releaseAt() {
         return releaseAt;
     }
 
-    void addContent(int space, VersionDraft draft) throws SQLException {
+    public void addContent(int space, VersionDraft draft) throws SQLException {
         encryption.requireContent(draft);
         FileRows.insertContent(connection, space, draft, now);
         addedBytes += draft.object().size();
     }
 
     /** Deletes a file with all its versions. */
-    void delete(int space, long file) throws SQLException {
+    public void delete(int space, long file) throws SQLException {
         addedBytes -= FileRows.deleteAll(connection, space, List.of(file), releaseAt);
         EntryRows.delete(connection, space, List.of(file));
     }
@@ -101,7 +101,7 @@ final class Change {
     }
 
     /** Deletes one version. The newest of the others becomes the current one; without any, the file is deleted. */
-    void deleteVersion(int space, long file, int version) throws SQLException {
+    public void deleteVersion(int space, long file, int version) throws SQLException {
         addedBytes -= FileRows.deleteOne(connection, space, file, version, releaseAt);
         if (!EntryRows.setNewestVersion(connection, space, file)) {
             EntryRows.delete(connection, space, List.of(file));
@@ -109,18 +109,18 @@ final class Change {
     }
 
     /** Adds a row to the log of changes. Throws SPACE_ENCRYPTED for an action that an encrypted space lacks. */
-    void log(int space, String action, String path) throws SQLException {
+    public void log(int space, String action, String path) throws SQLException {
         encryption.requireAction(action);
         ChangeTable.add(connection, space, caller, now, action, path);
     }
 
     /** Throws FILE_LOCKED if a WebDAV lock keeps the caller from writing this file, or adding to this folder. */
-    void requireUnlocked(int space, FilePath path) throws SQLException {
+    public void requireUnlocked(int space, FilePath path) throws SQLException {
         LockRows.requireWritable(connection, space, path, caller);
     }
 
     /** Returns a folder, creating it and its parents if they are missing. */
-    Found folder(FilePath path) throws SQLException {
+    public Found folder(FilePath path) throws SQLException {
         encryption.requireNames(path);
         Found found = PathLookup.find(connection, path, caller);
         if (found.exists()) {
@@ -145,7 +145,7 @@ final class Change {
      * Finds and locks a file or folder that the caller may see and is about to move or delete, and ends its WebDAV
      * locks. Throws FILE_NOT_FOUND, FILE_LOCKED, and MALFORMED for a top folder.
      */
-    Target target(FilePath path) throws SQLException {
+    public Target target(FilePath path) throws SQLException {
         if (path.isTop()) {
             throw MALFORMED.because("the top folder of a space cannot be moved or deleted");
         }
@@ -165,7 +165,8 @@ final class Change {
      * see, writes a new file with a number in its name. Throws FORBIDDEN, FILE_LOCKED, and what
      * {@code condition} throws.
      */
-    WrittenVersion write(Found folder, String key, VersionDraft draft, Precondition condition) throws SQLException {
+    public WrittenVersion write(Found folder, String key, VersionDraft draft, Precondition condition)
+            throws SQLException {
         encryption.requireNames(folder.path().child(key));
         Optional<EntryRows.Locked> existing = EntryRows.lock(connection, folder.space(), folder.last(), key);
         if (existing.isPresent()) {
@@ -203,14 +204,14 @@ final class Change {
      * Returns the destination folder of a move or copy, creating it if necessary. The caller needs the SEE right
      * there, because the outcome reveals whether the name is in use.
      */
-    Found destinationFolder(FilePath path) throws SQLException {
+    public Found destinationFolder(FilePath path) throws SQLException {
         PathLookup.find(connection, path, caller).require(Right.SEE);
         encryption.requireNames(path);
         return folder(path.parent());
     }
 
     /** Throws FILE_EXISTS if {@code path}, which is in {@code folder}, exists. Also throws FILE_LOCKED. */
-    void requireFree(Found folder, FilePath path) throws SQLException {
+    public void requireFree(Found folder, FilePath path) throws SQLException {
         requireUnlocked(folder.space(), folder.path());
         if (EntryRows.find(connection, folder.space(), folder.last(), path.key()).isPresent()) {
             throw exists(path);
@@ -232,7 +233,7 @@ final class Change {
                 : FileRows.find(connection, space, entry.entry(), entry.version().get(), name);
     }
 
-    static RuntimeException exists(FilePath path) {
+    public static RuntimeException exists(FilePath path) {
         return FILE_EXISTS.because("'" + path + "' exists already");
     }
 }

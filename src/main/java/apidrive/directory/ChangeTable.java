@@ -5,11 +5,11 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 
+import apidrive.common.sql.Sql;
 import apidrive.directory.right.Caller;
-import apidrive.sql.Sql;
 
 /** The log of changes: one row of {@code change} for each change of a file or folder. */
-final class ChangeTable {
+public final class ChangeTable {
     static final Duration RETENTION = Duration.ofDays(365);
 
     private static final String INSERT = """
@@ -20,7 +20,7 @@ final class ChangeTable {
     }
 
     /** Adds a row in the transaction that makes the change. */
-    static void add(Connection connection, int space, Caller caller, Instant now, String action,
+    public static void add(Connection connection, int space, Caller caller, Instant now, String action,
             String path) throws SQLException {
         Sql.run(connection, INSERT, space, now, caller.name(), caller.client(), action, path);
     }

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Digest;
 import apidrive.object.PinnedObjects;
-import apidrive.sql.Database;
-import apidrive.sql.Instants;
-import apidrive.sql.Sql;
-import apidrive.wire.ChunkId;
-import apidrive.wire.Digest;
 
 /**
  * The contents and parts that are stored as chunks, including older versions, the trash and uploads. Thread-safe.

@@ -1,7 +1,7 @@
 package apidrive.directory;
 
-import static apidrive.problem.Problem.FOLDER_NOT_EMPTY;
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.FOLDER_NOT_EMPTY;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.sql.SQLException;
 import java.time.Duration;
@@ -12,13 +12,13 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.chunk.postgres.PostgresReleases;
+import apidrive.cluster.release.PinId;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.NodeId;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
-import apidrive.replication.release.PinId;
-import apidrive.sql.Database;
-import apidrive.sql.Sql;
-import apidrive.wire.NodeId;
 
 /**
  * Changes files and folders. Each method is one transaction, which checks the caller's rights and the precondition,
@@ -39,7 +39,7 @@ public final class Directory {
 
     /** What a transaction does. */
     @FunctionalInterface
-    interface Work<T> {
+    public interface Work<T> {
         T on(Change change) throws SQLException;
     }
 
@@ -105,7 +105,7 @@ public final class Directory {
     }
 
     /** Writes a file as a part of a change. */
-    static WrittenVersion put(Change change, FilePath path, Precondition condition, VersionDraft draft)
+    public static WrittenVersion put(Change change, FilePath path, Precondition condition, VersionDraft draft)
             throws SQLException {
         Found folder = change.folder(path.parent());
         change.addContent(folder.space(), draft);
@@ -168,8 +168,8 @@ public final class Directory {
     }
 
     /** Moves a file or folder as a part of a change. */
-    static FilePath move(Change change, FilePath from, FilePath newPath, Precondition condition, boolean isOverwrite)
-            throws SQLException {
+    public static FilePath move(Change change, FilePath from, FilePath newPath, Precondition condition,
+            boolean isOverwrite) throws SQLException {
         Change.Target source = change.target(from);
         Found folder = change.destinationFolder(newPath);
         condition.require(source.current());
@@ -220,7 +220,7 @@ public final class Directory {
     }
 
     /** Copies a file or folder as a part of a change. */
-    static FilePath copy(Change change, FilePath from, Optional<Integer> version, FilePath newPath,
+    public static FilePath copy(Change change, FilePath from, Optional<Integer> version, FilePath newPath,
             Precondition condition, boolean isOverwrite) throws SQLException {
         Found source = FileLookup.requireRead(change.connection(), from, change.caller());
         Found folder = change.destinationFolder(newPath);
@@ -240,7 +240,7 @@ public final class Directory {
         return newPath;
     }
 
-    Instant now() {
+    public Instant now() {
         return clock.instant();
     }
 
@@ -249,7 +249,7 @@ public final class Directory {
      * otherwise another transaction could add a file to the deleted folder, or two folders could be moved into each
      * other.
      */
-    <T> T change(FilePath path, boolean isExclusive, Caller caller, Work<T> work) {
+    public <T> T change(FilePath path, boolean isExclusive, Caller caller, Work<T> work) {
         beforeChange.run();
         return database.inTransaction(connection -> {
             Spaces.lock(connection, path.space(), isExclusive);

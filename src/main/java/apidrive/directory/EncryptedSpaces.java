@@ -1,8 +1,8 @@
 package apidrive.directory;
 
-import static apidrive.problem.Problem.FOLDER_NOT_EMPTY;
-import static apidrive.problem.Problem.KEY_CONFLICT;
-import static apidrive.problem.Problem.NOT_FOUND;
+import static apidrive.common.problem.Problem.FOLDER_NOT_EMPTY;
+import static apidrive.common.problem.Problem.KEY_CONFLICT;
+import static apidrive.common.problem.Problem.NOT_FOUND;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.access.Audit;
-import apidrive.sql.Database;
-import apidrive.sql.Sql;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.directory.account.Audit;
 
 /**
  * Records which spaces clients encrypt, and stores the key of each in one envelope per member. Methods throw NOT_FOUND

@@ -1,7 +1,7 @@
 package apidrive.directory;
 
-import static apidrive.problem.Problem.KEY_CONFLICT;
-import static apidrive.problem.Problem.SPACE_ENCRYPTED;
+import static apidrive.common.problem.Problem.KEY_CONFLICT;
+import static apidrive.common.problem.Problem.SPACE_ENCRYPTED;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import apidrive.common.sql.Sql;
+import apidrive.common.tree.Label;
+import apidrive.common.wire.EncryptedForm;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
-import apidrive.manifest.Label;
-import apidrive.sql.Sql;
-import apidrive.wire.EncryptedForm;
 
 /**
  * Keeps plain text out of an encrypted space. Every {@link Change} applies this rule, so it covers all protocols. It

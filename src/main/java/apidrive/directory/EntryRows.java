@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.sql.Sql;
+import apidrive.common.sql.Sql;
 
 /** Reads and changes rows of {@code entry}. The calling method owns the transaction. */
-final class EntryRows {
+public final class EntryRows {
     /**
      * Adds an entry. The owner, if there is one, gets all rights to it; for a folder, these do not apply to what other
      * callers add to the folder.
@@ -58,7 +58,7 @@ final class EntryRows {
      *
      * @param version number of the current version; empty for a folder
      */
-    record Locked(long entry, Optional<Integer> version) {
+    public record Locked(long entry, Optional<Integer> version) {
     }
 
     private EntryRows() {
@@ -71,7 +71,7 @@ final class EntryRows {
     }
 
     /** Returns the number of the new file; empty if the key exists already. */
-    static Optional<Long> insertFile(Connection connection, int space, long parent, String key, String owner,
+    public static Optional<Long> insertFile(Connection connection, int space, long parent, String key, String owner,
             FileVersion version, Optional<UUID> author) throws SQLException {
         return Sql.first(connection, INSERT_FILE, row -> row.getLong(1), space, parent, key, version.number(),
                 version.modifiedAt(), version.modifiedAt(), owner, version.number(), version.content(),
@@ -79,11 +79,12 @@ final class EntryRows {
                 FileRows.json(version.metadata()), version.modifiedAt(), author.orElse(null));
     }
 
-    static Optional<Long> find(Connection connection, int space, long parent, String key) throws SQLException {
+    public static Optional<Long> find(Connection connection, int space, long parent, String key) throws SQLException {
         return Sql.first(connection, FIND, row -> row.getLong(1), space, parent, key);
     }
 
-    static Optional<Locked> lock(Connection connection, int space, long parent, String key) throws SQLException {
+    public static Optional<Locked> lock(Connection connection, int space, long parent, String key)
+            throws SQLException {
         return Sql.first(connection, LOCK, row -> new Locked(row.getLong(1),
                 Optional.ofNullable(row.getObject(2, Integer.class))), space, parent, key);
     }
@@ -101,7 +102,8 @@ final class EntryRows {
      * Records whether a client asked for this folder itself. S3 lists such a folder as an object, so a folder that
      * gets a {@linkplain FilePath#asFile nameless file} must not stay explicit.
      */
-    static void setExplicit(Connection connection, int space, long folder, boolean isExplicit) throws SQLException {
+    public static void setExplicit(Connection connection, int space, long folder, boolean isExplicit)
+            throws SQLException {
         Sql.run(connection, SET_EXPLICIT, isExplicit, space, folder);
     }
 

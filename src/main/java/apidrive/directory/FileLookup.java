@@ -1,18 +1,18 @@
 package apidrive.directory;
 
-import static apidrive.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 
+import apidrive.common.sql.Sql;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
-import apidrive.sql.Sql;
 
 /** Reads a file, and checks the caller's rights. The calling method owns the transaction. */
-final class FileLookup {
+public final class FileLookup {
     private static final String CURRENT = """
             SELECT %s
               FROM apidrive.entry JOIN apidrive.version USING (space, entry, version)
@@ -23,14 +23,14 @@ final class FileLookup {
     }
 
     /** Finds a file or folder that the caller may read. Throws FILE_NOT_FOUND and FORBIDDEN. */
-    static Found requireRead(Connection connection, FilePath path, Caller caller) throws SQLException {
+    public static Found requireRead(Connection connection, FilePath path, Caller caller) throws SQLException {
         Found found = PathLookup.require(connection, path, caller);
         found.require(Right.READ);
         return found;
     }
 
     /** Returns the current version of a file. Throws FILE_NOT_FOUND if the file has just been deleted. */
-    static FileVersion current(Connection connection, Found file) throws SQLException {
+    public static FileVersion current(Connection connection, Found file) throws SQLException {
         return Sql.first(connection, CURRENT, row -> FileRows.version(row, 1, file.path().name()), file.space(),
                 file.last()).orElseThrow(() -> PathLookup.notFound(file.path()));
     }

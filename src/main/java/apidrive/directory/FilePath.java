@@ -1,6 +1,6 @@
 package apidrive.directory;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -55,7 +55,7 @@ public record FilePath(String space, List<String> keys) {
     }
 
     /** Throws MALFORMED if {@code text}, a name or a part of one, contains a forbidden character. */
-    static void requireCharacters(String text) {
+    public static void requireCharacters(String text) {
         if (text.indexOf('\0') >= 0 || text.codePoints().anyMatch(point -> point == Character.MAX_CODE_POINT)) {
             throw MALFORMED.because("a name contains neither U+0000 nor U+10FFFF");
         }
@@ -104,7 +104,7 @@ public record FilePath(String space, List<String> keys) {
     }
 
     /** The last path segment, with a trailing slash for a folder. The top folder has none. */
-    String key() {
+    public String key() {
         return keys.get(keys.size() - 1);
     }
 
@@ -122,14 +122,14 @@ public record FilePath(String space, List<String> keys) {
     }
 
     /** The path of a file or folder in this folder. */
-    FilePath child(String key) {
+    public FilePath child(String key) {
         List<String> longer = new ArrayList<>(keys);
         longer.add(key);
         return new FilePath(space, longer);
     }
 
     /** This file, or the nameless file in this folder, which stores an S3 object whose key ends in a slash. */
-    FilePath asFile() {
+    public FilePath asFile() {
         return isFolder() ? child("") : this;
     }
 

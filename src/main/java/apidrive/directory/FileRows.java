@@ -1,6 +1,6 @@
 package apidrive.directory;
 
-import static apidrive.problem.Problem.BUSY;
+import static apidrive.common.problem.Problem.BUSY;
 
 import java.nio.charset.StandardCharsets;
 import java.sql.Array;
@@ -17,26 +17,26 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.chunk.postgres.PostgresReleases;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.common.tree.Label;
+import apidrive.common.tree.ObjectDigests;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.Digest;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 import apidrive.directory.store.PieceSets;
-import apidrive.manifest.Label;
-import apidrive.manifest.ObjectDigests;
-import apidrive.manifest.StoredObject;
 import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
-import apidrive.problem.ProblemException;
-import apidrive.sql.Instants;
-import apidrive.sql.Sql;
-import apidrive.wire.Digest;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
 
 /** Reads and changes rows of {@code version} and {@code content}. The calling method owns the transaction. */
-final class FileRows {
+public final class FileRows {
     /**
      * The columns that {@link #version} reads, for a query on
      * {@code apidrive.version JOIN apidrive.content USING (space, content)}.
      */
-    static final String COLUMNS = """
+    public static final String COLUMNS = """
             version.version, root, size, sha1, sha256, sha512, media_type, metadata::text, version.modified_at,
             content, aes_key, deflated, md5, headers::text, multipart_tag""";
 
@@ -67,7 +67,7 @@ final class FileRows {
             "DELETE FROM apidrive.version WHERE space = ? AND entry = ANY (?) RETURNING content";
     /**
      * If another transaction adds a version with the content at the same time, the deletion violates the foreign key,
-     * and {@link apidrive.sql.Database} retries the transaction. Returns each pin, and the bytes that it frees.
+     * and {@link apidrive.common.sql.Database} retries the transaction. Returns each pin, and the bytes that it frees.
      */
     private static final String DELETE_CONTENT = """
             WITH deleted AS (
@@ -92,7 +92,7 @@ final class FileRows {
     }
 
     /** Reads {@link #COLUMNS}, starting at column {@code first}. {@code name} is the name of the file. */
-    static FileVersion version(ResultSet row, int first, String name) throws SQLException {
+    public static FileVersion version(ResultSet row, int first, String name) throws SQLException {
         StoredObject object = new StoredObject(Digest.ofBytes(row.getBytes(first + 1)), row.getLong(first + 2),
                 ObjectDigests.of(row.getBytes(first + 3), row.getBytes(first + 4), row.getBytes(first + 5)),
                 new Label(row.getString(first + 6), Optional.of(name), metadata(row.getString(first + 13))));
@@ -137,7 +137,7 @@ final class FileRows {
         }
     }
 
-    static ProblemException pinInUse() {
+    public static ProblemException pinInUse() {
         return BUSY.because("the node chose an id that is in use; try again", RETRY);
     }
 
@@ -148,7 +148,7 @@ final class FileRows {
                 json(version.metadata()), version.modifiedAt(), author.orElse(null));
     }
 
-    static Map<String, String> metadata(String json) {
+    public static Map<String, String> metadata(String json) {
         if (json.equals("{}")) {  // fast path for listings: most files have no metadata
             return Map.of();
         }
@@ -158,7 +158,7 @@ final class FileRows {
         return metadata;
     }
 
-    static String json(Map<String, String> metadata) {
+    public static String json(Map<String, String> metadata) {
         Document document = new Document();
         metadata.forEach(document::with);
         return new String(Format.JSON.write(document), StandardCharsets.UTF_8);

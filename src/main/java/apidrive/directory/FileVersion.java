@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.manifest.StoredObject;
+import apidrive.common.tree.StoredObject;
 
 /**
  * A version of a file.

@@ -1,16 +1,16 @@
 package apidrive.directory;
 
-import static apidrive.problem.Problem.FORBIDDEN;
-import static apidrive.problem.Problem.MALFORMED;
-import static apidrive.problem.Problem.TOO_LARGE;
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.TOO_LARGE;
 
 import java.sql.Connection;
 import java.sql.SQLException;
 
+import apidrive.common.sql.Sql;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
-import apidrive.sql.Sql;
 
 /** Checks and copies folders with everything in them. The calling method owns the transaction. */
 final class FolderRows {

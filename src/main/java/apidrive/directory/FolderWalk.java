@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-import apidrive.sql.Instants;
-import apidrive.sql.Sql;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
 
 /** Reads one page of a listing, descending into subfolders if the listing is recursive. */
 final class FolderWalk {

@@ -29,7 +29,7 @@ public record Lock(UUID token, FilePath path, boolean isRecursive, boolean isExc
         return caller.account().map(Subjects::account).orElse("token " + caller.name());
     }
 
-    Lock withTimeout(Duration other) {
+    public Lock withTimeout(Duration other) {
         return new Lock(token, path, isRecursive, isExclusive, creator, owner, other);
     }
 
@@ -37,16 +37,16 @@ public record Lock(UUID token, FilePath path, boolean isRecursive, boolean isExc
         return isRecursive ? path.contains(other) : path.equals(other);
     }
 
-    boolean overlaps(Lock other) {
+    public boolean overlaps(Lock other) {
         return covers(other.path) || other.covers(path);
     }
 
-    boolean conflictsWith(Lock other) {
+    public boolean conflictsWith(Lock other) {
         return (isExclusive || other.isExclusive) && overlaps(other);
     }
 
     /** Whether the caller has created this lock, and has sent its token. */
-    boolean isHeldBy(Caller caller) {
+    public boolean isHeldBy(Caller caller) {
         return caller.lockTokens().contains(token) && creator.equals(creator(caller));
     }
 }

@@ -1,6 +1,6 @@
 package apidrive.directory;
 
-import static apidrive.problem.Problem.FILE_LOCKED;
+import static apidrive.common.problem.Problem.FILE_LOCKED;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Sql;
 import apidrive.directory.right.Caller;
-import apidrive.problem.ProblemException;
-import apidrive.sql.Sql;
 
 /** Reads WebDAV locks, and enforces them for all protocols. The calling method owns the transaction. */
-final class LockRows {
+public final class LockRows {
     private static final String ABOVE_OR_BELOW = """
             SELECT token, path, is_recursive, is_exclusive, creator, owner, ceil(extract(epoch FROM ends_at - now()))
               FROM apidrive.lock
@@ -25,21 +25,22 @@ final class LockRows {
     }
 
     /** Returns the locks that apply to a path. */
-    static List<Lock> covering(Connection connection, int space, FilePath path) throws SQLException {
+    public static List<Lock> covering(Connection connection, int space, FilePath path) throws SQLException {
         return covering(read(connection, space, path, false), path);
     }
 
-    static List<Lock> covering(List<Lock> locks, FilePath path) {
+    public static List<Lock> covering(List<Lock> locks, FilePath path) {
         return locks.stream().filter(lock -> lock.covers(path)).toList();
     }
 
     /** Returns at least the locks on a path, above it and below it. */
-    static List<Lock> around(Connection connection, int space, FilePath path) throws SQLException {
+    public static List<Lock> around(Connection connection, int space, FilePath path) throws SQLException {
         return read(connection, space, path, path.isFolder());
     }
 
     /** Throws FILE_LOCKED unless the locks let the caller write this file, or add a name to this folder. */
-    static void requireWritable(Connection connection, int space, FilePath path, Caller caller) throws SQLException {
+    public static void requireWritable(Connection connection, int space, FilePath path, Caller caller)
+            throws SQLException {
         requireOneHeld(covering(connection, space, path), caller);
     }
 
@@ -49,7 +50,7 @@ final class LockRows {
      *
      * @return the locks that end with the removal
      */
-    static List<Lock> requireRemovable(Connection connection, int space, FilePath path, Caller caller)
+    public static List<Lock> requireRemovable(Connection connection, int space, FilePath path, Caller caller)
             throws SQLException {
         List<Lock> locks = around(connection, space, path);
         List<Lock> inside = locks.stream().filter(lock -> path.contains(lock.path())).toList();
@@ -60,13 +61,13 @@ final class LockRows {
         return inside;
     }
 
-    static void delete(Connection connection, int space, List<Lock> locks) throws SQLException {
+    public static void delete(Connection connection, int space, List<Lock> locks) throws SQLException {
         for (Lock lock : locks) {
             Sql.run(connection, DELETE, space, lock.token());
         }
     }
 
-    static ProblemException locked(Lock lock) {
+    public static ProblemException locked(Lock lock) {
         return FILE_LOCKED.because("a program has locked the file or folder through WebDAV; close it there, or try "
                 + "again in " + lock.timeout().plusMinutes(1).minusSeconds(1).toMinutes() + " min");
     }

@@ -1,18 +1,18 @@
 package apidrive.directory;
 
-import static apidrive.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 
+import apidrive.common.sql.Sql;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
-import apidrive.sql.Sql;
 
 /** Finds the entries of a path, and the caller's rights to them. Each read and each change of a file begins here. */
-final class PathLookup {
+public final class PathLookup {
     private static final String FIND = """
             WITH RECURSIVE found AS (
                 SELECT space, entry, 0 AS depth
@@ -35,24 +35,24 @@ final class PathLookup {
      * @param inherited the caller's rights to everything in the last of these entries
      * @param rights    the caller's rights to the last of these entries, the inherited ones included
      */
-    record Found(int space, FilePath path, List<Long> entries, Rights inherited, Rights rights) {
+    public record Found(int space, FilePath path, List<Long> entries, Rights inherited, Rights rights) {
         /** Whether all entries of the path exist. */
-        boolean exists() {
+        public boolean exists() {
             return entries.size() == path.keys().size() + 1;
         }
 
         /** Whether the file or folder exists, and the caller may see it. */
-        boolean isVisible() {
+        public boolean isVisible() {
             return exists() && rights.has(Right.SEE);
         }
 
         /** Throws FORBIDDEN unless the caller has this right to the last entry that exists. */
-        void require(Right right) {
+        public void require(Right right) {
             rights.require(path, right);
         }
 
         /** The number of the last entry that exists. */
-        long last() {
+        public long last() {
             return entries.get(entries.size() - 1);
         }
     }
@@ -65,7 +65,7 @@ final class PathLookup {
     }
 
     /** Resolves a path as far as it exists. An unknown space looks like one in which the caller has no rights. */
-    static Found find(Connection connection, FilePath path, Caller caller) throws SQLException {
+    public static Found find(Connection connection, FilePath path, Caller caller) throws SQLException {
         List<Step> steps = Sql.rows(connection, FIND,
                 row -> new Step(row.getInt(1), row.getLong(2), row.getInt(3), row.getBoolean(4),
                 Rights.of(row, 5)), path.space(), connection.createArrayOf("text", path.keys().toArray()),
@@ -88,7 +88,7 @@ final class PathLookup {
     }
 
     /** Finds a file or folder that the caller may see. Throws FILE_NOT_FOUND. */
-    static Found require(Connection connection, FilePath path, Caller caller) throws SQLException {
+    public static Found require(Connection connection, FilePath path, Caller caller) throws SQLException {
         Found found = find(connection, path, caller);
         if (!found.isVisible()) {
             throw notFound(path);
@@ -96,7 +96,7 @@ final class PathLookup {
         return found;
     }
 
-    static RuntimeException notFound(FilePath path) {
+    public static RuntimeException notFound(FilePath path) {
         return FILE_NOT_FOUND.because("there is no " + (path.isFolder() ? "folder" : "file") + " '" + path + "'");
     }
 }

@@ -1,6 +1,6 @@
 package apidrive.directory;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.sql.Array;
 import java.sql.Connection;
@@ -16,11 +16,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
-import apidrive.sql.Database;
-import apidrive.sql.Instants;
-import apidrive.sql.Sql;
+import apidrive.directory.share.Share;
 
 /**
  * Finds files and folders by a part of their name: in the caller's own and group spaces, in the shares that the caller

@@ -1,8 +1,8 @@
 package apidrive.directory;
 
-import static apidrive.problem.Problem.FOLDER_NOT_EMPTY;
-import static apidrive.problem.Problem.NOT_FOUND;
-import static apidrive.problem.Problem.QUOTA_EXCEEDED;
+import static apidrive.common.problem.Problem.FOLDER_NOT_EMPTY;
+import static apidrive.common.problem.Problem.NOT_FOUND;
+import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -10,13 +10,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.access.Audit;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.directory.account.Audit;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Subjects;
+import apidrive.directory.s3.MultipartRows;
 import apidrive.directory.store.Stores;
-import apidrive.problem.ProblemException;
-import apidrive.sql.Database;
-import apidrive.sql.Sql;
 
 /**
  * The rows of {@code space}: creation, locks and quotas. A quota counts the bytes of all contents, including older
@@ -201,11 +202,11 @@ public final class Spaces {
     }
 
     /** Acquires the shared lock, unless the transaction would have to wait for it. */
-    static boolean tryLock(Connection connection, String name) throws SQLException {
+    public static boolean tryLock(Connection connection, String name) throws SQLException {
         return Sql.first(connection, TRY_LOCK, row -> row.getBoolean(1), LOCK_CLASS, name).orElseThrow();
     }
 
-    static long remainingQuota(Connection connection, String name) throws SQLException {
+    public static long remainingQuota(Connection connection, String name) throws SQLException {
         return Sql.first(connection, ROOM, row -> row.getLong(1), name).orElse(Long.MAX_VALUE);
     }
 
@@ -213,7 +214,7 @@ public final class Spaces {
      * Adds {@code bytes}, negative if freed, to the space's usage. The transaction must hold the space's lock. Call
      * this last: it locks the space's row until the commit. Throws QUOTA_EXCEEDED.
      */
-    static void addUsed(Connection connection, String name, long bytes) throws SQLException {
+    public static void addUsed(Connection connection, String name, long bytes) throws SQLException {
         if (bytes == 0) {
             return;
         }

@@ -1,6 +1,6 @@
 package apidrive.directory;
 
-import static apidrive.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -9,12 +9,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
-import apidrive.sql.Database;
-import apidrive.sql.Instants;
-import apidrive.sql.Sql;
 
 /**
  * The trash of each space: deleted files and folders, which can be restored for 30 days. They are entries of the
@@ -23,7 +23,7 @@ import apidrive.sql.Sql;
 public final class Trash {
     static final Duration RETENTION = Duration.ofDays(30);
     /** The expiry time of an item that stays until a client deletes it. */
-    static final Instant NO_END = Instant.parse("9999-01-01T00:00:00Z");
+    public static final Instant NO_END = Instant.parse("9999-01-01T00:00:00Z");
 
     private static final String FOLDER =
             "SELECT entry FROM apidrive.entry WHERE space = ? AND parent IS NULL AND key = 'trash/'";
@@ -72,7 +72,7 @@ public final class Trash {
     }
 
     /** Moves a file or folder to the trash as a part of a change. */
-    static void add(Change change, FilePath path, Precondition condition) throws SQLException {
+    public static void add(Change change, FilePath path, Precondition condition) throws SQLException {
         Change.Target target = change.target(path);
         condition.require(target.current());
         target.require(Right.DELETE);
@@ -123,7 +123,7 @@ public final class Trash {
      * Moves a locked entry to the trash until {@code endsAt}, when {@link TrashCleanupJob} deletes it with everything
      * in it.
      */
-    static void add(Change change, Change.Target target, Instant endsAt) throws SQLException {
+    public static void add(Change change, Change.Target target, Instant endsAt) throws SQLException {
         Connection connection = change.connection();
         long trash = Sql.first(connection, FOLDER, row -> row.getLong(1), target.space()).orElseThrow();
         EntryRows.move(connection, target.space(), target.entry(), trash,
@@ -132,7 +132,7 @@ public final class Trash {
     }
 
     /** Moves an item to {@code path}. The transaction must have the exclusive lock on the space. */
-    static void restore(Change change, long number, FilePath path) throws SQLException {
+    public static void restore(Change change, long number, FilePath path) throws SQLException {
         Found folder = change.folder(path.parent());
         folder.require(Right.ADD);
         if (Sql.run(change.connection(), REMOVE, folder.space(), number, change.now()) == 0) {

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-import apidrive.job.Job;
-import apidrive.sql.Database;
-import apidrive.sql.Sql;
+import apidrive.common.job.Job;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
 
 /**
  * Purges entries that have been in the trash for 30 days, and folders that a client deleted recursively. One step

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.manifest.StoredObject;
+import apidrive.common.tree.StoredObject;
 
 /**
  * A version that is to be written.
@@ -16,11 +16,11 @@ import apidrive.manifest.StoredObject;
  */
 public record VersionDraft(UUID content, StoredObject object, Optional<PrivateContent> encrypted,
         Map<String, String> metadata) {
-    static VersionDraft of(FileVersion version) {
+    public static VersionDraft of(FileVersion version) {
         return new VersionDraft(version.content(), version.object(), version.encrypted(), version.metadata());
     }
 
-    FileVersion version(int number, Instant now) {
+    public FileVersion version(int number, Instant now) {
         return new FileVersion(number, content, object, encrypted, metadata, now);
     }
 }

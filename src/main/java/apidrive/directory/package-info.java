@@ -1,7 +1,7 @@
 /**
  * The directory: folders, files, their versions and rights, as rows in PostgreSQL. The bytes of files are chunks in
  * the network. For each content the directory has the root, the hashes, and the pin
- * ({@link apidrive.replication.release.PinId}) that keeps its chunks.
+ * ({@link apidrive.cluster.release.PinId}) that keeps its chunks.
  *
  * <p>A space contains entries, which are folders and files. An entry refers to its folder, so a folder is renamed,
  * moved or deleted by one UPDATE, however much it contains. A file has versions, and each version has a content.
@@ -14,12 +14,12 @@
  * file.
  *
  * <p>{@link apidrive.directory.PathLookup} finds a path together with the caller's rights, for all protocols. Rights
- * only add up: there are no denials. A {@link apidrive.directory.Share} belongs to its entry and moves with it. An
- * entry that the caller may not see gives the same answers as one that does not exist.
+ * only add up: there are no denials. A {@link apidrive.directory.share.Share} belongs to its entry and moves with it.
+ * An entry that the caller may not see gives the same answers as one that does not exist.
  *
  * <p>S3 sees the same rows: a {@link apidrive.directory.Bucket} is a folder at the top of a space, and a key is a path
- * below it. A file behind a delete marker is in the trash ({@link apidrive.directory.KeyHistory}), so no other query
- * needs to know about markers.
+ * below it. A file behind a delete marker is in the trash ({@link apidrive.directory.s3.KeyHistory}), so no other
+ * query needs to know about markers.
  *
  * <p>Paths were not chosen as keys, because renaming a folder of 10,000 files would then change 10,000 rows. A version
  * has only one content. After a multipart upload, that content lists the parts ({@link apidrive.object.PartList}).

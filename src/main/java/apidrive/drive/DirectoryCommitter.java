@@ -3,8 +3,8 @@ package apidrive.drive;
 import java.util.UUID;
 import java.util.function.BiFunction;
 
+import apidrive.common.tree.StoredObject;
 import apidrive.directory.Directory;
-import apidrive.manifest.StoredObject;
 import apidrive.object.write.ObjectCommitter;
 
 /** Gives a new object a pin of the directory, and records both with {@code transaction}. */

@@ -1,6 +1,6 @@
 package apidrive.drive;
 
-import static apidrive.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +14,12 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.tree.Label;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
 import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
@@ -25,9 +31,6 @@ import apidrive.directory.Spaces;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.right.Caller;
-import apidrive.drive.piece.PieceReader;
-import apidrive.manifest.Label;
-import apidrive.manifest.StoredObject;
 import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
 import apidrive.object.read.ObjectReader;
@@ -36,10 +39,7 @@ import apidrive.object.write.ObjectCommitter;
 import apidrive.object.write.ObjectPinner;
 import apidrive.object.write.ObjectWriter;
 import apidrive.object.write.StorePreconditions;
-import apidrive.problem.ProblemException;
-import apidrive.replication.write.WriteConcern;
-import apidrive.wire.Chunk;
-import apidrive.wire.ChunkId;
+import apidrive.piece.PieceReader;
 
 /** Writes and reads files: their bytes in the network, and their rows in the directory. Thread-safe. */
 public final class Files {

@@ -9,15 +9,16 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-import apidrive.batch.Bulkhead;
+import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.common.batch.Bulkhead;
+import apidrive.common.tree.Label;
+import apidrive.common.tree.ObjectDigests;
+import apidrive.common.tree.StoredObject;
 import apidrive.directory.Directory;
-import apidrive.directory.Multipart;
-import apidrive.directory.Multiparts;
 import apidrive.directory.PrivateContent;
 import apidrive.directory.VersionDraft;
-import apidrive.manifest.Label;
-import apidrive.manifest.ObjectDigests;
-import apidrive.manifest.StoredObject;
+import apidrive.directory.s3.Multipart;
+import apidrive.directory.s3.Multiparts;
 import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
@@ -28,7 +29,6 @@ import apidrive.object.read.OpenObject;
 import apidrive.object.write.ObjectCommitter;
 import apidrive.object.write.ObjectWriter;
 import apidrive.object.write.StorePreconditions;
-import apidrive.replication.write.WriteConcern;
 
 /** Makes one content from stored parts, without storing their bytes again. Thread-safe. */
 public final class PartJoiner {

@@ -1,10 +1,13 @@
 package apidrive.drive;
 
-import static apidrive.problem.Problem.FILE_EXISTS;
+import static apidrive.common.problem.Problem.FILE_EXISTS;
 
 import java.io.IOException;
 import java.util.Optional;
 
+import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.common.tree.Label;
+import apidrive.common.tree.StoredObject;
 import apidrive.directory.Directory;
 import apidrive.directory.Entry;
 import apidrive.directory.FilePath;
@@ -13,11 +16,8 @@ import apidrive.directory.Precondition;
 import apidrive.directory.Trash;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
-import apidrive.manifest.Label;
-import apidrive.manifest.StoredObject;
 import apidrive.object.read.OpenObject;
 import apidrive.object.write.StorePreconditions;
-import apidrive.replication.write.WriteConcern;
 
 /**
  * One copy or move to another space. Each space has its own contents and keys, so the bytes are stored again, file by

@@ -1,7 +1,7 @@
 package apidrive.drive;
 
-import static apidrive.problem.Problem.MALFORMED;
-import static apidrive.problem.Problem.UNSUPPORTED_MEDIA_TYPE;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.UNSUPPORTED_MEDIA_TYPE;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
-import apidrive.batch.Bulkhead;
+import apidrive.common.batch.Bulkhead;
+import apidrive.common.wire.Digest;
 import apidrive.object.read.OpenObject;
-import apidrive.wire.Digest;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 

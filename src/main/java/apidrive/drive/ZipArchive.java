@@ -1,8 +1,8 @@
 package apidrive.drive;
 
-import static apidrive.problem.Problem.BUSY;
-import static apidrive.problem.Problem.FILE_NOT_FOUND;
-import static apidrive.problem.Problem.TOO_LARGE;
+import static apidrive.common.problem.Problem.BUSY;
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.common.problem.Problem.TOO_LARGE;
 
 import java.io.BufferedOutputStream;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package apidrive.drive;
 
-import static apidrive.problem.Problem.TOO_LARGE;
+import static apidrive.common.problem.Problem.TOO_LARGE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.text.Normalizer;

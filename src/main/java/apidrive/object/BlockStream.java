@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.UnaryOperator;
 
-import apidrive.wire.Chunk;
+import apidrive.common.wire.Chunk;
 
 /** A stream of bytes that come in blocks. Closing it does nothing. */
 public final class BlockStream extends InputStream {

@@ -1,6 +1,6 @@
 package apidrive.object;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -13,9 +13,9 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-import apidrive.manifest.Label;
-import apidrive.manifest.StoredObject;
-import apidrive.wire.Digest;
+import apidrive.common.tree.Label;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.Digest;
 
 /**
  * The key of one private content: AES-256 in counter mode (NIST SP 800-38A §6.5), which preserves the length and

@@ -3,7 +3,7 @@ package apidrive.object;
 import java.time.Duration;
 import java.time.Instant;
 
-import apidrive.job.Job;
+import apidrive.common.job.Job;
 import apidrive.object.upload.Uploads;
 
 /** Deletes uploads that have expired, and objects whose lifetime has ended, with their chunks. */

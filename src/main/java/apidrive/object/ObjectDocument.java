@@ -1,12 +1,12 @@
 package apidrive.object;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 
-import apidrive.manifest.Label;
-import apidrive.manifest.ObjectDigests;
-import apidrive.manifest.StoredObject;
-import apidrive.wire.Digest;
-import apidrive.wire.Document;
+import apidrive.common.tree.Label;
+import apidrive.common.tree.ObjectDigests;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.Digest;
+import apidrive.common.wire.Document;
 
 /** Writes objects as documents, for clients and other nodes, and reads them. */
 public final class ObjectDocument {

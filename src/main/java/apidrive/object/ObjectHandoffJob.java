@@ -1,6 +1,6 @@
 package apidrive.object;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -10,20 +10,20 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 
-import apidrive.job.Job;
+import apidrive.cluster.replication.replica.ClusterView;
+import apidrive.cluster.transport.PeerClient;
+import apidrive.cluster.transport.PeerFailure;
+import apidrive.cluster.transport.PeerRoute;
+import apidrive.common.job.Job;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Digest;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.common.wire.NodeId;
 import apidrive.object.read.ObjectReader;
 import apidrive.object.read.OpenObject;
 import apidrive.object.write.ObjectPinner;
-import apidrive.peer.transport.PeerClient;
-import apidrive.peer.transport.PeerFailure;
-import apidrive.peer.transport.PeerRoute;
-import apidrive.problem.ProblemException;
-import apidrive.replication.replica.ClusterView;
-import apidrive.wire.ChunkId;
-import apidrive.wire.Digest;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
-import apidrive.wire.NodeId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

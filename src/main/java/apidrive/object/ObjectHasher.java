@@ -3,7 +3,7 @@ package apidrive.object;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-import apidrive.manifest.ObjectDigests;
+import apidrive.common.tree.ObjectDigests;
 
 /** Computes the SHA-1, SHA-256 and SHA-512 of an object in one pass. */
 public final class ObjectHasher {

@@ -1,7 +1,7 @@
 package apidrive.object;
 
-import static apidrive.problem.Problem.CHUNK_UNAVAILABLE;
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.CHUNK_UNAVAILABLE;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -18,17 +18,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 import apidrive.chunk.postgres.ObjectTable;
-import apidrive.manifest.ObjectDigests;
-import apidrive.manifest.StoredObject;
+import apidrive.cluster.replication.replica.ClusterView;
+import apidrive.cluster.transport.PeerClient;
+import apidrive.cluster.transport.PeerRoute;
+import apidrive.common.tree.ObjectDigests;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Digest;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.common.wire.NodeId;
 import apidrive.object.read.ObjectLookup;
-import apidrive.peer.transport.PeerClient;
-import apidrive.peer.transport.PeerRoute;
-import apidrive.replication.replica.ClusterView;
-import apidrive.wire.ChunkId;
-import apidrive.wire.Digest;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
-import apidrive.wire.NodeId;
 
 /** Finds objects on other nodes by their hashes, and forwards deletions to those nodes. Thread-safe. */
 public final class ObjectPeers {

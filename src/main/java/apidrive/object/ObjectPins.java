@@ -11,14 +11,14 @@ import java.util.UUID;
 import java.util.function.Function;
 
 import apidrive.chunk.postgres.PostgresReleases;
-import apidrive.manifest.StoredObject;
+import apidrive.cluster.release.PinId;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.NodeId;
 import apidrive.object.write.ObjectCommitter;
-import apidrive.replication.release.PinId;
-import apidrive.sql.Database;
-import apidrive.sql.Instants;
-import apidrive.sql.Sql;
-import apidrive.wire.ChunkId;
-import apidrive.wire.NodeId;
 
 /** The objects that clients stored through this node without a path: rows of {@code object_pin}. Thread-safe. */
 public final class ObjectPins implements PinnedObjects {

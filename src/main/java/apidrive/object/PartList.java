@@ -7,9 +7,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
+import apidrive.common.wire.Digest;
 import apidrive.object.read.OpenObject;
 import apidrive.object.read.StoredBytes;
-import apidrive.wire.Digest;
 
 /**
  * The format of contents that were uploaded in parts. Each part is an encrypted object of its own. For each part in

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
-import apidrive.wire.ChunkId;
+import apidrive.common.wire.ChunkId;
 
 /** The objects recorded in one database: either file contents or objects without a path. Thread-safe. */
 public interface PinnedObjects {

@@ -2,8 +2,8 @@ package apidrive.object;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import apidrive.wire.ChunkId;
-import apidrive.wire.Digest;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Digest;
 
 /**
  * The client that stored an object without a path, and may delete it.

@@ -1,9 +1,9 @@
 /**
  * Objects of any number of bytes, stored as chunks and streamed: no node ever has a whole object in memory.
  *
- * <p>An object is a Merkle tree ({@link apidrive.manifest.TreeNode}) whose leaves are its bytes. Leaves and nodes are
- * chunks, and the root chunk identifies the object. An object that is smaller than a full chunk is one chunk, which is
- * its own root: two chunks would double the cost of small files.
+ * <p>An object is a Merkle tree ({@link apidrive.common.tree.TreeNode}) whose leaves are its bytes. Leaves and nodes
+ * are chunks, and the root chunk identifies the object. An object that is smaller than a full chunk is one chunk,
+ * which is its own root: two chunks would double the cost of small files.
  *
  * <p>{@link apidrive.object.write.ObjectWriter} stores an object from one request,
  * {@link apidrive.object.upload.Uploads} from several. Both build the tree with
@@ -15,7 +15,7 @@
  * <p>All chunks of an object get a new pin. An {@link apidrive.object.write.ObjectCommitter} then records the object
  * with its pin: as a file in the directory, or as a row of {@link apidrive.object.ObjectPins} if it has no path. If
  * the commit is refused, the pin is released. If the outcome is unknown, the pin stays, and
- * {@link apidrive.replication.release.PinCollectorJob} later checks whether it is in use.
+ * {@link apidrive.cluster.release.PinCollectorJob} later checks whether it is in use.
  *
  * <p>Each copy of a root chunk is stored with a row that holds the object's hashes, media type and file name.
  * {@link apidrive.object.read.ObjectLookup} searches this node's rows, then {@link apidrive.object.ObjectPeers} asks

@@ -9,7 +9,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-import apidrive.wire.ChunkId;
+import apidrive.common.wire.ChunkId;
 
 /** Wraps a store, so that a test can count its calls, block them, and let them through one by one. */
 public final class BlockingChunkStore implements ChunkStore {

@@ -10,9 +10,9 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-import apidrive.wire.Chunk;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 import org.junit.jupiter.api.Test;
 
 class ChunkCacheTest {

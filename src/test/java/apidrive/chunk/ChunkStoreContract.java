@@ -1,8 +1,8 @@
 package apidrive.chunk;
 
-import static apidrive.problem.Problem.CHUNK_NOT_FOUND;
-import static apidrive.problem.Problem.ID_TAKEN;
-import static apidrive.problem.Problem.NO_FREE_SLOT;
+import static apidrive.common.problem.Problem.CHUNK_NOT_FOUND;
+import static apidrive.common.problem.Problem.ID_TAKEN;
+import static apidrive.common.problem.Problem.NO_FREE_SLOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
@@ -16,10 +16,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 
-import apidrive.replication.replica.HealQueue;
-import apidrive.wire.Chunk;
-import apidrive.wire.ChunkId;
-import apidrive.wire.NodeId;
+import apidrive.cluster.replication.replica.HealQueue;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.NodeId;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

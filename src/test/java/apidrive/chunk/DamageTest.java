@@ -5,7 +5,7 @@ import static apidrive.chunk.ChunkStoreContract.NOON;
 import static apidrive.chunk.ChunkStoreContract.chunk;
 import static apidrive.chunk.ChunkStoreContract.get;
 import static apidrive.chunk.ChunkStoreContract.puts;
-import static apidrive.problem.Problem.CHUNK_DAMAGED;
+import static apidrive.common.problem.Problem.CHUNK_DAMAGED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,13 +16,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-import apidrive.TestDatabase;
 import apidrive.chunk.postgres.PostgresChunkStore;
 import apidrive.chunk.postgres.PostgresInventory;
-import apidrive.problem.ProblemException;
-import apidrive.sql.Database;
-import apidrive.wire.Chunk;
-import apidrive.wire.ChunkId;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Database;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
+import apidrive.testing.TestDatabase;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;

@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
-import apidrive.wire.ChunkId;
+import apidrive.common.wire.ChunkId;
 import org.junit.jupiter.api.Test;
 
 class LeaseRenewalsTest {

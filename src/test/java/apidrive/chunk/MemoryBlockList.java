@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 import apidrive.chunk.postgres.PostgresBlockList;
-import apidrive.wire.ChunkId;
+import apidrive.common.wire.ChunkId;
 
 /** An in-memory block list, for simulated nodes and as a model of the real one. */
 public final class MemoryBlockList implements BlockList {

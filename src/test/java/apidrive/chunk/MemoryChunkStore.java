@@ -1,9 +1,9 @@
 package apidrive.chunk;
 
-import static apidrive.problem.Problem.CHUNK_NOT_FOUND;
-import static apidrive.problem.Problem.ID_TAKEN;
-import static apidrive.problem.Problem.NO_FREE_SLOT;
-import static apidrive.problem.Problem.OBJECT_DELETED;
+import static apidrive.common.problem.Problem.CHUNK_NOT_FOUND;
+import static apidrive.common.problem.Problem.ID_TAKEN;
+import static apidrive.common.problem.Problem.NO_FREE_SLOT;
+import static apidrive.common.problem.Problem.OBJECT_DELETED;
 
 import java.time.Instant;
 import java.util.Collection;
@@ -21,11 +21,11 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import apidrive.manifest.StoredObject;
-import apidrive.replication.MemoryHealQueue;
-import apidrive.replication.replica.HealQueue;
-import apidrive.wire.ChunkId;
-import apidrive.wire.IdPrefix;
+import apidrive.cluster.replication.MemoryHealQueue;
+import apidrive.cluster.replication.replica.HealQueue;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.IdPrefix;
 
 /**
  * An in-memory chunk store, for simulated nodes and as a model of the real one. Its {@link #summaries} use a different

@@ -1,8 +1,8 @@
 package apidrive.chunk;
 
-import apidrive.replication.MemoryHealQueue;
-import apidrive.replication.replica.HealQueue;
-import apidrive.wire.Chunk;
+import apidrive.cluster.replication.MemoryHealQueue;
+import apidrive.cluster.replication.replica.HealQueue;
+import apidrive.common.wire.Chunk;
 
 class MemoryChunkStoreTest extends ChunkStoreContract {
     private MemoryHealQueue heals;

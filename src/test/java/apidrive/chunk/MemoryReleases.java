@@ -13,7 +13,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 import apidrive.chunk.postgres.PostgresReleases;
-import apidrive.wire.ChunkId;
+import apidrive.common.wire.ChunkId;
 
 /** The released pins of a {@link MemoryChunkStore}, and the objects that its node owns. Uses the store's lock. */
 public final class MemoryReleases implements Releases {

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
 
-import apidrive.wire.Chunk;
+import apidrive.common.wire.Chunk;
 
 /** An immutable row of {@link MemoryChunkStore}. */
 record MemoryRow(Chunk chunk, int copies, Instant storedAt, Instant leasedUntil, Set<UUID> pins) {

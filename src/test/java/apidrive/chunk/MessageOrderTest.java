@@ -17,15 +17,15 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-import apidrive.Rounds;
-import apidrive.TestDatabase;
 import apidrive.chunk.postgres.PostgresChunkStore;
 import apidrive.chunk.postgres.PostgresInventory;
 import apidrive.chunk.postgres.PostgresReleases;
-import apidrive.sql.Database;
-import apidrive.wire.Chunk;
-import apidrive.wire.ChunkId;
-import apidrive.wire.IdPrefix;
+import apidrive.common.sql.Database;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.IdPrefix;
+import apidrive.testing.Rounds;
+import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

@@ -9,8 +9,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 import picocli.CommandLine;
 
 /** Runs a command line in this JVM, or through {@link #main} in a separate one. */

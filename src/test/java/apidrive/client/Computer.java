@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-import apidrive.api.account.Person;
+import apidrive.api.accounts.Person;
 
 /** The computer of one person: runs commands with a settings folder of its own. */
 public record Computer(Path home) {

@@ -10,12 +10,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-import apidrive.placement.Placement;
-import apidrive.wire.ChunkId;
-import apidrive.wire.Digest;
-import apidrive.wire.Document;
-import apidrive.wire.DriveRequest;
-import apidrive.wire.NodeId;
+import apidrive.common.placement.Placement;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Digest;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.DriveRequest;
+import apidrive.common.wire.NodeId;
 
 /** Fake servers that act as a network: each sends new chunks to their replicas, and fetches chunks from the others. */
 public final class FakeNetwork implements AutoCloseable {

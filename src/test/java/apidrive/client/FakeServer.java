@@ -21,12 +21,12 @@ import java.util.concurrent.Executors;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-import apidrive.problem.Problem;
-import apidrive.wire.Chunk;
-import apidrive.wire.ChunkId;
-import apidrive.wire.Document;
-import apidrive.wire.DriveRequest;
-import apidrive.wire.Format;
+import apidrive.common.problem.Problem;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.DriveRequest;
+import apidrive.common.wire.Format;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 

@@ -10,10 +10,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 
-import apidrive.TestNode;
+import apidrive.app.TestNode;
+import apidrive.common.sql.Database;
 import apidrive.directory.account.Credential;
 import apidrive.directory.account.Credentials;
-import apidrive.sql.Database;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-import apidrive.TestNode;
-import apidrive.admin.AdminCaller;
-import apidrive.api.object.Web;
-import apidrive.wire.Chunk;
-import apidrive.wire.Digest;
+import apidrive.api.admin.AdminCaller;
+import apidrive.api.objects.Web;
+import apidrive.app.TestNode;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.Digest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

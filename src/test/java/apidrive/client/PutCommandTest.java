@@ -12,18 +12,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
+import apidrive.common.manifest.Manifest;
+import apidrive.common.manifest.ManifestReader;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Document;
+import com.sun.net.httpserver.HttpExchange;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
-import com.sun.net.httpserver.HttpExchange;
-
-import apidrive.manifest.Manifest;
-import apidrive.manifest.ManifestReader;
-import apidrive.wire.Chunk;
-import apidrive.wire.ChunkId;
-import apidrive.wire.Document;
 
 class PutCommandTest {
     private static final int CHUNKS = 12;

@@ -27,13 +27,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
-import apidrive.TestNode;
+import apidrive.app.TestNode;
+import apidrive.common.manifest.Manifest;
+import apidrive.common.manifest.ManifestReader;
+import apidrive.common.sql.Database;
+import apidrive.common.wire.Chunk;
 import apidrive.directory.account.Credential;
 import apidrive.directory.account.Credentials;
-import apidrive.manifest.Manifest;
-import apidrive.manifest.ManifestReader;
-import apidrive.sql.Database;
-import apidrive.wire.Chunk;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -8,12 +8,11 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
+import apidrive.app.TestNode;
+import apidrive.common.wire.Chunk;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-
-import apidrive.TestNode;
-import apidrive.wire.Chunk;
 
 /** End-to-end tests with real nodes on a real PostgreSQL. */
 @Timeout(120)

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
-import apidrive.TestNode;
+import apidrive.app.TestNode;
 import com.sun.net.httpserver.HttpExchange;
 
 /** Stands in front of a node, records all that clients send and get, and can refuse requests or lie. */

@@ -8,16 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import apidrive.common.manifest.Manifest;
+import apidrive.common.manifest.ManifestReader;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-
-import apidrive.manifest.Manifest;
-import apidrive.manifest.ManifestReader;
-import apidrive.wire.Chunk;
-import apidrive.wire.ChunkId;
 
 @Timeout(60)
 class ReplicateCommandTest {

@@ -10,16 +10,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import apidrive.api.admin.AdminCaller;
+import apidrive.app.TestNode;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-
-import apidrive.TestNode;
-import apidrive.admin.AdminCaller;
-import apidrive.wire.Chunk;
-import apidrive.wire.Document;
 
 /** {@code replicate} on two real nodes that require a token for writes. */
 @Timeout(120)

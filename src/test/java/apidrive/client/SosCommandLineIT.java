@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-import apidrive.TestNode;
-import apidrive.wire.Chunk;
+import apidrive.app.TestNode;
+import apidrive.common.wire.Chunk;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;

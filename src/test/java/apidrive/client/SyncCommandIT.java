@@ -23,12 +23,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import apidrive.TestNode;
+import apidrive.app.TestNode;
 import apidrive.client.cli.Report;
 import apidrive.client.cli.UserFolders;
-import apidrive.client.drive.SecretFile;
-import apidrive.wire.Digest;
-import apidrive.wire.Document;
+import apidrive.client.files.SecretFile;
+import apidrive.common.wire.Digest;
+import apidrive.common.wire.Document;
 import com.sun.net.httpserver.HttpExchange;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;

@@ -21,12 +21,12 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-import apidrive.TestNetwork;
-import apidrive.admin.AdminCaller;
-import apidrive.wire.BsonSequence;
-import apidrive.wire.Chunk;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.api.admin.AdminCaller;
+import apidrive.app.TestNetwork;
+import apidrive.common.wire.BsonSequence;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -1,7 +1,7 @@
 package apidrive.api.dav;
 
-import static apidrive.problem.Problem.METHOD_NOT_ALLOWED;
-import static apidrive.problem.Problem.UNAUTHENTICATED;
+import static apidrive.common.problem.Problem.METHOD_NOT_ALLOWED;
+import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 
 import java.io.IOException;
 import java.util.Map;
@@ -9,28 +9,28 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import apidrive.api.auth.AuthHeaders;
-import apidrive.api.auth.Authenticator;
-import apidrive.api.forward.DirectoryProxy;
-import apidrive.api.forward.ForwardedProtocol;
-import apidrive.api.http.Answer;
-import apidrive.api.http.ProblemAnswers;
-import apidrive.api.http.StoreRateLimit;
-import apidrive.api.object.ObjectResponder;
-import apidrive.api.route.Protocol;
-import apidrive.config.ProtocolName;
-import apidrive.directory.DeadProperties;
+import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.common.config.ProtocolName;
+import apidrive.common.problem.ProblemException;
 import apidrive.directory.Directory;
 import apidrive.directory.Listing;
-import apidrive.directory.Locks;
-import apidrive.directory.Resources;
-import apidrive.directory.Shares;
 import apidrive.directory.Spaces;
 import apidrive.directory.Trash;
 import apidrive.directory.account.Identity;
+import apidrive.directory.dav.DeadProperties;
+import apidrive.directory.dav.Locks;
+import apidrive.directory.dav.Resources;
+import apidrive.directory.share.Shares;
 import apidrive.drive.Files;
-import apidrive.problem.ProblemException;
-import apidrive.replication.write.WriteConcern;
+import apidrive.http.Answer;
+import apidrive.http.ProblemAnswers;
+import apidrive.http.auth.AuthHeaders;
+import apidrive.http.auth.Authenticator;
+import apidrive.http.download.ObjectResponder;
+import apidrive.http.forward.DirectoryProxy;
+import apidrive.http.forward.ForwardedProtocol;
+import apidrive.http.limit.StoreRateLimit;
+import apidrive.http.route.Protocol;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Serves WebDAV. Anonymous clients can only read. Thread-safe. */

@@ -1,19 +1,19 @@
 package apidrive.api.dav;
 
-import static apidrive.problem.Problem.FILE_NOT_FOUND;
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-import apidrive.api.http.Conditions;
+import apidrive.common.wire.HeaderText;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Precondition;
-import apidrive.directory.Resource;
+import apidrive.directory.dav.Resource;
 import apidrive.directory.right.Caller;
-import apidrive.wire.HeaderText;
+import apidrive.http.Conditions;
 import jakarta.servlet.http.HttpServletRequest;
 import org.apache.jackrabbit.webdav.DavConstants;
 import org.apache.jackrabbit.webdav.header.DepthHeader;

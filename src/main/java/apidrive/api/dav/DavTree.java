@@ -1,7 +1,7 @@
 package apidrive.api.dav;
 
-import static apidrive.problem.Problem.FORBIDDEN;
-import static apidrive.problem.Problem.PARENT_NOT_FOUND;
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.PARENT_NOT_FOUND;
 
 import java.io.IOException;
 import java.time.Instant;
@@ -13,10 +13,10 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 import apidrive.directory.FilePath;
-import apidrive.directory.Resource;
-import apidrive.directory.Resources;
-import apidrive.directory.Share;
+import apidrive.directory.dav.Resource;
+import apidrive.directory.dav.Resources;
 import apidrive.directory.right.Caller;
+import apidrive.directory.share.Share;
 
 /**
  * The tree that one caller sees: a root with a folder for each space. A share appears at its real path. The folders

@@ -1,15 +1,15 @@
 package apidrive.api.dav;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-import apidrive.api.auth.Forwarded;
-import apidrive.api.files.FileUrl;
-import apidrive.api.http.RequestPath;
 import apidrive.directory.FilePath;
+import apidrive.http.FileUrl;
+import apidrive.http.RequestPath;
+import apidrive.http.auth.Forwarded;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**

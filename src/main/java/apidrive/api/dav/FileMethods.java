@@ -1,11 +1,11 @@
 package apidrive.api.dav;
 
-import static apidrive.problem.Problem.FILE_EXISTS;
-import static apidrive.problem.Problem.FILE_NOT_FOUND;
-import static apidrive.problem.Problem.FORBIDDEN;
-import static apidrive.problem.Problem.MALFORMED;
-import static apidrive.problem.Problem.PRECONDITION_FAILED;
-import static apidrive.problem.Problem.UNSUPPORTED_MEDIA_TYPE;
+import static apidrive.common.problem.Problem.FILE_EXISTS;
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.PRECONDITION_FAILED;
+import static apidrive.common.problem.Problem.UNSUPPORTED_MEDIA_TYPE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -14,19 +14,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-import apidrive.api.http.Answer;
-import apidrive.api.object.StoreRequest;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.tree.Label;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
-import apidrive.directory.Resource;
-import apidrive.directory.Transfer;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.WrittenVersion;
+import apidrive.directory.dav.Resource;
+import apidrive.directory.dav.Transfer;
 import apidrive.drive.Files;
 import apidrive.drive.SpaceTransfer;
-import apidrive.manifest.Label;
+import apidrive.http.Answer;
+import apidrive.http.StoreRequest;
 import apidrive.object.write.StorePreconditions;
-import apidrive.problem.ProblemException;
 import org.apache.jackrabbit.webdav.header.OverwriteHeader;
 import org.apache.tika.Tika;
 import org.apache.tika.mime.MimeTypes;

@@ -1,7 +1,7 @@
 package apidrive.api.dav;
 
-import static apidrive.problem.Problem.MALFORMED;
-import static apidrive.problem.Problem.PRECONDITION_FAILED;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.PRECONDITION_FAILED;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package apidrive.api.dav;
 
-import static apidrive.problem.Problem.MALFORMED;
-import static apidrive.problem.Problem.TOO_LARGE;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.TOO_LARGE;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -11,11 +11,11 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import apidrive.api.http.Answer;
 import apidrive.directory.FilePath;
 import apidrive.directory.Lock;
-import apidrive.directory.Locks;
-import apidrive.directory.Resource;
+import apidrive.directory.dav.Locks;
+import apidrive.directory.dav.Resource;
+import apidrive.http.Answer;
 import org.apache.jackrabbit.webdav.DavConstants;
 import org.apache.jackrabbit.webdav.header.DepthHeader;
 import org.apache.jackrabbit.webdav.header.TimeoutHeader;

@@ -1,6 +1,6 @@
 package apidrive.api.dav;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -15,12 +15,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import apidrive.api.http.AbortedResponseFilter;
-import apidrive.api.http.Answer;
-import apidrive.api.http.HttpDate;
 import apidrive.directory.FilePath;
-import apidrive.directory.Resource;
-import apidrive.directory.Resources;
+import apidrive.directory.dav.Resource;
+import apidrive.directory.dav.Resources;
+import apidrive.http.AbortedResponseFilter;
+import apidrive.http.Answer;
+import apidrive.http.HttpDate;
 import org.apache.jackrabbit.webdav.DavConstants;
 import org.apache.jackrabbit.webdav.lock.Scope;
 import org.apache.jackrabbit.webdav.lock.SupportedLock;

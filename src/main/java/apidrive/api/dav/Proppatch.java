@@ -1,6 +1,6 @@
 package apidrive.api.dav;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.io.IOException;
 import java.util.HashMap;
@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-import apidrive.api.http.Answer;
-import apidrive.directory.DeadProperties;
 import apidrive.directory.FilePath;
+import apidrive.directory.dav.DeadProperties;
+import apidrive.http.Answer;
 import org.w3c.dom.Element;
 
 /** PROPPATCH (RFC 4918 §9.2): sets and removes dead properties, all or none. Thread-safe. */

@@ -1,6 +1,6 @@
 package apidrive.api.dav;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.io.IOException;
 import java.io.InputStream;

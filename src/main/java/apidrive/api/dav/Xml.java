@@ -1,7 +1,7 @@
 package apidrive.api.dav;
 
-import static apidrive.problem.Problem.MALFORMED;
-import static apidrive.problem.Problem.TOO_LARGE;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.TOO_LARGE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayInputStream;
@@ -24,9 +24,9 @@ import javax.xml.transform.TransformerFactory;
 import javax.xml.transform.dom.DOMSource;
 import javax.xml.transform.stream.StreamResult;
 
-import apidrive.api.http.Answer;
-import apidrive.api.http.Bodies;
-import apidrive.api.object.StoreRequest;
+import apidrive.http.Answer;
+import apidrive.http.Bodies;
+import apidrive.http.StoreRequest;
 import jakarta.servlet.http.HttpServletRequest;
 import org.apache.jackrabbit.webdav.DavConstants;
 import org.apache.jackrabbit.webdav.Status;

@@ -3,14 +3,14 @@ package apidrive.api.files;
 import java.util.HashMap;
 import java.util.Map;
 
-import apidrive.api.object.MetadataHeaders;
+import apidrive.common.tree.ObjectDigests;
+import apidrive.common.wire.Document;
 import apidrive.directory.Entry;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Spaces;
 import apidrive.directory.Trash;
-import apidrive.manifest.ObjectDigests;
-import apidrive.wire.Document;
+import apidrive.http.MetadataHeaders;
 
 /** Writes files and folders as documents, such as JSON, and as header fields. */
 public final class FileDocuments {

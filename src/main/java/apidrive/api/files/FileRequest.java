@@ -1,16 +1,17 @@
 package apidrive.api.files;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.util.Map;
 import java.util.Optional;
 
-import apidrive.api.http.Answer;
-import apidrive.api.http.ContentNegotiation;
-import apidrive.api.object.ObjectResponder;
+import apidrive.common.wire.Document;
 import apidrive.directory.FilePath;
 import apidrive.directory.Precondition;
-import apidrive.wire.Document;
+import apidrive.http.Answer;
+import apidrive.http.ContentNegotiation;
+import apidrive.http.FileUrl;
+import apidrive.http.download.ObjectResponder;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** A request for a file or folder: its path, parameters and header fields. */

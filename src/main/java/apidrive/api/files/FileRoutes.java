@@ -1,6 +1,6 @@
 package apidrive.api.files;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,15 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-import apidrive.api.auth.Authenticator;
-import apidrive.api.http.Answer;
-import apidrive.api.http.ApiServlet;
-import apidrive.api.http.RequestMetrics;
-import apidrive.api.http.StoreRateLimit;
-import apidrive.api.object.MetadataHeaders;
-import apidrive.api.object.ObjectResponder;
-import apidrive.api.object.StoreRequest;
-import apidrive.api.object.UploadResource;
+import apidrive.api.objects.UploadResource;
+import apidrive.cluster.replication.ReplicatedChunks;
+import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Disposition;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.DriveRequest;
 import apidrive.directory.Directory;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Listing;
@@ -29,14 +27,16 @@ import apidrive.directory.right.Caller;
 import apidrive.drive.Files;
 import apidrive.drive.Thumbnail;
 import apidrive.drive.Thumbnails;
+import apidrive.http.Answer;
+import apidrive.http.ApiServlet;
+import apidrive.http.MetadataHeaders;
+import apidrive.http.RequestMetrics;
+import apidrive.http.StoreRequest;
+import apidrive.http.auth.Authenticator;
+import apidrive.http.download.ObjectResponder;
+import apidrive.http.limit.StoreRateLimit;
 import apidrive.object.ContentKey;
 import apidrive.object.write.StorePreconditions;
-import apidrive.replication.ReplicatedChunks;
-import apidrive.replication.write.WriteConcern;
-import apidrive.wire.ChunkId;
-import apidrive.wire.Disposition;
-import apidrive.wire.Document;
-import apidrive.wire.DriveRequest;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** What the routes of files and of shared links have in common: listings, downloads and uploads. */

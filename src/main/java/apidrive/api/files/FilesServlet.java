@@ -1,8 +1,8 @@
 package apidrive.api.files;
 
-import static apidrive.problem.Problem.FILE_NOT_FOUND;
-import static apidrive.problem.Problem.FORBIDDEN;
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.io.IOException;
 import java.util.List;
@@ -10,22 +10,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-import apidrive.access.Secret;
-import apidrive.api.auth.AuthHeaders;
-import apidrive.api.http.Answer;
-import apidrive.api.http.Conditions;
-import apidrive.api.http.RequestMetrics;
-import apidrive.api.http.StoreRateLimit;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.Document;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Precondition;
 import apidrive.directory.Trash;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.right.Caller;
+import apidrive.directory.secret.Secret;
 import apidrive.drive.Files;
 import apidrive.drive.SpaceTransfer;
-import apidrive.problem.ProblemException;
-import apidrive.wire.Document;
+import apidrive.http.Answer;
+import apidrive.http.Conditions;
+import apidrive.http.FileUrl;
+import apidrive.http.RequestMetrics;
+import apidrive.http.auth.AuthHeaders;
+import apidrive.http.limit.StoreRateLimit;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Serves files and folders by their paths. */

@@ -1,30 +1,31 @@
 package apidrive.api.files;
 
-import static apidrive.problem.Problem.FILE_NOT_FOUND;
-import static apidrive.problem.Problem.FORBIDDEN;
-import static apidrive.problem.Problem.MALFORMED;
-import static apidrive.problem.Problem.NOT_FOUND;
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.NOT_FOUND;
 
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-import apidrive.access.Secret;
-import apidrive.api.auth.AuthHeaders;
-import apidrive.api.http.Answer;
-import apidrive.api.http.RequestMetrics;
-import apidrive.api.http.StoreRateLimit;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 import apidrive.directory.FilePath;
-import apidrive.directory.Links;
-import apidrive.directory.Share;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
+import apidrive.directory.secret.Secret;
+import apidrive.directory.share.Links;
+import apidrive.directory.share.Share;
 import apidrive.drive.Files;
-import apidrive.problem.ProblemException;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.http.Answer;
+import apidrive.http.FileUrl;
+import apidrive.http.RequestMetrics;
+import apidrive.http.auth.AuthHeaders;
+import apidrive.http.limit.StoreRateLimit;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 

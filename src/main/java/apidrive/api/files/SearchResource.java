@@ -3,12 +3,12 @@ package apidrive.api.files;
 import java.time.Duration;
 import java.util.Optional;
 
-import apidrive.api.auth.Authenticator;
-import apidrive.batch.Bulkhead;
+import apidrive.common.batch.Bulkhead;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 import apidrive.directory.Search;
 import apidrive.directory.right.Caller;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;

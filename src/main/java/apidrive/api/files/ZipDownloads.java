@@ -1,7 +1,7 @@
 package apidrive.api.files;
 
-import static apidrive.problem.Problem.MALFORMED;
-import static apidrive.problem.Problem.NOT_FOUND;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.NOT_FOUND;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -10,20 +10,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
-import apidrive.access.Secret;
-import apidrive.api.http.AbortedResponseFilter;
-import apidrive.api.http.Answer;
-import apidrive.api.http.Bodies;
-import apidrive.batch.Bulkhead;
+import apidrive.common.batch.Bulkhead;
+import apidrive.common.wire.Disposition;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 import apidrive.directory.FilePath;
 import apidrive.directory.Listing;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
+import apidrive.directory.secret.Secret;
 import apidrive.drive.Files;
 import apidrive.drive.ZipArchive;
-import apidrive.wire.Disposition;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.http.AbortedResponseFilter;
+import apidrive.http.Answer;
+import apidrive.http.Bodies;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import jakarta.servlet.http.HttpServletRequest;

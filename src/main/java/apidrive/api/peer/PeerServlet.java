@@ -1,8 +1,8 @@
 package apidrive.api.peer;
 
-import static apidrive.problem.Problem.NOT_READY;
-import static apidrive.problem.Problem.PEER_UNKNOWN;
-import static apidrive.problem.Problem.WRONG_RECEIVER;
+import static apidrive.common.problem.Problem.NOT_READY;
+import static apidrive.common.problem.Problem.PEER_UNKNOWN;
+import static apidrive.common.problem.Problem.WRONG_RECEIVER;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,18 +15,18 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-import apidrive.api.http.Answer;
-import apidrive.api.http.ApiServlet;
-import apidrive.api.http.Bodies;
-import apidrive.api.http.RequestMetrics;
-import apidrive.api.http.StoreRateLimit;
-import apidrive.peer.member.RejectionCounts;
-import apidrive.peer.member.RejectionReason;
-import apidrive.peer.transport.PeerRoute;
-import apidrive.peer.transport.RequestSigner;
-import apidrive.problem.Problem;
-import apidrive.problem.ProblemException;
-import apidrive.wire.NodeId;
+import apidrive.cluster.membership.member.RejectionCounts;
+import apidrive.cluster.membership.member.RejectionReason;
+import apidrive.cluster.transport.PeerRoute;
+import apidrive.cluster.transport.RequestSigner;
+import apidrive.common.problem.Problem;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.NodeId;
+import apidrive.http.Answer;
+import apidrive.http.ApiServlet;
+import apidrive.http.Bodies;
+import apidrive.http.RequestMetrics;
+import apidrive.http.limit.StoreRateLimit;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Receives calls from peers. This is the only place that authorizes a call to a {@link PeerRoute}. */

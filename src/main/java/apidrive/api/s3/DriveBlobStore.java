@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 import apidrive.directory.Bucket;
-import apidrive.directory.Buckets;
+import apidrive.directory.s3.Buckets;
 import jakarta.servlet.http.HttpServletResponse;
 import org.gaul.s3proxy.S3ErrorCode;
 import org.gaul.s3proxy.S3ProxyException;

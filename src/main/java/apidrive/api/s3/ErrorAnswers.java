@@ -10,11 +10,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
-import apidrive.api.http.Answer;
-import apidrive.api.http.ProblemAnswers;
 import apidrive.api.s3.request.SignatureMismatch;
-import apidrive.problem.Problem;
-import apidrive.problem.ProblemException;
+import apidrive.common.problem.Problem;
+import apidrive.common.problem.ProblemException;
+import apidrive.http.Answer;
+import apidrive.http.ProblemAnswers;
 import com.google.common.base.Throwables;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;

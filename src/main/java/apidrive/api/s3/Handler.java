@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Proxy;
 
-import apidrive.api.http.Bodies;
 import apidrive.api.s3.request.S3Request;
+import apidrive.http.Bodies;
 import jakarta.servlet.http.HttpServletRequest;
 import org.gaul.s3proxy.AccessGrant;
 import org.gaul.s3proxy.S3ProxyHandler;

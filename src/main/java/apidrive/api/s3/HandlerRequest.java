@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import apidrive.api.auth.AuthHeaders;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.RequestHead;
 import apidrive.api.s3.request.S3Request;
 import apidrive.api.s3.request.SignatureV4;
+import apidrive.http.auth.AuthHeaders;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 import org.gaul.s3proxy.checksum.FlexChecksum;

@@ -10,9 +10,9 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 
-import apidrive.api.http.HttpDate;
-import apidrive.api.object.ContentHeaders;
-import apidrive.wire.Chunk;
+import apidrive.common.wire.Chunk;
+import apidrive.http.HttpDate;
+import apidrive.http.download.ContentHeaders;
 import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.WriteListener;
 import jakarta.servlet.http.HttpServletResponse;

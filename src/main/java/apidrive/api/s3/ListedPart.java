@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
-import apidrive.directory.Multipart;
+import apidrive.directory.s3.Multipart;
 import org.gaul.s3proxy.S3ErrorCode;
 import org.gaul.s3proxy.S3ProxyException;
 import org.gaul.s3proxy.checksum.FlexChecksum;

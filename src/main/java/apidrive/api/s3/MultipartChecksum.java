@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import apidrive.api.s3.request.S3Request;
-import apidrive.directory.Multipart;
+import apidrive.directory.s3.Multipart;
 import org.gaul.s3proxy.S3ErrorCode;
 import org.gaul.s3proxy.S3ProxyException;
 import org.gaul.s3proxy.checksum.FlexChecksum;

@@ -1,6 +1,6 @@
 package apidrive.api.s3;
 
-import static apidrive.problem.Problem.BUSY;
+import static apidrive.common.problem.Problem.BUSY;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-import apidrive.directory.Multipart;
-import apidrive.directory.Multiparts;
+import apidrive.common.problem.ProblemException;
 import apidrive.directory.Precondition;
+import apidrive.directory.s3.Multipart;
+import apidrive.directory.s3.Multiparts;
 import apidrive.drive.PartJoiner;
-import apidrive.problem.ProblemException;
 import org.gaul.s3proxy.S3ErrorCode;
 import org.gaul.s3proxy.S3ProxyException;
 

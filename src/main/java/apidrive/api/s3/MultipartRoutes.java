@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-import apidrive.api.http.Bodies;
 import apidrive.api.s3.request.S3Request;
-import apidrive.directory.KeyVersion;
-import apidrive.directory.Multipart;
-import apidrive.directory.Multiparts;
+import apidrive.directory.s3.KeyVersion;
+import apidrive.directory.s3.Multipart;
+import apidrive.directory.s3.Multiparts;
+import apidrive.http.Bodies;
 import jakarta.servlet.http.HttpServletRequest;
 import org.gaul.s3proxy.checksum.FlexChecksum;
 import org.gaul.s3proxy.checksum.MpuChecksums;

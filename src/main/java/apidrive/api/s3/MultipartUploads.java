@@ -1,6 +1,6 @@
 package apidrive.api.s3;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,11 +12,11 @@ import java.util.UUID;
 import java.util.zip.CheckedInputStream;
 
 import apidrive.api.s3.request.S3Request;
-import apidrive.directory.Multipart;
-import apidrive.directory.Multiparts;
-import apidrive.directory.ObjectKey;
+import apidrive.common.tree.Label;
+import apidrive.directory.s3.Multipart;
+import apidrive.directory.s3.Multiparts;
+import apidrive.directory.s3.ObjectKey;
 import apidrive.drive.Files;
-import apidrive.manifest.Label;
 import apidrive.object.write.StorePreconditions;
 import jakarta.servlet.http.HttpServletResponse;
 import org.gaul.s3proxy.checksum.FlexChecksum;

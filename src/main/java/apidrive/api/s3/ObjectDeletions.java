@@ -1,15 +1,15 @@
 package apidrive.api.s3;
 
-import static apidrive.problem.Problem.BUCKET_NOT_FOUND;
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.BUCKET_NOT_FOUND;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
-import apidrive.directory.KeyDeletions;
-import apidrive.problem.ProblemException;
+import apidrive.common.problem.ProblemException;
+import apidrive.directory.s3.KeyDeletions;
 import software.amazon.awssdk.services.s3.model.DeleteObjectRequest;
 import software.amazon.awssdk.services.s3.model.DeleteObjectResponse;
 import software.amazon.awssdk.services.s3.model.DeleteObjectsRequest;

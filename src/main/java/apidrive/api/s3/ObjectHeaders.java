@@ -1,6 +1,6 @@
 package apidrive.api.s3;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Instant;
@@ -15,15 +15,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import apidrive.api.http.HttpDate;
-import apidrive.api.object.MetadataHeaders;
 import apidrive.api.s3.request.RequestHead;
 import apidrive.api.s3.request.S3Request;
+import apidrive.common.tree.Label;
+import apidrive.common.wire.HeaderText;
 import apidrive.directory.Bucket;
 import apidrive.directory.FileVersion;
-import apidrive.directory.KeyVersion;
-import apidrive.manifest.Label;
-import apidrive.wire.HeaderText;
+import apidrive.directory.s3.KeyVersion;
+import apidrive.http.MetadataHeaders;
 import org.gaul.s3proxy.checksum.FlexChecksum;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 

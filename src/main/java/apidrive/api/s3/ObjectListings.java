@@ -1,6 +1,6 @@
 package apidrive.api.s3;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Optional;
 
 import apidrive.directory.Entry;
-import apidrive.directory.KeyListing;
-import apidrive.directory.KeyListing.Line;
-import apidrive.directory.KeyListing.Page;
-import apidrive.directory.KeyQuery;
-import apidrive.directory.KeyVersion;
+import apidrive.directory.s3.KeyListing;
+import apidrive.directory.s3.KeyListing.Line;
+import apidrive.directory.s3.KeyListing.Page;
+import apidrive.directory.s3.KeyQuery;
+import apidrive.directory.s3.KeyVersion;
 import software.amazon.awssdk.services.s3.model.CommonPrefix;
 import software.amazon.awssdk.services.s3.model.DeleteMarkerEntry;
 import software.amazon.awssdk.services.s3.model.ListObjectVersionsRequest;

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import apidrive.api.object.ByteRanges;
 import apidrive.directory.FileVersion;
-import apidrive.directory.KeyVersion;
-import apidrive.directory.ObjectKey;
+import apidrive.directory.s3.KeyVersion;
+import apidrive.directory.s3.ObjectKey;
+import apidrive.http.download.ByteRanges;
 import apidrive.object.read.OpenObject;
 import jakarta.servlet.http.HttpServletResponse;
 import org.gaul.s3proxy.S3ErrorCode;

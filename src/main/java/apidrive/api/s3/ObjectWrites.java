@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 import apidrive.api.s3.request.S3Request;
-import apidrive.directory.KeyAttributes;
-import apidrive.directory.KeyVersion;
-import apidrive.directory.Keys;
-import apidrive.directory.ObjectKey;
+import apidrive.common.tree.Label;
 import apidrive.directory.Precondition;
+import apidrive.directory.s3.KeyAttributes;
+import apidrive.directory.s3.KeyVersion;
+import apidrive.directory.s3.Keys;
+import apidrive.directory.s3.ObjectKey;
 import apidrive.drive.Files;
-import apidrive.manifest.Label;
 import apidrive.object.write.StorePreconditions;
 import software.amazon.awssdk.services.s3.model.CopyObjectRequest;
 import software.amazon.awssdk.services.s3.model.CopyObjectResponse;

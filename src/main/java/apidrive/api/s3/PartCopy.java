@@ -1,22 +1,22 @@
 package apidrive.api.s3;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import apidrive.api.files.FileUrl;
-import apidrive.api.object.ByteRanges;
 import apidrive.api.s3.request.RequestHead;
+import apidrive.common.wire.HeaderText;
 import apidrive.directory.FileVersion;
-import apidrive.directory.KeyVersion;
-import apidrive.directory.Multipart;
-import apidrive.directory.ObjectKey;
+import apidrive.directory.s3.KeyVersion;
+import apidrive.directory.s3.Multipart;
+import apidrive.directory.s3.ObjectKey;
+import apidrive.http.FileUrl;
+import apidrive.http.download.ByteRanges;
 import apidrive.object.BlockStream;
 import apidrive.object.read.OpenObject;
-import apidrive.wire.HeaderText;
 import org.gaul.s3proxy.S3ErrorCode;
 import org.gaul.s3proxy.S3ProxyException;
 

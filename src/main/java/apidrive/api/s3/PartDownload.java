@@ -1,6 +1,6 @@
 package apidrive.api.s3;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.util.HashMap;
 import java.util.List;
@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 
 import apidrive.api.s3.request.S3Request;
-import apidrive.directory.Multipart;
-import apidrive.directory.ObjectKey;
+import apidrive.directory.s3.Multipart;
+import apidrive.directory.s3.ObjectKey;
 import jakarta.servlet.http.HttpServletResponse;
 import org.gaul.s3proxy.S3ErrorCode;
 import org.gaul.s3proxy.S3ProxyException;

@@ -1,9 +1,9 @@
 package apidrive.api.s3;
 
 import apidrive.api.s3.request.S3Request;
-import apidrive.directory.ObjectKey;
+import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.directory.right.Caller;
-import apidrive.replication.write.WriteConcern;
+import apidrive.directory.s3.ObjectKey;
 
 /**
  * An authenticated request.

@@ -1,19 +1,18 @@
 package apidrive.api.s3;
 
-import static apidrive.problem.Problem.FILE_NOT_FOUND;
-import static apidrive.problem.Problem.PRECONDITION_FAILED;
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.common.problem.Problem.PRECONDITION_FAILED;
 
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-import apidrive.api.http.HttpDate;
 import apidrive.api.s3.request.RequestHead;
 import apidrive.api.s3.request.S3Request;
 import apidrive.directory.FileVersion;
-import apidrive.directory.KeyVersion;
 import apidrive.directory.Precondition;
+import apidrive.directory.s3.KeyVersion;
 
 /** The conditions of a read or of a copy's source (RFC 9110 §13.2.2); each may be null. */
 record S3Conditions(String ifMatch, String ifNoneMatch, Instant ifModifiedSince, Instant ifUnmodifiedSince) {

@@ -1,15 +1,15 @@
 package apidrive.api.s3;
 
-import apidrive.api.http.StoreRateLimit;
-import apidrive.batch.Bulkhead;
-import apidrive.directory.Buckets;
-import apidrive.directory.KeyDeletions;
-import apidrive.directory.KeyListing;
-import apidrive.directory.Keys;
-import apidrive.directory.Multiparts;
+import apidrive.cluster.replication.ReplicatedChunks;
+import apidrive.common.batch.Bulkhead;
+import apidrive.directory.s3.Buckets;
+import apidrive.directory.s3.KeyDeletions;
+import apidrive.directory.s3.KeyListing;
+import apidrive.directory.s3.Keys;
+import apidrive.directory.s3.Multiparts;
 import apidrive.drive.Files;
 import apidrive.drive.PartJoiner;
-import apidrive.replication.ReplicatedChunks;
+import apidrive.http.limit.StoreRateLimit;
 
 /** The services behind all S3 requests. {@code downloadLimit} limits concurrent downloads. */
 public record S3Storage(Files files, Buckets buckets, Keys keys, KeyDeletions deletions, KeyListing listing,

@@ -12,13 +12,13 @@ import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
-import apidrive.api.files.FileUrl;
-import apidrive.api.http.Bodies;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;
-import apidrive.directory.KeyVersion;
-import apidrive.directory.ObjectKey;
-import apidrive.wire.HeaderText;
+import apidrive.common.wire.HeaderText;
+import apidrive.directory.s3.KeyVersion;
+import apidrive.directory.s3.ObjectKey;
+import apidrive.http.Bodies;
+import apidrive.http.FileUrl;
 import com.google.common.escape.Escaper;
 import com.google.common.xml.XmlEscapers;
 import jakarta.servlet.http.HttpServletResponse;

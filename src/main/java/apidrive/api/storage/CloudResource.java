@@ -1,22 +1,22 @@
 package apidrive.api.storage;
 
-import static apidrive.problem.Problem.MALFORMED;
-import static apidrive.problem.Problem.NOT_FOUND;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.NOT_FOUND;
 
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.api.account.Fields;
-import apidrive.api.auth.Authenticator;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 import apidrive.directory.right.Caller;
 import apidrive.directory.store.Store;
+import apidrive.directory.store.StoreKind;
 import apidrive.directory.store.Stores;
-import apidrive.store.StoreKind;
-import apidrive.store.cloud.CloudSettings;
-import apidrive.store.cloud.Clouds;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.http.Fields;
+import apidrive.http.auth.Authenticator;
+import apidrive.piece.cloud.CloudSettings;
+import apidrive.piece.cloud.Clouds;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;

@@ -1,24 +1,24 @@
 package apidrive.api.storage;
 
-import static apidrive.problem.Problem.MALFORMED;
-import static apidrive.problem.Problem.NO_MEMBER_PORT;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.NO_MEMBER_PORT;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.api.account.Fields;
-import apidrive.api.auth.Authenticator;
-import apidrive.config.MemberConfig;
+import apidrive.common.config.MemberConfig;
+import apidrive.common.net.MemberUrl;
+import apidrive.common.wire.Digest;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 import apidrive.directory.account.Identity;
+import apidrive.directory.store.StoreAddress;
 import apidrive.directory.store.Stores;
-import apidrive.net.MemberUrl;
-import apidrive.store.StoreAddress;
-import apidrive.store.member.MemberClient;
-import apidrive.wire.Digest;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.http.Fields;
+import apidrive.http.auth.Authenticator;
+import apidrive.piece.desktop.MemberClient;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;

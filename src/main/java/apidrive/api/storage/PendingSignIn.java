@@ -3,9 +3,9 @@ package apidrive.api.storage;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.store.cloud.Authorization;
-import apidrive.store.cloud.Provider;
-import apidrive.wire.Document;
+import apidrive.common.wire.Document;
+import apidrive.piece.cloud.Authorization;
+import apidrive.piece.cloud.Provider;
 
 /**
  * What a node must remember while a browser is at a provider. The browser keeps it, in a signed cookie.

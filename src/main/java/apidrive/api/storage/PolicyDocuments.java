@@ -1,17 +1,17 @@
 package apidrive.api.storage;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.time.Duration;
 import java.util.Optional;
 
-import apidrive.api.account.Fields;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Lifetime;
 import apidrive.directory.store.Layout;
 import apidrive.directory.store.Location;
 import apidrive.directory.store.StoragePolicy;
-import apidrive.problem.ProblemException;
-import apidrive.wire.Document;
-import apidrive.wire.Lifetime;
+import apidrive.http.Fields;
 
 /** Reads and writes storage policies as JSON. */
 final class PolicyDocuments {

@@ -3,9 +3,9 @@ package apidrive.api.storage;
 import java.net.URI;
 import java.util.List;
 
-import apidrive.store.cloud.Provider;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.piece.cloud.Provider;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;

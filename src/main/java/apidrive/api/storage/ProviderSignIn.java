@@ -1,21 +1,21 @@
 package apidrive.api.storage;
 
-import static apidrive.problem.Problem.BUSY;
-import static apidrive.problem.Problem.FORBIDDEN;
-import static apidrive.problem.Problem.UNAUTHENTICATED;
+import static apidrive.common.problem.Problem.BUSY;
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 
-import apidrive.access.LoginThrottle;
-import apidrive.api.auth.Authenticator;
+import apidrive.common.problem.ProblemException;
+import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.Sessions;
 import apidrive.directory.right.Caller;
-import apidrive.directory.store.CloudAccounts;
-import apidrive.problem.ProblemException;
-import apidrive.store.cloud.Clouds;
-import apidrive.store.cloud.Grant;
+import apidrive.http.auth.Authenticator;
+import apidrive.piece.cloud.CloudAccounts;
+import apidrive.piece.cloud.Clouds;
+import apidrive.piece.cloud.Grant;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**

@@ -1,7 +1,7 @@
 package apidrive.api.storage;
 
-import static apidrive.problem.Problem.MALFORMED;
-import static apidrive.problem.Problem.NOT_FOUND;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.NOT_FOUND;
 
 import java.net.URI;
 import java.util.Locale;
@@ -9,21 +9,18 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
-import apidrive.access.JwtSigner;
-import apidrive.access.Secret;
-import apidrive.api.auth.AuthHeaders;
-import apidrive.api.auth.Authenticator;
-import apidrive.api.web.PageFilter;
+import apidrive.api.pages.PageFilter;
+import apidrive.common.problem.Problem;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.Format;
 import apidrive.directory.account.Identity;
+import apidrive.directory.secret.JwtSigner;
+import apidrive.directory.secret.Secret;
 import apidrive.directory.store.Stores;
-import apidrive.problem.Problem;
-import apidrive.problem.ProblemException;
-import apidrive.store.cloud.Authorization;
-import apidrive.store.cloud.Provider;
-import apidrive.wire.Format;
+import apidrive.http.auth.AuthHeaders;
+import apidrive.http.auth.Authenticator;
+import apidrive.piece.cloud.Authorization;
+import apidrive.piece.cloud.Provider;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -33,6 +30,8 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Sends a browser to a cloud provider for consent, and receives it again. The paths are those of Cloudstrype. */
 @Path(ProviderSignInResource.LOGIN)

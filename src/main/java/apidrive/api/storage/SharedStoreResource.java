@@ -3,13 +3,13 @@ package apidrive.api.storage;
 import java.util.List;
 import java.util.Optional;
 
-import apidrive.api.account.Fields;
-import apidrive.api.auth.Authenticator;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 import apidrive.directory.right.Caller;
 import apidrive.directory.store.StoreVerification;
 import apidrive.directory.store.Stores;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.http.Fields;
+import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;

@@ -5,11 +5,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 
+import apidrive.common.wire.Document;
 import apidrive.directory.right.Caller;
-import apidrive.directory.store.Store;
 import apidrive.directory.store.StorageReport;
-import apidrive.drive.StorageStatus;
-import apidrive.wire.Document;
+import apidrive.directory.store.Store;
+import apidrive.piece.StorageStatus;
 
 /**
  * Writes the status of spaces and stores as JSON. Settings and errors may reveal addresses and user names, so they are

@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
 import apidrive.chunk.InventoryEntry;
 import apidrive.chunk.Lease;
 import apidrive.chunk.Put;
-import apidrive.sql.Sql;
-import apidrive.wire.ChunkId;
-import apidrive.wire.NodeId;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.NodeId;
 
 /** Inserts new chunks within a transaction: their metadata, their bytes, and hints for nodes that lack a copy. */
 final class ChunkInserter {

@@ -9,8 +9,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 
-import apidrive.sql.Sql;
-import apidrive.wire.ChunkId;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.ChunkId;
 
 /** Reads ids from {@code uuid} columns, and converts collections to SQL arrays. */
 final class Columns {

@@ -3,9 +3,9 @@ package apidrive.chunk.postgres;
 import java.time.Duration;
 import java.time.Instant;
 
-import apidrive.job.Job;
-import apidrive.sql.Disk;
-import apidrive.wire.Chunk;
+import apidrive.common.job.Job;
+import apidrive.common.sql.Disk;
+import apidrive.common.wire.Chunk;
 
 /** Deletes the bytes of deleted chunks, whose slots are free already. */
 public final class DeferredDeleteJob implements Job {

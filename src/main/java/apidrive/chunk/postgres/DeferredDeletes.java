@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-import apidrive.sql.Database;
-import apidrive.sql.Sql;
-import apidrive.wire.ChunkId;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.ChunkId;
 
 /**
  * A queue of deleted chunks whose bytes have yet to be removed. Their slots are already free. A job deletes the bytes

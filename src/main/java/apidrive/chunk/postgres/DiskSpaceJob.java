@@ -3,8 +3,8 @@ package apidrive.chunk.postgres;
 import java.time.Duration;
 import java.time.Instant;
 
-import apidrive.job.Job;
-import apidrive.sql.Disk;
+import apidrive.common.job.Job;
+import apidrive.common.sql.Disk;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 import apidrive.chunk.Lease;
-import apidrive.sql.Database;
-import apidrive.sql.Instants;
-import apidrive.sql.Sql;
-import apidrive.sql.SqlFailure;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.common.sql.SqlFailure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

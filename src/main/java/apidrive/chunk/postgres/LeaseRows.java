@@ -11,9 +11,9 @@ import java.util.Map;
 import apidrive.chunk.InventoryEntry;
 import apidrive.chunk.Lease;
 import apidrive.chunk.Put;
-import apidrive.sql.Instants;
-import apidrive.sql.Sql;
-import apidrive.wire.ChunkId;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.ChunkId;
 
 /** Statements that extend leases. */
 final class LeaseRows {

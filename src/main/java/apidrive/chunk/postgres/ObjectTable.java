@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-import apidrive.manifest.Label;
-import apidrive.manifest.ObjectDigests;
-import apidrive.manifest.StoredObject;
-import apidrive.sql.Database;
-import apidrive.sql.Sql;
-import apidrive.wire.ChunkId;
-import apidrive.wire.Digest;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.common.tree.Label;
+import apidrive.common.tree.ObjectDigests;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Digest;
 
 /**
  * The rows of {@code object}: the objects whose root chunk is on this node. Only the node that hashed the bytes makes

@@ -6,8 +6,8 @@ import java.util.Optional;
 
 import apidrive.chunk.ChunkStore;
 import apidrive.chunk.Lease;
-import apidrive.job.Job;
-import apidrive.job.Progress;
+import apidrive.common.job.Job;
+import apidrive.common.job.Progress;
 
 /** Creates expiry partitions in advance, and drops expired ones. */
 public final class PartitionSweepJob implements Job {

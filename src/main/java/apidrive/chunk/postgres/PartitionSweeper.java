@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-import apidrive.sql.Database;
-import apidrive.sql.Disk;
-import apidrive.sql.Instants;
-import apidrive.sql.Sql;
-import apidrive.sql.SqlFailure;
-import apidrive.wire.Chunk;
-import apidrive.wire.ChunkId;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Disk;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.common.sql.SqlFailure;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,17 +1,17 @@
 package apidrive.chunk.postgres;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
 import apidrive.chunk.Lease;
-import apidrive.fsck.Check;
-import apidrive.fsck.Finding;
-import apidrive.sql.Database;
-import apidrive.sql.Sql;
-import apidrive.wire.ChunkId;
+import apidrive.common.fsck.Check;
+import apidrive.common.fsck.Finding;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.ChunkId;
 
 /** Checks that the pin flag and the pin checksum of each chunk match its pins. */
 public final class PinCheck implements Check {

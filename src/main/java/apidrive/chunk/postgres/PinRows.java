@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.UUID;
 
 import apidrive.chunk.InventoryEntry;
-import apidrive.sql.Sql;
-import apidrive.wire.ChunkId;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.ChunkId;
 
 /**
  * Statements on the rows of {@code pin} within a transaction. The transaction first locks the rows of the chunks in

@@ -11,10 +11,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 import apidrive.chunk.BlockList;
-import apidrive.job.Job;
-import apidrive.sql.Database;
-import apidrive.sql.Sql;
-import apidrive.wire.ChunkId;
+import apidrive.common.job.Job;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.ChunkId;
 
 /**
  * The block list, stored in {@code block_list}. It also runs as a job, which deletes the bytes of blocked chunks and

@@ -1,10 +1,10 @@
 package apidrive.chunk.postgres;
 
-import static apidrive.problem.Problem.CHUNK_DAMAGED;
-import static apidrive.problem.Problem.CHUNK_NOT_FOUND;
-import static apidrive.problem.Problem.ID_TAKEN;
-import static apidrive.problem.Problem.NOT_READY;
-import static apidrive.problem.Problem.NO_FREE_SLOT;
+import static apidrive.common.problem.Problem.CHUNK_DAMAGED;
+import static apidrive.common.problem.Problem.CHUNK_NOT_FOUND;
+import static apidrive.common.problem.Problem.ID_TAKEN;
+import static apidrive.common.problem.Problem.NOT_READY;
+import static apidrive.common.problem.Problem.NO_FREE_SLOT;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -25,14 +25,14 @@ import apidrive.chunk.Lease;
 import apidrive.chunk.Put;
 import apidrive.chunk.PutResult;
 import apidrive.chunk.Slots;
-import apidrive.sql.Database;
-import apidrive.sql.Disk;
-import apidrive.sql.ExternalDisk;
-import apidrive.sql.Instants;
-import apidrive.sql.Sql;
-import apidrive.sql.SqlFailure;
-import apidrive.wire.ChunkId;
-import apidrive.wire.Digest;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Disk;
+import apidrive.common.sql.ExternalDisk;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.common.sql.SqlFailure;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Digest;
 
 /** Stores chunks as rows of {@code chunk} and {@code chunk_data}. {@link PartitionSweeper} deletes expired ones. */
 public final class PostgresChunkStore implements ChunkStore {

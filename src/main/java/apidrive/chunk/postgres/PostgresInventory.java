@@ -20,12 +20,12 @@ import apidrive.chunk.IdRange;
 import apidrive.chunk.Inventory;
 import apidrive.chunk.InventoryEntry;
 import apidrive.chunk.Summary;
-import apidrive.manifest.StoredObject;
-import apidrive.sql.Database;
-import apidrive.sql.Instants;
-import apidrive.sql.Sql;
-import apidrive.wire.ChunkId;
-import apidrive.wire.IdPrefix;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.IdPrefix;
 
 /** Lists and updates the rows of {@code chunk}, in the order of their ids. */
 public final class PostgresInventory implements Inventory {

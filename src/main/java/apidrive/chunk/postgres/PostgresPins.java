@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.UUID;
 
 import apidrive.chunk.PinOwners;
-import apidrive.sql.Database;
-import apidrive.sql.Instants;
-import apidrive.sql.Sql;
-import apidrive.wire.ChunkId;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.ChunkId;
 
 /** The rows of {@code pin}. Thread-safe; each method is one transaction. */
 public final class PostgresPins implements PinOwners {

@@ -14,10 +14,10 @@ import java.util.UUID;
 
 import apidrive.chunk.InventoryEntry;
 import apidrive.chunk.Releases;
-import apidrive.sql.Database;
-import apidrive.sql.Instants;
-import apidrive.sql.Sql;
-import apidrive.wire.ChunkId;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.ChunkId;
 
 /**
  * Stores releases in {@code released_pin}, {@code pending_release} and {@code unknown_pin}, and deletes the

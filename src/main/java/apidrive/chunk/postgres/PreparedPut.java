@@ -1,8 +1,8 @@
 package apidrive.chunk.postgres;
 
 import apidrive.chunk.Put;
-import apidrive.wire.Chunk;
-import apidrive.wire.ChunkId;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
 
 /** A put, and the number of the partition that its bytes go to if they are new. */
 record PreparedPut(Put put, int expiryPartition) {

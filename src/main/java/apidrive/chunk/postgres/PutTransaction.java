@@ -1,8 +1,8 @@
 package apidrive.chunk.postgres;
 
-import static apidrive.problem.Problem.ID_TAKEN;
-import static apidrive.problem.Problem.NO_FREE_SLOT;
-import static apidrive.problem.Problem.OBJECT_DELETED;
+import static apidrive.common.problem.Problem.ID_TAKEN;
+import static apidrive.common.problem.Problem.NO_FREE_SLOT;
+import static apidrive.common.problem.Problem.OBJECT_DELETED;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -24,12 +24,12 @@ import java.util.stream.Stream;
 import apidrive.chunk.Lease;
 import apidrive.chunk.Put;
 import apidrive.chunk.PutResult;
-import apidrive.manifest.StoredObject;
-import apidrive.sql.Instants;
-import apidrive.sql.Sql;
-import apidrive.sql.SqlFailure;
-import apidrive.wire.ChunkId;
-import apidrive.wire.Digest;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.common.sql.SqlFailure;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Digest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

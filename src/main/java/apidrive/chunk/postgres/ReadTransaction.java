@@ -1,6 +1,6 @@
 package apidrive.chunk.postgres;
 
-import static apidrive.problem.Problem.CHUNK_DAMAGED;
+import static apidrive.common.problem.Problem.CHUNK_DAMAGED;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -14,12 +14,12 @@ import java.util.TreeMap;
 
 import apidrive.chunk.GetResult;
 import apidrive.chunk.StoredChunk;
-import apidrive.sql.Instants;
-import apidrive.sql.Sql;
-import apidrive.sql.SqlFailure;
-import apidrive.wire.Chunk;
-import apidrive.wire.ChunkId;
-import apidrive.wire.Digest;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.common.sql.SqlFailure;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Digest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -5,10 +5,10 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
-import apidrive.fsck.Check;
-import apidrive.fsck.Finding;
-import apidrive.sql.Database;
-import apidrive.sql.Sql;
+import apidrive.common.fsck.Check;
+import apidrive.common.fsck.Finding;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
 
 /**
  * Checks that the counts in {@code slot_shard} match the chunks and pieces. One statement reads all from the same

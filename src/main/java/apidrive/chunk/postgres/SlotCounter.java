@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
 import apidrive.chunk.ChunkStore;
-import apidrive.sql.Sql;
+import apidrive.common.sql.Sql;
 
 /**
  * Counts used slots, in the transaction that allocates or frees them, and enforces the node's limit. Chunks and

@@ -12,9 +12,9 @@ import java.util.stream.IntStream;
 
 import apidrive.chunk.IdRange;
 import apidrive.chunk.Summary;
-import apidrive.sql.Database;
-import apidrive.sql.Sql;
-import apidrive.wire.IdPrefix;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.IdPrefix;
 
 /**
  * Computes summaries of {@code chunk} in one statement. If they cover a small part of the table, it searches the

@@ -8,10 +8,10 @@ import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 
-import apidrive.client.transfer.TransferOptions;
-import apidrive.problem.ProblemException;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.client.chunks.TransferOptions;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 
 /** Reports the result for each file on stdout: as a line of text, or in one JSON object at the end. Thread-safe. */
 public final class Report {

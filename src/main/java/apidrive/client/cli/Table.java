@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Locale;
 
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 
 /** Formats the answers of a server for a terminal. */
 public final class Table {

@@ -7,7 +7,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 
-import apidrive.wire.Digest;
+import apidrive.common.wire.Digest;
 
 /** Where the client stores files of its own (XDG Base Directory Specification). */
 public final class UserFolders {

@@ -7,8 +7,8 @@ import java.util.Optional;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
-import apidrive.wire.Digest;
-import apidrive.wire.EncryptedForm;
+import apidrive.common.wire.Digest;
+import apidrive.common.wire.EncryptedForm;
 
 /**
  * The key pair of a person, and the envelopes that it makes and opens. The envelope of a space key needs the private

@@ -19,7 +19,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import javax.crypto.KeyAgreement;
 
-import apidrive.wire.EncryptedForm;
+import apidrive.common.wire.EncryptedForm;
 
 /** Key agreement on P-256, the curve that all browsers have. Keys are bytes as in SEC 1 §2.3. */
 final class Curve {

@@ -11,9 +11,9 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Optional;
 
-import apidrive.client.transfer.FileDigest;
-import apidrive.client.transfer.UploadSource;
-import apidrive.wire.EncryptedForm;
+import apidrive.client.chunks.FileDigest;
+import apidrive.client.chunks.UploadSource;
+import apidrive.common.wire.EncryptedForm;
 
 /** The encrypted form of a local file. It is computed as it is read, from any position and always the same. */
 public final class EncryptedUpload implements UploadSource {

@@ -9,7 +9,7 @@ import apidrive.client.cli.Table;
 import apidrive.client.http.NodeQuery;
 import apidrive.client.http.ServerResponse;
 import apidrive.client.http.ServerUrl;
-import apidrive.wire.Document;
+import apidrive.common.wire.Document;
 
 /** Calls the routes below {@code /api/drive/encryption}. Keys leave this class only in envelopes. */
 record KeyRoutes(NodeQuery query) {

@@ -9,12 +9,12 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
 
+import apidrive.client.chunks.FileDigest;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Report;
 import apidrive.client.cli.UserFolders;
 import apidrive.client.http.ServerUrl;
-import apidrive.client.transfer.FileDigest;
 
 /**
  * What this computer knows about the encrypted spaces of a server: one file per space, which only its owner can read.

@@ -8,7 +8,7 @@ import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Table;
 import apidrive.client.http.ServerResponse;
-import apidrive.wire.Document;
+import apidrive.common.wire.Document;
 
 /** The answer to {@code GET /api/drive/encryption}: the keys of an account as the server reports them, unverified. */
 public record ServerKeys(Document document) {

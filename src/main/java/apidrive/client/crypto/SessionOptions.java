@@ -6,7 +6,7 @@ import apidrive.client.cli.Prompt;
 import apidrive.client.http.NodeQuery;
 import apidrive.client.http.Tokens;
 import apidrive.client.login.TokenFile;
-import apidrive.wire.Document;
+import apidrive.common.wire.Document;
 import picocli.CommandLine.Option;
 
 /** The option of the subcommands that replace or delete keys. The server refuses a token for that. */

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
-import apidrive.wire.EncryptedForm;
+import apidrive.common.wire.EncryptedForm;
 
 /**
  * The key of an encrypted space. A name has the same encrypted form everywhere in the space, so a path resolves in one

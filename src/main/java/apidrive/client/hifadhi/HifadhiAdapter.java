@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 
 /**
  * Stores and shares files in a Hifadhi shard. A query string, {@code instance@filename}, names a file. Methods throw

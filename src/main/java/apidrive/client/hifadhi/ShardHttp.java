@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 
-import apidrive.net.Hosts;
+import apidrive.common.net.Hosts;
 
 /** Sends requests with the shard's key. Methods return the text of an answer with status 200. Thread-safe. */
 final class ShardHttp {

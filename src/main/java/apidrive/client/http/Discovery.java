@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import apidrive.wire.Document;
+import apidrive.common.wire.Document;
 
 /** Finds out which network a server belongs to. A server that does not answer in time counts as standalone. */
 public final class Discovery {

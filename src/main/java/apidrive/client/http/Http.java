@@ -21,8 +21,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-import apidrive.net.Hosts;
-import apidrive.wire.Format;
+import apidrive.common.net.Hosts;
+import apidrive.common.wire.Format;
 
 /** Sends asynchronous HTTP/1.1 requests, each with a timeout and a response size limit. Follows no redirects. */
 public final class Http implements Closeable {

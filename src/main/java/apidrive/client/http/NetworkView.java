@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-import apidrive.placement.Placement;
-import apidrive.wire.ChunkId;
-import apidrive.wire.Document;
-import apidrive.wire.NodeId;
+import apidrive.common.placement.Placement;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.NodeId;
 
 /** A network of servers as one of them sees it. Immutable. */
 public final class NetworkView {

@@ -12,9 +12,9 @@ import java.util.function.Function;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
-import apidrive.problem.ProblemException;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 
 /** Single requests to one server. Methods throw a {@link CommandFailure} if the server refuses or does not answer. */
 public record NodeQuery(ServerUrl server, Tokens tokens, Duration timeout) {

@@ -13,8 +13,8 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import apidrive.problem.ProblemException;
-import apidrive.wire.Format;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.Format;
 
 /**
  * Batches the requests to one route of one server. Requests that queue up while others are in flight go out in one

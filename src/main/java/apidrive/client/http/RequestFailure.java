@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 
-import apidrive.problem.Problem;
+import apidrive.common.problem.Problem;
 
 /**
  * Why a request failed, which decides whether to retry it.

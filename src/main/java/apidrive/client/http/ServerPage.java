@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import apidrive.wire.Document;
+import apidrive.common.wire.Document;
 
 /** One page of the list of servers. {@code next} is the query for the next page; empty on the last page. */
 public record ServerPage(List<Document> servers, Optional<String> next) {

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-import apidrive.problem.Problem;
-import apidrive.problem.ProblemException;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.common.problem.Problem;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 
 /**
  * The response of a server.

@@ -10,9 +10,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-import apidrive.client.drive.DrivePath;
-import apidrive.net.Hosts;
-import apidrive.wire.ChunkId;
+import apidrive.client.files.DrivePath;
+import apidrive.common.net.Hosts;
+import apidrive.common.wire.ChunkId;
 
 /**
  * The address of an API Drive server.

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 import apidrive.client.login.Login;
-import apidrive.wire.Format;
+import apidrive.common.wire.Format;
 
 /** Decides which token a request carries. Manifests and lists of servers can name any URL, so each is checked. */
 public interface Tokens {

@@ -3,7 +3,7 @@ package apidrive.client.login;
 import java.time.Duration;
 
 import apidrive.client.http.NodeQuery;
-import apidrive.wire.Document;
+import apidrive.common.wire.Document;
 
 /** The options of commands that need an administrator's login or token. */
 public final class AdminOptions extends ServerOptions {

@@ -11,9 +11,9 @@ import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.UserFolders;
 import apidrive.client.http.ServerUrl;
-import apidrive.problem.ProblemException;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 
 /** The result of {@code apidrive login}: a server, an account there, and a token of this account. */
 public record Login(ServerUrl server, String account, String token) {

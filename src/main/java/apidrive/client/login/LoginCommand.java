@@ -15,7 +15,7 @@ import apidrive.client.crypto.Keyring;
 import apidrive.client.http.NodeQuery;
 import apidrive.client.http.ServerUrl;
 import apidrive.client.http.Tokens;
-import apidrive.wire.Document;
+import apidrive.common.wire.Document;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

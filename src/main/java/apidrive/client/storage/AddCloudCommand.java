@@ -3,7 +3,7 @@ package apidrive.client.storage;
 import java.util.concurrent.Callable;
 
 import apidrive.client.cli.ExitCode;
-import apidrive.wire.Document;
+import apidrive.common.wire.Document;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

@@ -1,7 +1,7 @@
 package apidrive.client.storage;
 
 import apidrive.client.cli.Prompt;
-import apidrive.wire.Document;
+import apidrive.common.wire.Document;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

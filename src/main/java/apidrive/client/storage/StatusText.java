@@ -6,7 +6,7 @@ import java.util.List;
 import apidrive.client.cli.Progress;
 import apidrive.client.cli.Table;
 import apidrive.client.http.ServerResponse;
-import apidrive.wire.Document;
+import apidrive.common.wire.Document;
 
 /** Prints the status of a space and its stores for a person. */
 final class StatusText {

@@ -6,7 +6,7 @@ import java.util.concurrent.Callable;
 
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Table;
-import apidrive.wire.Document;
+import apidrive.common.wire.Document;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

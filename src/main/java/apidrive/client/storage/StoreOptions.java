@@ -7,8 +7,8 @@ import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.http.ServerResponse;
 import apidrive.client.http.ServerUrl;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 import picocli.CommandLine.Option;
 
 /** The options that say whose stores a command works on: those of a space, or the shared ones. */

@@ -7,11 +7,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
-import apidrive.access.Audit;
-import apidrive.access.MasterKey;
-import apidrive.access.TokenText;
-import apidrive.sql.Database;
-import apidrive.sql.Sql;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.directory.secret.MasterKey;
+import apidrive.directory.secret.TokenText;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 

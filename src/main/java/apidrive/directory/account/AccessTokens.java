@@ -3,8 +3,8 @@ package apidrive.directory.account;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.access.JwtSigner;
-import apidrive.wire.Document;
+import apidrive.common.wire.Document;
+import apidrive.directory.secret.JwtSigner;
 
 /** The JWTs of sessions. Each is valid until it expires or its session ends. Thread-safe. */
 public record AccessTokens(JwtSigner signer, Sessions sessions) {

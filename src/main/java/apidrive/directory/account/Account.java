@@ -1,6 +1,6 @@
 package apidrive.directory.account;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.time.Instant;
 import java.util.List;

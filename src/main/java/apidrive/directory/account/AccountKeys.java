@@ -1,6 +1,6 @@
 package apidrive.directory.account;
 
-import static apidrive.problem.Problem.KEY_CONFLICT;
+import static apidrive.common.problem.Problem.KEY_CONFLICT;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -8,9 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.access.Audit;
-import apidrive.sql.Database;
-import apidrive.sql.Sql;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
 
 /** The key pairs with which accounts open encrypted spaces. Clients encrypt the private keys. Thread-safe. */
 public final class AccountKeys {

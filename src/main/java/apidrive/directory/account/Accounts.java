@@ -1,8 +1,8 @@
 package apidrive.directory.account;
 
-import static apidrive.problem.Problem.MALFORMED;
-import static apidrive.problem.Problem.NAME_TAKEN;
-import static apidrive.problem.Problem.NOT_FOUND;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.NAME_TAKEN;
+import static apidrive.common.problem.Problem.NOT_FOUND;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -12,15 +12,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.access.Audit;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
 import apidrive.directory.FilePath;
-import apidrive.directory.HifadhiSpace;
-import apidrive.directory.Shares;
 import apidrive.directory.Spaces;
+import apidrive.directory.legacy.HifadhiSpace;
 import apidrive.directory.right.Subjects;
-import apidrive.sql.Database;
-import apidrive.sql.Instants;
-import apidrive.sql.Sql;
+import apidrive.directory.share.Shares;
 
 /** Accounts, groups and their members. Each change is one transaction with its row in the audit log. Thread-safe. */
 public final class Accounts {

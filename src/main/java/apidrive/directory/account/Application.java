@@ -1,6 +1,6 @@
 package apidrive.directory.account;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
-import apidrive.access.Secret;
+import apidrive.directory.secret.Secret;
 
 /**
  * An OAuth 2.0 client (RFC 6749 §2). The constructor throws MALFORMED for a bad name or redirect URI.

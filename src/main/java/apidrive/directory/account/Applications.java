@@ -1,6 +1,6 @@
 package apidrive.directory.account;
 
-import static apidrive.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.FORBIDDEN;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -8,9 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.access.Audit;
-import apidrive.sql.Database;
-import apidrive.sql.Sql;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
 
 /** The registered OAuth 2.0 clients. Lookups ignore clients whose owner is disabled. Thread-safe. */
 public final class Applications {

@@ -1,8 +1,8 @@
 package apidrive.directory.account;
 
-import static apidrive.problem.Problem.FORBIDDEN;
-import static apidrive.problem.Problem.MALFORMED;
-import static apidrive.problem.Problem.NOT_FOUND;
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.NOT_FOUND;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -11,11 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.access.Audit;
-import apidrive.access.TokenText;
-import apidrive.sql.Database;
-import apidrive.sql.Instants;
-import apidrive.sql.Sql;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.directory.secret.TokenText;
 
 /**
  * Tokens, app passwords, access keys, and links that work once. Only their hashes are stored; only

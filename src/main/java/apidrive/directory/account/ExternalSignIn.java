@@ -1,16 +1,15 @@
 package apidrive.directory.account;
 
-import static apidrive.problem.Problem.FORBIDDEN;
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.access.Audit;
+import apidrive.common.sql.Sql;
 import apidrive.directory.right.Subjects;
-import apidrive.sql.Sql;
 
 /**
  * The steps of a sign-in for which a cloud provider, not a password, proves who the client is. The calling method

@@ -7,14 +7,13 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.access.Audit;
-import apidrive.access.JwtSigner;
-import apidrive.access.Secret;
-import apidrive.access.TokenText;
-import apidrive.sql.Database;
-import apidrive.sql.Instants;
-import apidrive.sql.Sql;
-import apidrive.wire.Document;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.Document;
+import apidrive.directory.secret.JwtSigner;
+import apidrive.directory.secret.Secret;
+import apidrive.directory.secret.TokenText;
 
 /**
  * The access that people give applications. A grant is a credential with a single-use secret: first the authorization

@@ -1,6 +1,6 @@
 package apidrive.directory.account;
 
-import static apidrive.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.FORBIDDEN;
 
 import java.util.Optional;
 import java.util.UUID;

@@ -1,8 +1,8 @@
 package apidrive.directory.account;
 
-import static apidrive.problem.Problem.FORBIDDEN;
-import static apidrive.problem.Problem.MALFORMED;
-import static apidrive.problem.Problem.UNAUTHENTICATED;
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -13,13 +13,11 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.access.Argon2Hash;
-import apidrive.access.Audit;
-import apidrive.access.LoginThrottle;
-import apidrive.access.TokenText;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
 import apidrive.directory.right.Subjects;
-import apidrive.sql.Database;
-import apidrive.sql.Sql;
+import apidrive.directory.secret.Argon2Hash;
+import apidrive.directory.secret.TokenText;
 
 /**
  * Signs people in, and sets their passwords. Methods throw LOCKED_OUT after too many wrong passwords, and MALFORMED if

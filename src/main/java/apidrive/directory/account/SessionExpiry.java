@@ -3,9 +3,8 @@ package apidrive.directory.account;
 import java.time.Duration;
 import java.time.Instant;
 
-import apidrive.access.LoginThrottle;
-import apidrive.job.Job;
-import apidrive.sql.Database;
+import apidrive.common.job.Job;
+import apidrive.common.sql.Database;
 
 /** Deletes expired credentials, sessions and lock-outs. */
 public final class SessionExpiry implements Job {

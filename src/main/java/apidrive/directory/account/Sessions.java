@@ -1,6 +1,6 @@
 package apidrive.directory.account;
 
-import static apidrive.problem.Problem.UNAUTHENTICATED;
+import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -13,12 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-import apidrive.access.Audit;
-import apidrive.access.Secret;
-import apidrive.access.TokenText;
-import apidrive.sql.Database;
-import apidrive.sql.Instants;
-import apidrive.sql.Sql;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.directory.secret.Secret;
+import apidrive.directory.secret.TokenText;
 
 /** The sessions of browsers, which send a cookie, and of programs, which have a refresh token. Thread-safe. */
 public final class Sessions {

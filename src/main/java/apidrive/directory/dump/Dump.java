@@ -12,8 +12,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
+import apidrive.common.sql.Sql;
 import apidrive.directory.store.PieceDeletions;
-import apidrive.sql.Sql;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
 

@@ -15,15 +15,15 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.common.job.Job;
+import apidrive.common.sql.Database;
+import apidrive.common.tree.Label;
 import apidrive.directory.Listing;
 import apidrive.directory.account.Accounts;
-import apidrive.job.Job;
-import apidrive.manifest.Label;
 import apidrive.object.ObjectPins;
 import apidrive.object.write.ObjectWriter;
 import apidrive.object.write.StorePreconditions;
-import apidrive.replication.write.WriteConcern;
-import apidrive.sql.Database;
 
 /**
  * Stores a dump of the directory in the network once an hour, encrypted with the network's key. If this node is lost,

@@ -1,6 +1,6 @@
 package apidrive.directory.dump;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.peer.transport.PeerClient;
-import apidrive.peer.transport.PeerRoute;
-import apidrive.replication.replica.ClusterView;
-import apidrive.sql.Database;
-import apidrive.sql.Instants;
-import apidrive.sql.Sql;
-import apidrive.wire.ChunkId;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
-import apidrive.wire.NodeId;
+import apidrive.cluster.replication.replica.ClusterView;
+import apidrive.cluster.transport.PeerClient;
+import apidrive.cluster.transport.PeerRoute;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.common.wire.NodeId;
 
 /**
  * The newest dumps of the directories in a closed network. A node that stores a dump notifies all others, and each

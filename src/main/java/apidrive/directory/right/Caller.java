@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import apidrive.common.sql.Sql;
 import apidrive.directory.FilePath;
-import apidrive.sql.Sql;
 
 /**
  * The client that sent a request: the subjects that determine its rights, and its name in the change log.

@@ -1,6 +1,6 @@
 package apidrive.directory.right;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.util.Arrays;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package apidrive.directory.right;
 
-import static apidrive.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.FORBIDDEN;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;

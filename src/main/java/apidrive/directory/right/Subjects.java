@@ -2,7 +2,7 @@ package apidrive.directory.right;
 
 import java.util.UUID;
 
-import apidrive.access.Secret;
+import apidrive.directory.secret.Secret;
 
 /** The subjects of rights, as the table {@code right} names them. */
 public final class Subjects {
@@ -19,7 +19,7 @@ public final class Subjects {
         return "account " + id;
     }
 
-    /** An IPv4 address or an IPv6 /64 network, in the format of {@link apidrive.access.ClientAddresses#client}. */
+    /** An IPv4 address or an IPv6 /64 network, in the format of {@link apidrive.http.limit.ClientAddresses#client}. */
     public static String address(String client) {
         return "address " + client;
     }

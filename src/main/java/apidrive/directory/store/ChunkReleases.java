@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.UUID;
 
 import apidrive.chunk.postgres.PostgresReleases;
-import apidrive.sql.Database;
-import apidrive.sql.Sql;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
 
 /**
  * Releases the chunks of moved objects. The chunks stay for the restore window, because older backups know only them,

@@ -1,6 +1,6 @@
 package apidrive.directory.store;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 /**
  * Where and in how many pieces each stripe of a content is stored. Plain copies are the case of one data piece: three

@@ -4,8 +4,6 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-import apidrive.store.StoreKind;
-
 /** The kinds of stores that may get the pieces of a content. */
 public enum Location {
     SERVERS,

@@ -2,7 +2,7 @@ package apidrive.directory.store;
 
 import java.util.UUID;
 
-import apidrive.wire.Digest;
+import apidrive.common.wire.Digest;
 
 /**
  * The encrypted object of a private content, or of one part of it.

@@ -3,7 +3,7 @@ package apidrive.directory.store;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.wire.Digest;
+import apidrive.common.wire.Digest;
 
 /**
  * One piece of a stripe.

@@ -1,6 +1,6 @@
 package apidrive.directory.store;
 
-import static apidrive.problem.Problem.STORE_UNAVAILABLE;
+import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.sql.Database;
-import apidrive.sql.Sql;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
 
 /**
  * The keys that are to be deleted in their stores. A key is deleted only if no piece refers to it, and from the start

@@ -1,6 +1,6 @@
 package apidrive.directory.store;
 
-import static apidrive.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.chunk.postgres.PostgresReleases;
-import apidrive.sql.Database;
-import apidrive.sql.Sql;
-import apidrive.wire.Digest;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.Digest;
 
 /**
  * The life of piece sets. A set is <em>writing</em> until all its pieces are stored, then <em>active</em>: it serves

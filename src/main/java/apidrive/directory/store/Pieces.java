@@ -1,6 +1,6 @@
 package apidrive.directory.store;
 
-import static apidrive.problem.Problem.STORE_UNAVAILABLE;
+import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.sql.Database;
-import apidrive.sql.Sql;
-import apidrive.wire.Digest;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.Digest;
 
 /** The rows of {@code piece}: where each piece is, and whether it is intact. Thread-safe. */
 public final class Pieces {

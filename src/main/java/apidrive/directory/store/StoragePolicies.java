@@ -1,6 +1,6 @@
 package apidrive.directory.store;
 
-import static apidrive.problem.Problem.TOO_FEW_STORES;
+import static apidrive.common.problem.Problem.TOO_FEW_STORES;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.Digest;
 import apidrive.directory.right.Caller;
-import apidrive.sql.Database;
-import apidrive.sql.Instants;
-import apidrive.sql.Sql;
-import apidrive.wire.Digest;
 
 /** The storage policies of spaces, and the contents that do not follow them yet. Thread-safe. */
 public final class StoragePolicies {

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.Chunk;
 import apidrive.directory.right.Caller;
-import apidrive.sql.Database;
-import apidrive.sql.Sql;
-import apidrive.wire.Chunk;
 
 /**
  * Where the contents of a space are now, and whether they are safe.

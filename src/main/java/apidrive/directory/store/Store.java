@@ -4,8 +4,6 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.store.StoreAddress;
-
 /**
  * A row of {@code store}, without its secrets.
  *

@@ -11,15 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.sql.Instants;
-import apidrive.sql.Sql;
-import apidrive.store.StoreAddress;
-import apidrive.store.StoreKind;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 
 /** Reads rows of {@code store}. The calling method owns the transaction. */
-final class StoreRows {
+public final class StoreRows {
     /** The columns that {@link #store} reads. */
     static final String COLUMNS =
             "store, kind, settings::text, store.space, name, zone, is_draining, capacity, used, failing_since, error";
@@ -34,7 +32,7 @@ final class StoreRows {
     }
 
     /** Returns the stores of a space, or the shared ones; never servers. */
-    static List<Store> ownedBy(Connection connection, Optional<Integer> space) throws SQLException {
+    public static List<Store> ownedBy(Connection connection, Optional<Integer> space) throws SQLException {
         return Sql.rows(connection, SELECT + " WHERE COALESCE(space, 0) = ? AND kind <> 'server' ORDER BY name",
                 StoreRows::store, space.orElse(0));
     }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.sql.Database;
-import apidrive.sql.Sql;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
 
 /** The stores of all spaces, as the background jobs read and update them. Thread-safe. */
 public final class StoreStates {

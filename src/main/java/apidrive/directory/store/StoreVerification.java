@@ -1,13 +1,13 @@
 package apidrive.directory.store;
 
-import static apidrive.problem.Problem.NOT_FOUND;
+import static apidrive.common.problem.Problem.NOT_FOUND;
 
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.common.sql.Database;
 import apidrive.directory.right.Caller;
-import apidrive.sql.Database;
 
 /** Lets the owner of a store ask for all its pieces to be verified now. Thread-safe. */
 public record StoreVerification(Database database, Stores stores, Pieces pieces, InstantSource clock) {

@@ -1,10 +1,10 @@
 package apidrive.directory.store;
 
-import static apidrive.problem.Problem.FORBIDDEN;
-import static apidrive.problem.Problem.MALFORMED;
-import static apidrive.problem.Problem.NAME_TAKEN;
-import static apidrive.problem.Problem.NOT_FOUND;
-import static apidrive.problem.Problem.STORE_UNAVAILABLE;
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.NAME_TAKEN;
+import static apidrive.common.problem.Problem.NOT_FOUND;
+import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -15,14 +15,12 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
-import apidrive.access.Audit;
-import apidrive.access.MasterKey;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.directory.account.Audit;
 import apidrive.directory.account.ExternalSignIn;
 import apidrive.directory.right.Caller;
-import apidrive.sql.Database;
-import apidrive.sql.Sql;
-import apidrive.store.StoreAddress;
-import apidrive.store.StoreSecrets;
+import apidrive.directory.secret.MasterKey;
 
 /**
  * Adds, lists and removes the stores of users. A space is named by an {@code Optional}; empty means the shared stores,
@@ -159,7 +157,7 @@ public final class Stores implements StoreSecrets {
         Sql.run(connection, DRAIN_ALL, space);
     }
 
-    void add(Connection connection, Optional<String> space, Draft draft, Caller caller) throws SQLException {
+    public void add(Connection connection, Optional<String> space, Draft draft, Caller caller) throws SQLException {
         Optional<Integer> owner = owner(connection, space, caller);
         if (StoreRows.ownedBy(connection, owner).size() >= MAX_PER_SPACE) {
             throw FORBIDDEN.because("a space can have at most " + MAX_PER_SPACE + " stores");
@@ -172,7 +170,7 @@ public final class Stores implements StoreSecrets {
         audit(connection, caller, "add-store", space.orElse("all spaces") + " " + draft.name());
     }
 
-    void replaceSecrets(Connection connection, Optional<String> space, UUID id, Map<String, String> secrets,
+    public void replaceSecrets(Connection connection, Optional<String> space, UUID id, Map<String, String> secrets,
             Caller caller) throws SQLException {
         String name = Sql.first(connection, REPLACE_SECRETS, row -> row.getString(1), encrypt(secrets), id,
                 owner(connection, space, caller).orElse(null))
@@ -192,7 +190,7 @@ public final class Stores implements StoreSecrets {
         Audit.recordSuccess(connection, new Audit.Actor(caller.name(), caller.client()), action, subject);
     }
 
-    static Optional<Integer> owner(Connection connection, Optional<String> space, Caller caller)
+    public static Optional<Integer> owner(Connection connection, Optional<String> space, Caller caller)
             throws SQLException {
         if (space.isEmpty() && !caller.isAdministrator()) {
             throw FORBIDDEN.because("only administrators manage shared stores");

@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-import apidrive.fsck.Check;
-import apidrive.fsck.Finding;
+import apidrive.cluster.replication.read.ReplicaLocator;
+import apidrive.common.fsck.Check;
+import apidrive.common.fsck.Finding;
+import apidrive.common.wire.ChunkId;
 import apidrive.object.PinnedObjects;
 import apidrive.object.read.ObjectReader;
-import apidrive.replication.read.ReplicaLocator;
-import apidrive.wire.ChunkId;
 
 /**
  * Checks that every chunk of a database's objects exists and is pinned. A finding is reported only if the object still

@@ -1,13 +1,13 @@
 package apidrive.object.check;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import apidrive.wire.ChunkId;
+import apidrive.common.wire.ChunkId;
 
 /**
  * How far the objects and their trees have been checked.

@@ -1,6 +1,6 @@
 package apidrive.object.check;
 
-import static apidrive.problem.Problem.CHUNK_NOT_FOUND;
+import static apidrive.common.problem.Problem.CHUNK_NOT_FOUND;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -12,14 +12,14 @@ import java.util.Set;
 import java.util.UUID;
 
 import apidrive.chunk.postgres.PostgresPins;
-import apidrive.fsck.Finding;
+import apidrive.cluster.repair.RepairRequests;
+import apidrive.cluster.replication.ReplicatedChunks;
+import apidrive.cluster.replication.read.ReplicaLocator;
+import apidrive.common.fsck.Finding;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.NodeId;
 import apidrive.object.PinnedObjects;
-import apidrive.problem.ProblemException;
-import apidrive.replication.ReplicatedChunks;
-import apidrive.replication.read.ReplicaLocator;
-import apidrive.replication.repair.RepairRequests;
-import apidrive.wire.ChunkId;
-import apidrive.wire.NodeId;
 
 /**
  * Finds missing chunks, copies and pins of a tree. Copies and pins of a new object are not checked yet, because some

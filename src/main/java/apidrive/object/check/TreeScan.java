@@ -1,8 +1,8 @@
 package apidrive.object.check;
 
-import static apidrive.problem.Problem.CHUNK_NOT_FOUND;
-import static apidrive.problem.Problem.MALFORMED;
-import static apidrive.problem.Problem.OBJECT_NOT_FOUND;
+import static apidrive.common.problem.Problem.CHUNK_NOT_FOUND;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.OBJECT_NOT_FOUND;
 
 import java.time.Duration;
 import java.util.HashSet;
@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-import apidrive.manifest.TreeShape;
-import apidrive.manifest.TreeWalk;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.tree.TreeShape;
+import apidrive.common.tree.TreeWalk;
+import apidrive.common.wire.ChunkId;
 import apidrive.object.PinnedObjects;
 import apidrive.object.read.ObjectReader;
 import apidrive.object.read.OpenObject;
-import apidrive.problem.ProblemException;
-import apidrive.wire.ChunkId;
 
 /** Collects the chunk ids for one page of a {@link TreeCheck}. Skips the subtree of an unreadable tree node. */
 final class TreeScan {

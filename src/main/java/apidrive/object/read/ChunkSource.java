@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.Map;
 
 import apidrive.chunk.GetResult;
-import apidrive.wire.ChunkId;
+import apidrive.common.wire.ChunkId;
 
 /** Reads the chunks of an object, from the whole network or from this node only. Thread-safe. */
 @FunctionalInterface

@@ -4,10 +4,10 @@ import java.util.Iterator;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-import apidrive.manifest.TreeNode;
-import apidrive.manifest.TreeShape;
-import apidrive.manifest.TreeWalk;
-import apidrive.wire.Digest;
+import apidrive.common.tree.TreeNode;
+import apidrive.common.tree.TreeShape;
+import apidrive.common.tree.TreeWalk;
+import apidrive.common.wire.Digest;
 
 /** The chunks of an object. {@code executor} prefetches up to {@code readAhead} leaves for each reader. */
 record ChunkTree(ChunkSource chunks, TreeNode root, TreeWalk.Nodes nodes, int readAhead, Executor executor) {

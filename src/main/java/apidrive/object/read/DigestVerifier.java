@@ -1,6 +1,6 @@
 package apidrive.object.read;
 
-import static apidrive.problem.Problem.DIGEST_MISMATCH;
+import static apidrive.common.problem.Problem.DIGEST_MISMATCH;
 
 import java.security.MessageDigest;
 import java.util.HexFormat;

@@ -2,7 +2,7 @@ package apidrive.object.read;
 
 import java.util.Optional;
 
-import apidrive.wire.Digest;
+import apidrive.common.wire.Digest;
 
 /** Finds encrypted objects whose bytes have moved from chunks to other stores. */
 @FunctionalInterface

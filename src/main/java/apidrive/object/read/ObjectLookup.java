@@ -5,9 +5,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 import apidrive.chunk.postgres.ObjectTable;
-import apidrive.manifest.StoredObject;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.ChunkId;
 import apidrive.object.ObjectPeers;
-import apidrive.wire.ChunkId;
 
 /** Looks up objects, including their media type and file name, on this node or its peers. Thread-safe. */
 public final class ObjectLookup {

@@ -1,8 +1,8 @@
 package apidrive.object.read;
 
-import static apidrive.problem.Problem.CHUNK_NOT_FOUND;
-import static apidrive.problem.Problem.MALFORMED;
-import static apidrive.problem.Problem.OBJECT_NOT_FOUND;
+import static apidrive.common.problem.Problem.CHUNK_NOT_FOUND;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.OBJECT_NOT_FOUND;
 
 import java.time.Duration;
 import java.util.List;
@@ -12,17 +12,17 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 import apidrive.chunk.GetResult;
-import apidrive.manifest.Label;
-import apidrive.manifest.StoredObject;
-import apidrive.manifest.TreeNode;
-import apidrive.manifest.TreeShape;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.tree.Label;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.tree.TreeNode;
+import apidrive.common.tree.TreeShape;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Digest;
 import apidrive.object.BlockCompression;
 import apidrive.object.ContentEncoding;
 import apidrive.object.PartList;
-import apidrive.problem.ProblemException;
-import apidrive.wire.Chunk;
-import apidrive.wire.ChunkId;
-import apidrive.wire.Digest;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 

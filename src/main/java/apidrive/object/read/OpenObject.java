@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import apidrive.manifest.StoredObject;
-import apidrive.manifest.TreeWalk;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.tree.TreeWalk;
+import apidrive.common.wire.Digest;
 import apidrive.object.BlockStream;
 import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
-import apidrive.wire.Digest;
 
 /** An object that was found. Gives access to its metadata and bytes. */
 public final class OpenObject {

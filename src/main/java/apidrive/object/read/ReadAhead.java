@@ -1,7 +1,7 @@
 package apidrive.object.read;
 
-import static apidrive.problem.Problem.BUSY;
-import static apidrive.problem.Problem.CHUNK_DAMAGED;
+import static apidrive.common.problem.Problem.BUSY;
+import static apidrive.common.problem.Problem.CHUNK_DAMAGED;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -17,9 +17,9 @@ import java.util.concurrent.FutureTask;
 
 import apidrive.chunk.ChunkProblems;
 import apidrive.chunk.ChunkStore;
-import apidrive.manifest.TreeWalk.Leaf;
-import apidrive.wire.Chunk;
-import apidrive.wire.ChunkId;
+import apidrive.common.tree.TreeWalk.Leaf;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
 
 /**
  * Prefetches leaves in order, with two groups in flight at a time. The first group is a single leaf, to minimise the

@@ -1,8 +1,8 @@
 package apidrive.object.read;
 
-import static apidrive.problem.Problem.BUSY;
-import static apidrive.problem.Problem.CHUNK_UNAVAILABLE;
-import static apidrive.problem.Problem.NOT_READY;
+import static apidrive.common.problem.Problem.BUSY;
+import static apidrive.common.problem.Problem.CHUNK_UNAVAILABLE;
+import static apidrive.common.problem.Problem.NOT_READY;
 
 import java.time.Duration;
 import java.util.Collection;
@@ -14,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 import apidrive.chunk.GetResult;
-import apidrive.problem.ProblemException;
-import apidrive.wire.Chunk;
-import apidrive.wire.ChunkId;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
 
 /** Retrieves chunks of an object that is being read. Retries for a few seconds if servers are busy or down. */
 final class RetryingReader {

@@ -2,10 +2,10 @@ package apidrive.object.read;
 
 import java.time.Duration;
 
-import apidrive.manifest.TreeNode;
-import apidrive.manifest.TreeShape;
-import apidrive.manifest.TreeWalk;
-import apidrive.wire.Digest;
+import apidrive.common.tree.TreeNode;
+import apidrive.common.tree.TreeShape;
+import apidrive.common.tree.TreeWalk;
+import apidrive.common.wire.Digest;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Ticker;

@@ -1,6 +1,6 @@
 package apidrive.object.read;
 
-import apidrive.wire.ChunkId;
+import apidrive.common.wire.ChunkId;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 

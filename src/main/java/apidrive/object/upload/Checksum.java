@@ -1,7 +1,7 @@
 package apidrive.object.upload;
 
-import static apidrive.problem.Problem.CHECKSUM_MISMATCH;
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.CHECKSUM_MISMATCH;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-import apidrive.wire.ChunkId;
+import apidrive.common.wire.ChunkId;
 
 /**
  * The state of a resumable upload.

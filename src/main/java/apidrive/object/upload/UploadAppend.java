@@ -1,6 +1,6 @@
 package apidrive.object.upload;
 
-import static apidrive.problem.Problem.TOO_LARGE;
+import static apidrive.common.problem.Problem.TOO_LARGE;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,20 +17,20 @@ import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 
-import apidrive.manifest.StoredObject;
-import apidrive.manifest.TreeBuilder;
-import apidrive.manifest.TreeNode;
-import apidrive.manifest.TreeShape;
-import apidrive.manifest.TreeWalk;
+import apidrive.cluster.replication.ReplicatedChunks;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.tree.TreeBuilder;
+import apidrive.common.tree.TreeNode;
+import apidrive.common.tree.TreeShape;
+import apidrive.common.tree.TreeWalk;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.Digest;
 import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
 import apidrive.object.read.ObjectReader;
 import apidrive.object.read.ReadAhead;
 import apidrive.object.write.ChunkUploader;
 import apidrive.object.write.ObjectChunker;
-import apidrive.replication.ReplicatedChunks;
-import apidrive.wire.Chunk;
-import apidrive.wire.Digest;
 import com.github.benmanes.caffeine.cache.Cache;
 
 /** One request that appends bytes to an upload. */

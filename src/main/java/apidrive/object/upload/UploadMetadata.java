@@ -1,6 +1,6 @@
 package apidrive.object.upload;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-import apidrive.manifest.Label;
-import apidrive.wire.Lifetime;
+import apidrive.common.tree.Label;
+import apidrive.common.wire.Lifetime;
 
 /**
  * The header field Upload-Metadata (tus 1.0, Creation): pairs of a name and a value in base64, separated by commas.

@@ -1,8 +1,8 @@
 package apidrive.object.upload;
 
-import static apidrive.problem.Problem.OFFSET_MISMATCH;
-import static apidrive.problem.Problem.UPLOAD_LOCKED;
-import static apidrive.problem.Problem.UPLOAD_NOT_FOUND;
+import static apidrive.common.problem.Problem.OFFSET_MISMATCH;
+import static apidrive.common.problem.Problem.UPLOAD_LOCKED;
+import static apidrive.common.problem.Problem.UPLOAD_NOT_FOUND;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -15,18 +15,18 @@ import java.util.OptionalLong;
 import java.util.UUID;
 
 import apidrive.chunk.postgres.PostgresReleases;
-import apidrive.manifest.Label;
-import apidrive.manifest.StoredObject;
+import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.common.tree.Label;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Digest;
 import apidrive.object.ObjectPins;
 import apidrive.object.Uploader;
 import apidrive.object.write.ObjectChunker;
-import apidrive.problem.ProblemException;
-import apidrive.replication.write.WriteConcern;
-import apidrive.sql.Database;
-import apidrive.sql.Instants;
-import apidrive.sql.Sql;
-import apidrive.wire.ChunkId;
-import apidrive.wire.Digest;
 
 /**
  * The table of uploads. A request claims an upload by writing a random id to its row; a row lock would tie up a

@@ -1,11 +1,11 @@
 package apidrive.object.upload;
 
-import static apidrive.problem.Problem.CHUNK_NOT_FOUND;
-import static apidrive.problem.Problem.MALFORMED;
-import static apidrive.problem.Problem.OBJECT_DELETED;
-import static apidrive.problem.Problem.OBJECT_NOT_FOUND;
-import static apidrive.problem.Problem.TOO_LARGE;
-import static apidrive.problem.Problem.UPLOAD_NOT_FOUND;
+import static apidrive.common.problem.Problem.CHUNK_NOT_FOUND;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.OBJECT_DELETED;
+import static apidrive.common.problem.Problem.OBJECT_NOT_FOUND;
+import static apidrive.common.problem.Problem.TOO_LARGE;
+import static apidrive.common.problem.Problem.UPLOAD_NOT_FOUND;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,22 +21,22 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-import apidrive.batch.Bulkhead;
-import apidrive.batch.Client;
-import apidrive.manifest.Label;
+import apidrive.cluster.release.PinId;
+import apidrive.cluster.replication.ReplicatedChunks;
+import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.common.batch.Bulkhead;
+import apidrive.common.batch.Client;
+import apidrive.common.problem.Problem;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Database;
+import apidrive.common.tree.Label;
+import apidrive.common.wire.Digest;
+import apidrive.common.wire.NodeId;
 import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
 import apidrive.object.Uploader;
 import apidrive.object.write.ChunkUploader;
 import apidrive.object.write.ObjectChunker;
-import apidrive.problem.Problem;
-import apidrive.problem.ProblemException;
-import apidrive.replication.ReplicatedChunks;
-import apidrive.replication.release.PinId;
-import apidrive.replication.write.WriteConcern;
-import apidrive.sql.Database;
-import apidrive.wire.Digest;
-import apidrive.wire.NodeId;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 

@@ -1,8 +1,8 @@
 package apidrive.object.write;
 
-import static apidrive.problem.Problem.BUSY;
-import static apidrive.problem.Problem.NOT_READY;
-import static apidrive.problem.Problem.TOO_FEW_SERVERS;
+import static apidrive.common.problem.Problem.BUSY;
+import static apidrive.common.problem.Problem.NOT_READY;
+import static apidrive.common.problem.Problem.TOO_FEW_SERVERS;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -14,13 +14,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-import apidrive.manifest.StoredObject;
-import apidrive.problem.Problem;
-import apidrive.problem.ProblemException;
-import apidrive.replication.ReplicatedChunks;
-import apidrive.replication.write.WriteConcern;
-import apidrive.replication.write.WriteResult;
-import apidrive.wire.Chunk;
+import apidrive.cluster.replication.ReplicatedChunks;
+import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.cluster.replication.write.WriteResult;
+import apidrive.common.problem.Problem;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.Chunk;
 
 /**
  * Stores the chunks of one object, several at a time. If the network is slower than the client, {@link #put} waits. If

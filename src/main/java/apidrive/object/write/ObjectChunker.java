@@ -6,14 +6,14 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-import apidrive.manifest.Label;
-import apidrive.manifest.ObjectDigests;
-import apidrive.manifest.StoredObject;
-import apidrive.manifest.TreeBuilder;
-import apidrive.manifest.TreeNode;
-import apidrive.manifest.TreeShape;
+import apidrive.common.tree.Label;
+import apidrive.common.tree.ObjectDigests;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.tree.TreeBuilder;
+import apidrive.common.tree.TreeNode;
+import apidrive.common.tree.TreeShape;
+import apidrive.common.wire.Chunk;
 import apidrive.object.ObjectHasher;
-import apidrive.wire.Chunk;
 
 /** Builds the tree of an object from its bytes and stores the chunks. Only a few of them are in memory at a time. */
 public final class ObjectChunker {

@@ -2,8 +2,8 @@ package apidrive.object.write;
 
 import java.util.UUID;
 
-import apidrive.manifest.StoredObject;
-import apidrive.problem.ProblemException;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.tree.StoredObject;
 
 /** Records a new object, so that its pin keeps the chunks. */
 public interface ObjectCommitter<T> {
@@ -11,7 +11,7 @@ public interface ObjectCommitter<T> {
     UUID newPin();
 
     /**
-     * Records the object durably. A refusal ({@link apidrive.problem.Problem#isRefusal}) means that nothing was
+     * Records the object durably. A refusal ({@link apidrive.common.problem.Problem#isRefusal}) means that nothing was
      * recorded; after any other failure the outcome is unknown.
      */
     T commit(StoredObject object, UUID pin);
@@ -21,7 +21,7 @@ public interface ObjectCommitter<T> {
 
     /**
      * Releases the pin after a failure, unless {@link #commit} may have recorded the object. In that case
-     * {@link apidrive.replication.release.PinCollectorJob} later checks whether the pin is in use.
+     * {@link apidrive.cluster.release.PinCollectorJob} later checks whether the pin is in use.
      */
     default void releaseAfter(Throwable failure, UUID pin, boolean isCommitting) {
         boolean isRefusal = failure instanceof ProblemException refused && refused.problem().isRefusal();

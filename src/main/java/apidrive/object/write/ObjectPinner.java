@@ -1,8 +1,8 @@
 package apidrive.object.write;
 
-import static apidrive.problem.Problem.CHUNK_UNAVAILABLE;
-import static apidrive.problem.Problem.OBJECT_NOT_FOUND;
-import static apidrive.problem.Problem.TOO_LARGE;
+import static apidrive.common.problem.Problem.CHUNK_UNAVAILABLE;
+import static apidrive.common.problem.Problem.OBJECT_NOT_FOUND;
+import static apidrive.common.problem.Problem.TOO_LARGE;
 
 import java.time.Duration;
 import java.util.Collection;
@@ -11,12 +11,12 @@ import java.util.Iterator;
 import java.util.Set;
 import java.util.UUID;
 
-import apidrive.manifest.Label;
-import apidrive.manifest.StoredObject;
-import apidrive.manifest.TreeWalk;
+import apidrive.cluster.replication.ReplicatedChunks;
+import apidrive.common.tree.Label;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.tree.TreeWalk;
+import apidrive.common.wire.ChunkId;
 import apidrive.object.read.OpenObject;
-import apidrive.replication.ReplicatedChunks;
-import apidrive.wire.ChunkId;
 
 /** Adds a pin to an existing object, so that it survives the release of its other pins. Thread-safe. */
 public final class ObjectPinner {

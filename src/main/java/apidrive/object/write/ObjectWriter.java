@@ -1,9 +1,9 @@
 package apidrive.object.write;
 
-import static apidrive.problem.Problem.DIGEST_MISMATCH;
-import static apidrive.problem.Problem.OBJECT_NOT_FOUND;
-import static apidrive.problem.Problem.PRECONDITION_FAILED;
-import static apidrive.problem.Problem.TOO_LARGE;
+import static apidrive.common.problem.Problem.DIGEST_MISMATCH;
+import static apidrive.common.problem.Problem.OBJECT_NOT_FOUND;
+import static apidrive.common.problem.Problem.PRECONDITION_FAILED;
+import static apidrive.common.problem.Problem.TOO_LARGE;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,11 +13,15 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-import apidrive.batch.Bulkhead;
-import apidrive.manifest.Label;
-import apidrive.manifest.ObjectDigests;
-import apidrive.manifest.StoredObject;
-import apidrive.manifest.TreeShape;
+import apidrive.cluster.replication.ReplicatedChunks;
+import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.common.batch.Bulkhead;
+import apidrive.common.tree.Label;
+import apidrive.common.tree.ObjectDigests;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.tree.TreeShape;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.Digest;
 import apidrive.object.BlockCompression;
 import apidrive.object.BlockStream;
 import apidrive.object.ContentEncoding;
@@ -25,10 +29,6 @@ import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
 import apidrive.object.read.ObjectLookup;
 import apidrive.object.read.OpenObject;
-import apidrive.replication.ReplicatedChunks;
-import apidrive.replication.write.WriteConcern;
-import apidrive.wire.Chunk;
-import apidrive.wire.Digest;
 
 /** Stores objects of any size from streams. Thread-safe. */
 public final class ObjectWriter {

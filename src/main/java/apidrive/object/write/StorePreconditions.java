@@ -3,7 +3,7 @@ package apidrive.object.write;
 import java.util.List;
 import java.util.Optional;
 
-import apidrive.wire.Digest;
+import apidrive.common.wire.Digest;
 
 /**
  * Conditions on the bytes of an object that a client stores.

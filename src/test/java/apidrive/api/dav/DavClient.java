@@ -11,8 +11,8 @@ import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 
-import apidrive.api.account.Person;
-import apidrive.api.object.Web;
+import apidrive.api.accounts.Person;
+import apidrive.api.objects.Web;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 

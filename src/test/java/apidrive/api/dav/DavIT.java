@@ -1,6 +1,6 @@
 package apidrive.api.dav;
 
-import static apidrive.api.account.Person.FILES;
+import static apidrive.api.accounts.Person.FILES;
 import static apidrive.api.dav.DavClient.LOCK;
 import static apidrive.api.dav.DavClient.texts;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,10 +15,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 import apidrive.DocumentedCommands;
-import apidrive.TestNode;
-import apidrive.api.account.Person;
-import apidrive.api.object.Web;
+import apidrive.api.accounts.Person;
+import apidrive.api.objects.Web;
 import apidrive.api.s3.TestS3;
+import apidrive.app.TestNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,6 +1,6 @@
 package apidrive.api.files;
 
-import static apidrive.api.account.Person.FILES;
+import static apidrive.api.accounts.Person.FILES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -20,15 +20,15 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-import apidrive.TestNetwork;
-import apidrive.TestNode;
-import apidrive.access.Secret;
-import apidrive.api.account.Person;
-import apidrive.api.object.Web;
-import apidrive.config.JoinToken;
-import apidrive.config.NodeConfig;
+import apidrive.api.accounts.Person;
+import apidrive.api.objects.Web;
+import apidrive.app.TestNetwork;
+import apidrive.app.TestNode;
+import apidrive.common.config.JoinToken;
+import apidrive.common.config.NodeConfig;
+import apidrive.common.wire.Document;
+import apidrive.directory.secret.Secret;
 import apidrive.drive.Pictures;
-import apidrive.wire.Document;
 import com.google.zxing.common.BitMatrix;
 import com.google.zxing.qrcode.decoder.Decoder;
 import org.junit.jupiter.api.AfterAll;

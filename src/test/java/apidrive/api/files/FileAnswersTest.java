@@ -6,9 +6,9 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.stream.Stream;
 
-import apidrive.OpenApi;
-import apidrive.TestNode;
-import apidrive.api.object.Web;
+import apidrive.api.objects.Web;
+import apidrive.app.TestNode;
+import apidrive.testing.OpenApi;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

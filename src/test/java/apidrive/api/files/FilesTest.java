@@ -1,9 +1,9 @@
 package apidrive.api.files;
 
-import static apidrive.api.object.Web.document;
-import static apidrive.api.object.Web.header;
-import static apidrive.api.object.Web.problem;
-import static apidrive.api.object.Web.text;
+import static apidrive.api.objects.Web.document;
+import static apidrive.api.objects.Web.header;
+import static apidrive.api.objects.Web.problem;
+import static apidrive.api.objects.Web.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,9 +15,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-import apidrive.TestNode;
-import apidrive.api.object.Web;
-import apidrive.wire.Document;
+import apidrive.api.objects.Web;
+import apidrive.app.TestNode;
+import apidrive.common.wire.Document;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

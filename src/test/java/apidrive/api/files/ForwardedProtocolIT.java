@@ -1,8 +1,8 @@
 package apidrive.api.files;
 
-import static apidrive.api.object.Web.header;
-import static apidrive.api.object.Web.random;
-import static apidrive.api.object.Web.text;
+import static apidrive.api.objects.Web.header;
+import static apidrive.api.objects.Web.random;
+import static apidrive.api.objects.Web.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,14 +16,14 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
-import apidrive.TestNetwork;
-import apidrive.TestNode;
-import apidrive.admin.AdminCaller;
-import apidrive.api.account.Person;
-import apidrive.api.object.Web;
-import apidrive.config.JoinToken;
-import apidrive.config.NodeConfig;
-import apidrive.wire.Document;
+import apidrive.api.accounts.Person;
+import apidrive.api.admin.AdminCaller;
+import apidrive.api.objects.Web;
+import apidrive.app.TestNetwork;
+import apidrive.app.TestNode;
+import apidrive.common.config.JoinToken;
+import apidrive.common.config.NodeConfig;
+import apidrive.common.wire.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -19,12 +19,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-import apidrive.api.object.Counts;
-import apidrive.api.object.Web;
-import apidrive.launch.WarProcess;
-import apidrive.sql.Sql;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.api.objects.Counts;
+import apidrive.api.objects.Web;
+import apidrive.app.launch.WarProcess;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

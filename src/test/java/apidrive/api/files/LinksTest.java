@@ -1,6 +1,6 @@
 package apidrive.api.files;
 
-import static apidrive.api.account.Person.FILES;
+import static apidrive.api.accounts.Person.FILES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import apidrive.TestNode;
-import apidrive.api.account.Person;
-import apidrive.api.object.Web;
-import apidrive.wire.Document;
+import apidrive.api.accounts.Person;
+import apidrive.api.objects.Web;
+import apidrive.app.TestNode;
+import apidrive.common.wire.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

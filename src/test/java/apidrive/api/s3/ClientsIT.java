@@ -1,17 +1,18 @@
 package apidrive.api.s3;
 
-import static apidrive.api.account.Person.FILES;
+import static apidrive.api.accounts.Person.FILES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import apidrive.DocumentedCommands;
-import apidrive.Ports;
-import apidrive.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Random;
+
+import apidrive.DocumentedCommands;
+import apidrive.app.TestNode;
+import apidrive.testing.Ports;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,6 +1,6 @@
 package apidrive.api.s3;
 
-import static apidrive.api.account.Person.FILES;
+import static apidrive.api.accounts.Person.FILES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -29,13 +29,13 @@ import java.util.zip.CRC32;
 import java.util.zip.ZipInputStream;
 import javax.imageio.ImageIO;
 
-import apidrive.TestDatabase;
-import apidrive.TestNetwork;
-import apidrive.api.account.Person;
-import apidrive.api.object.Web;
+import apidrive.api.accounts.Person;
+import apidrive.api.objects.Web;
+import apidrive.app.TestNetwork;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.Digest;
 import apidrive.object.ObjectHasher;
-import apidrive.sql.Sql;
-import apidrive.wire.Digest;
+import apidrive.testing.TestDatabase;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;

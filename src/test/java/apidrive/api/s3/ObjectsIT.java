@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import apidrive.api.account.Person;
-import apidrive.api.object.Web;
+import apidrive.api.accounts.Person;
+import apidrive.api.objects.Web;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

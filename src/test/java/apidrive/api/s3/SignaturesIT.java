@@ -20,12 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-import apidrive.Ports;
-import apidrive.TestNetwork;
-import apidrive.TestNode;
-import apidrive.api.account.Person;
-import apidrive.sql.Database;
-import apidrive.sql.Sql;
+import apidrive.api.accounts.Person;
+import apidrive.app.TestNetwork;
+import apidrive.app.TestNode;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.testing.Ports;
 import com.google.common.hash.Hashing;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

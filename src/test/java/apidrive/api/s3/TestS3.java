@@ -2,9 +2,9 @@ package apidrive.api.s3;
 
 import java.util.UUID;
 
-import apidrive.TestNode;
-import apidrive.api.account.Person;
-import apidrive.wire.Document;
+import apidrive.api.accounts.Person;
+import apidrive.app.TestNode;
+import apidrive.common.wire.Document;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;

@@ -1,6 +1,6 @@
 package apidrive.api.storage;
 
-import static apidrive.api.account.Person.FILES;
+import static apidrive.api.accounts.Person.FILES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -12,16 +12,16 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-import apidrive.TestNode;
-import apidrive.api.account.Person;
-import apidrive.api.object.Web;
+import apidrive.api.accounts.Person;
+import apidrive.api.objects.Web;
+import apidrive.app.TestNode;
 import apidrive.client.Cli;
 import apidrive.client.http.ServerResponse;
+import apidrive.common.sql.Database;
+import apidrive.common.wire.Document;
 import apidrive.directory.right.Caller;
-import apidrive.drive.SpaceStorage;
-import apidrive.sql.Database;
-import apidrive.store.cloud.TestBucket;
-import apidrive.wire.Document;
+import apidrive.piece.SpaceStorage;
+import apidrive.piece.cloud.TestBucket;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;

@@ -20,12 +20,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-import apidrive.TestDatabase;
 import apidrive.chunk.Inventory;
 import apidrive.chunk.InventoryEntry;
-import apidrive.sql.Database;
-import apidrive.wire.Chunk;
-import apidrive.wire.ChunkId;
+import apidrive.common.sql.Database;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
+import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

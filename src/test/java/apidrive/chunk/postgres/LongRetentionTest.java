@@ -15,12 +15,12 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-import apidrive.Rounds;
-import apidrive.TestDatabase;
 import apidrive.chunk.ChunkStore;
 import apidrive.chunk.Put;
 import apidrive.chunk.Releases;
-import apidrive.sql.Database;
+import apidrive.common.sql.Database;
+import apidrive.testing.Rounds;
+import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.Test;
 
 /** Objects survive a year of other activity on their node, without being read or renewed. */

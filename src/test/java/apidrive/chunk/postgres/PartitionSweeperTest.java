@@ -5,7 +5,7 @@ import static apidrive.chunk.ChunkStoreContract.NOON;
 import static apidrive.chunk.ChunkStoreContract.chunk;
 import static apidrive.chunk.ChunkStoreContract.get;
 import static apidrive.chunk.ChunkStoreContract.puts;
-import static apidrive.problem.Problem.NO_FREE_SLOT;
+import static apidrive.common.problem.Problem.NO_FREE_SLOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
@@ -22,15 +22,15 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-import apidrive.TestDatabase;
 import apidrive.chunk.ChunkService;
 import apidrive.chunk.Lease;
 import apidrive.chunk.MemoryBlockList;
 import apidrive.chunk.Put;
 import apidrive.chunk.PutResult;
 import apidrive.chunk.Slots;
-import apidrive.job.Progress;
-import apidrive.sql.Database;
+import apidrive.common.job.Progress;
+import apidrive.common.sql.Database;
+import apidrive.testing.TestDatabase;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-import apidrive.TestDatabase;
 import apidrive.chunk.ChunkStoreContract;
 import apidrive.chunk.Put;
-import apidrive.sql.Database;
-import apidrive.wire.Chunk;
-import apidrive.wire.NodeId;
+import apidrive.common.sql.Database;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.NodeId;
+import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

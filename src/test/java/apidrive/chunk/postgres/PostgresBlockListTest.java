@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-import apidrive.TestDatabase;
 import apidrive.chunk.BlockList;
 import apidrive.chunk.BlockListContract;
 import apidrive.chunk.Put;
-import apidrive.sql.Database;
-import apidrive.wire.Chunk;
+import apidrive.common.sql.Database;
+import apidrive.common.wire.Chunk;
+import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

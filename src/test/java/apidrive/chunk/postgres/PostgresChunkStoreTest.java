@@ -3,14 +3,14 @@ package apidrive.chunk.postgres;
 import java.time.Instant;
 import java.util.UUID;
 
-import apidrive.TestDatabase;
 import apidrive.chunk.ChunkStore;
 import apidrive.chunk.ChunkStoreContract;
-import apidrive.replication.replica.HealQueue;
-import apidrive.replication.replica.PostgresHealQueue;
-import apidrive.sql.Database;
-import apidrive.wire.Chunk;
-import apidrive.wire.NodeId;
+import apidrive.cluster.replication.replica.HealQueue;
+import apidrive.cluster.replication.replica.PostgresHealQueue;
+import apidrive.common.sql.Database;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.NodeId;
+import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 
 class PostgresChunkStoreTest extends ChunkStoreContract {

@@ -10,16 +10,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
-import apidrive.TestDatabase;
 import apidrive.chunk.ChunkStore;
 import apidrive.chunk.ChunkStoreContract;
 import apidrive.chunk.Inventory;
 import apidrive.chunk.InventoryContract;
 import apidrive.chunk.InventoryEntry;
 import apidrive.chunk.Summary;
-import apidrive.sql.Database;
-import apidrive.wire.ChunkId;
-import apidrive.wire.IdPrefix;
+import apidrive.common.sql.Database;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.IdPrefix;
+import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

@@ -21,12 +21,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-import apidrive.TestDatabase;
 import apidrive.chunk.ChunkStoreContract;
 import apidrive.chunk.PutResult;
-import apidrive.sql.Database;
-import apidrive.wire.Chunk;
-import apidrive.wire.ChunkId;
+import apidrive.common.sql.Database;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
+import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -16,13 +16,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-import apidrive.TestDatabase;
 import apidrive.chunk.Put;
 import apidrive.chunk.PutResult;
-import apidrive.problem.Problem;
-import apidrive.sql.Database;
-import apidrive.sql.Disk;
-import apidrive.sql.ExternalDisk;
+import apidrive.common.problem.Problem;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Disk;
+import apidrive.common.sql.ExternalDisk;
+import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;

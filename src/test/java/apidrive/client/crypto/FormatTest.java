@@ -16,11 +16,11 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 
+import apidrive.client.chunks.FileDigest;
 import apidrive.client.http.ServerResponse;
-import apidrive.client.transfer.FileDigest;
-import apidrive.wire.Digest;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.common.wire.Digest;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

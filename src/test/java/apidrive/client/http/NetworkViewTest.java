@@ -11,11 +11,12 @@ import java.util.List;
 import apidrive.client.Cli;
 import apidrive.client.FakeNetwork;
 import apidrive.client.FakeServer;
-import apidrive.client.transfer.ManifestFile;
-import apidrive.manifest.Manifest;
-import apidrive.manifest.ManifestReader;
-import apidrive.wire.Chunk;
-import apidrive.wire.ChunkId;
+import apidrive.client.chunks.ManifestFile;
+import apidrive.common.manifest.Manifest;
+import apidrive.common.manifest.ManifestBuilder;
+import apidrive.common.manifest.ManifestReader;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -216,7 +217,7 @@ class NetworkViewTest {
         Manifest whole = manifest();
         List<FakeServer> named = network.ranking(whole.id(0)).subList(0, 3);
         Path one = folder.resolve("one.apidrive");
-        ManifestFile.write(List.of(new apidrive.manifest.ManifestBuilder("one.bin").add(0, whole.id(0), whole.urls(0),
+        ManifestFile.write(List.of(new ManifestBuilder("one.bin").add(0, whole.id(0), whole.urls(0),
                 whole.size(0), whole.digest(0)).build()), one);
         loseAllReplicasOfTheFirstChunk();
         FakeServer left = network.servers.stream().filter(server -> !named.contains(server)).findFirst().orElseThrow();

@@ -19,9 +19,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import apidrive.client.FakeServer;
-import apidrive.wire.Chunk;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

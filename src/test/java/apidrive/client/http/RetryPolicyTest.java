@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import apidrive.client.FakeServer;
-import apidrive.problem.Problem;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.common.problem.Problem;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 import org.junit.jupiter.api.Test;
 
 class RetryPolicyTest {

@@ -9,7 +9,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.zip.ZipInputStream;
 
-import apidrive.TestDatabase;
+import apidrive.testing.TestDatabase;
 
 /** Reads a dump of the directory as an administrator can, who has the key of the network. */
 public final class PlainDump {

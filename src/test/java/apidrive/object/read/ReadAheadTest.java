@@ -16,10 +16,10 @@ import java.util.stream.IntStream;
 
 import apidrive.chunk.GetResult;
 import apidrive.chunk.StoredChunk;
-import apidrive.manifest.TreeWalk.Leaf;
-import apidrive.problem.Problem;
-import apidrive.wire.Chunk;
-import apidrive.wire.ChunkId;
+import apidrive.common.problem.Problem;
+import apidrive.common.tree.TreeWalk.Leaf;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
 import org.junit.jupiter.api.Test;
 
 /** How the leaves of an object are prefetched: in which batches, by which thread, and when. */

@@ -12,14 +12,14 @@ import java.util.Map;
 
 import apidrive.chunk.GetResult;
 import apidrive.chunk.StoredChunk;
-import apidrive.manifest.ObjectDigests;
-import apidrive.manifest.TreeBuilder;
-import apidrive.manifest.TreeNode;
-import apidrive.manifest.TreeShape;
-import apidrive.manifest.TreeWalk;
-import apidrive.wire.Chunk;
-import apidrive.wire.ChunkId;
-import apidrive.wire.Digest;
+import apidrive.common.tree.ObjectDigests;
+import apidrive.common.tree.TreeBuilder;
+import apidrive.common.tree.TreeNode;
+import apidrive.common.tree.TreeShape;
+import apidrive.common.tree.TreeWalk;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Digest;
 import org.junit.jupiter.api.Test;
 
 /** Reads short ranges, one after another, of an object whose tree has inner nodes. */

@@ -1,7 +1,7 @@
 package apidrive.object.upload;
 
-import static apidrive.problem.Problem.UPLOAD_LOCKED;
-import static apidrive.problem.Problem.UPLOAD_NOT_FOUND;
+import static apidrive.common.problem.Problem.UPLOAD_LOCKED;
+import static apidrive.common.problem.Problem.UPLOAD_NOT_FOUND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,17 +11,17 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 
-import apidrive.TestDatabase;
-import apidrive.manifest.Label;
-import apidrive.manifest.ObjectDigests;
-import apidrive.manifest.StoredObject;
+import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.common.problem.Problem;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Database;
+import apidrive.common.tree.Label;
+import apidrive.common.tree.ObjectDigests;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.Digest;
 import apidrive.object.Uploader;
 import apidrive.object.write.ObjectChunker;
-import apidrive.problem.Problem;
-import apidrive.problem.ProblemException;
-import apidrive.replication.write.WriteConcern;
-import apidrive.sql.Database;
-import apidrive.wire.Digest;
+import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

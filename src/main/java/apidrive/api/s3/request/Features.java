@@ -1,6 +1,6 @@
 package apidrive.api.s3.request;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.util.Collections;
 import java.util.Map;

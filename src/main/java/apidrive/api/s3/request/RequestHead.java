@@ -1,6 +1,6 @@
 package apidrive.api.s3.request;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -16,8 +16,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-import apidrive.api.files.FileUrl;
-import apidrive.api.form.Form;
+import apidrive.http.FileUrl;
+import apidrive.http.form.Form;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**

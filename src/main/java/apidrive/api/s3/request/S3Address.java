@@ -1,6 +1,6 @@
 package apidrive.api.s3.request;
 
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.util.Base64;
 import java.util.Locale;
@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-import apidrive.api.auth.Forwarded;
-import apidrive.api.http.RequestPath;
-import apidrive.wire.Document;
-import apidrive.wire.Format;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.http.RequestPath;
+import apidrive.http.auth.Forwarded;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**

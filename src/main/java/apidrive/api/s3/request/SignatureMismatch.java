@@ -3,7 +3,7 @@ package apidrive.api.s3.request;
 import java.util.Map;
 import java.util.TreeMap;
 
-import apidrive.access.Secret;
+import apidrive.directory.secret.Secret;
 
 /** A wrong signature, with the texts that the node signed. It never contains the right signature. */
 public final class SignatureMismatch extends RuntimeException {

@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import apidrive.access.Secret;
+import apidrive.common.wire.HeaderText;
 import apidrive.directory.account.AccessKeys;
-import apidrive.wire.HeaderText;
+import apidrive.directory.secret.Secret;
 import com.google.common.hash.Hashing;
 import software.amazon.awssdk.utils.http.SdkHttpUtils;
 

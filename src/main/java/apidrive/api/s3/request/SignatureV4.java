@@ -1,7 +1,7 @@
 package apidrive.api.s3.request;
 
-import static apidrive.problem.Problem.FORBIDDEN;
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.MALFORMED;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -14,9 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import apidrive.common.wire.Digest;
 import apidrive.directory.account.AccessKeys;
 import apidrive.directory.account.Identity;
-import apidrive.wire.Digest;
 import com.google.common.hash.Hashing;
 import software.amazon.awssdk.utils.http.SdkHttpUtils;
 

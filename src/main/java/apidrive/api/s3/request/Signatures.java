@@ -1,7 +1,7 @@
 package apidrive.api.s3.request;
 
-import static apidrive.problem.Problem.FORBIDDEN;
-import static apidrive.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import apidrive.common.problem.ProblemException;
 import apidrive.directory.account.AccessKeys;
 import apidrive.directory.account.Identity;
-import apidrive.problem.ProblemException;
 import org.gaul.s3proxy.S3ErrorCode;
 import org.gaul.s3proxy.S3ProxyException;
 

@@ -1,0 +1,123 @@
+package apidrive.api.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+
+import apidrive.api.accounts.Person;
+import apidrive.app.TestNode;
+import apidrive.client.Cli;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/**
+ * Measures the Files page in Chromium, and prints a table. No build runs it by itself:
+ * {@code mvn test -Dtest=FilesPageSpeed}.
+ */
+class FilesPageSpeed {
+    private static final int LISTED_FILES = 10_000;
+    private static final int UPLOADED_FILES = 1_000;
+    private static final int FILE_BYTES = 1_024;
+    private static final int CLIENTS = 8;
+    private static final int WARM_UP = 10;
+    private static final int SAMPLES = 15;
+    private static final int UPLOAD_ROUNDS = 4;  // the first one warms up
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    /** Scripts for WebDriver, whose last argument receives the result. */
+    private static final String OPEN = """
+            const [hash, rows, done] = arguments, start = performance.now();
+            location.hash = hash;
+            const check = () => Number(document.getElementById('files').ariaRowCount) === rows + 1
+              ? setTimeout(() => done(performance.now() - start)) : requestAnimationFrame(check);
+            requestAnimationFrame(check);""";
+    private static final String SCROLL = """
+            const [done] = arguments, frames = [];
+            const step = (before) => requestAnimationFrame((now) => {
+              frames.push(now - before);
+              scrollBy(0, 120);
+              frames.length < 300 ? step(now) : done(frames.slice(1));
+            });
+            step(performance.now());""";
+    private static final String AWAIT_UPLOADS = """
+            const [done] = arguments;
+            const timer = setInterval(() => {
+              if (document.querySelector('.upload-tray')?.textContent.includes('1,000 files uploaded')) {
+                clearInterval(timer);
+                done();
+              }
+            }, 50);""";
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void measure() throws IOException {
+        try (TestNode node = TestNode.startDurable(Map.of()); PageBrowser browser = new PageBrowser(folder)) {
+            Person ada = Person.administrator(node).invite("ada");
+            Person.concurrently(CLIENTS, client -> IntStream.range(0, LISTED_FILES / CLIENTS)
+                    .map(file -> ada.write(Person.FILES + "ada/many/" + client + "-" + file + ".txt", "text")).sum());
+            browser.driver.manage().timeouts().scriptTimeout(TIMEOUT);
+            browser.size(1280, 800);
+            browser.open(node.uri("/account/"));
+            browser.find("[name=name]").sendKeys("ada", Keys.TAB, Person.PASSWORD, Keys.ENTER);
+            browser.awaitText("many");
+
+            System.out.println("| what | median (lowest–highest) |\n| --- | --- |");
+            print("open a folder of 10,000 files, ms", open(browser));
+            print("time between frames while scrolling, ms", ((List<?>) browser.driver.executeAsyncScript(SCROLL))
+                    .stream().map(millis -> ((Number) millis).doubleValue()).toList());
+            print("upload of 1,000 files, relative to the rate of the client", upload(node, ada, browser));
+        }
+    }
+
+    private static List<Double> open(PageBrowser browser) {
+        return IntStream.range(0, WARM_UP + SAMPLES).mapToObj(round -> {
+            browser.driver.executeAsyncScript(OPEN, "#files/ada/", 1);
+            return ((Number) browser.driver.executeAsyncScript(OPEN, "#files/ada/many/", LISTED_FILES)).doubleValue();
+        }).toList().subList(WARM_UP, WARM_UP + SAMPLES);
+    }
+
+    private List<Double> upload(TestNode node, Person ada, PageBrowser browser) throws IOException {
+        Path files = Files.createDirectory(folder.resolve("small"));
+        Random random = new Random(1);
+        for (int file = 0; file < UPLOADED_FILES; file++) {
+            byte[] bytes = new byte[FILE_BYTES];
+            random.nextBytes(bytes);
+            Files.write(files.resolve(file + ".bin"), bytes);
+        }
+        Path token = Files.writeString(folder.resolve("token"),
+                ada.ok("POST", "/api/drive/account/credentials", "Kind", "token", "Name", "speed").text("Secret")
+                        .orElseThrow());
+        List<Double> ratios = new ArrayList<>();
+        for (int round = 0; round < UPLOAD_ROUNDS; round++) {
+            ada.status("PUT", Person.FILES + "ada/browser" + round + "/");
+            browser.open(node.uri("/drive/?" + round + "#files/ada/browser" + round + "/"));
+            browser.awaitText("browser" + round);
+            long start = System.nanoTime();
+            browser.choose("#upload-folder", files);
+            browser.driver.executeAsyncScript(AWAIT_UPLOADS);
+            long between = System.nanoTime();
+            Cli.Run copy = Cli.run("cp", "-r", files, "drive:/client" + round, "--server", node.uri(""),
+                    "--token-file", token);
+            assertThat(copy.code()).as(copy.err()).isZero();
+            ratios.add((double) (System.nanoTime() - between) / (between - start));
+        }
+        return ratios.subList(1, UPLOAD_ROUNDS);
+    }
+
+    private static void print(String what, List<Double> values) {
+        List<Double> sorted = values.stream().sorted().toList();
+        System.out.printf(Locale.ROOT, "| %s | %.2f (%.2f–%.2f) |%n", what, sorted.get(sorted.size() / 2),
+                sorted.get(0), sorted.get(sorted.size() - 1));
+    }
+}

@@ -1,0 +1,133 @@
+package apidrive.api.accounts;
+
+import java.util.List;
+import java.util.UUID;
+
+import apidrive.common.wire.Document;
+import apidrive.common.wire.EncryptedForm;
+import apidrive.common.wire.Format;
+import apidrive.directory.EncryptedSpaces;
+import apidrive.directory.account.AccountKeys;
+import apidrive.directory.account.Audit;
+import apidrive.directory.account.Identity;
+import apidrive.http.Fields;
+import apidrive.http.auth.Authenticator;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+
+/** The keys of encrypted spaces, in envelopes that only clients can open. */
+@Path("/api/drive/encryption")
+@Produces(Format.JSON_TYPE)
+public final class EncryptionResource {
+    private static final int MAX_ENVELOPE_BYTES = 512;  // version 1 needs 158
+
+    private final Authenticator authenticator;
+    private final AccountKeys keys;
+    private final EncryptedSpaces spaces;
+
+    public EncryptionResource(Authenticator authenticator, AccountKeys keys, EncryptedSpaces spaces) {
+        this.authenticator = authenticator;
+        this.keys = keys;
+        this.spaces = spaces;
+    }
+
+    @GET
+    public Document keys(@Context HttpServletRequest request) {
+        UUID account = account(request);
+        Document key = keys.find(account).map(found -> new Document().with("PublicKey", found.publicKey())
+                .with("ByPassword", found.byPassword()).with("ByRecoveryKey", found.byRecoveryKey())).orElse(null);
+        List<Document> encrypted = spaces.of(account).stream().map(space -> new Document().with("Name", space.name())
+                .with("KeyId", space.keyId()).with("Sender", space.sender().orElse(null))
+                .with("Envelope", space.envelope().orElse(null))).toList();
+        return new Document().with("Account", actor(request).name()).with("Key", key).with("Spaces", encrypted);
+    }
+
+    @POST
+    @Path("key")
+    @Consumes(Format.JSON_TYPE)
+    public void createKey(Document body, @Context HttpServletRequest request) {
+        UUID account = account(request);
+        Fields fields = new Fields(body).only("PublicKey", "ByPassword", "ByRecoveryKey");
+        keys.create(account, new AccountKeys.Key(publicKey(fields), fields.bytes("ByPassword", 1, MAX_ENVELOPE_BYTES),
+                fields.bytes("ByRecoveryKey", 1, MAX_ENVELOPE_BYTES)), actor(request));
+    }
+
+    @PUT
+    @Path("key")
+    @Consumes(Format.JSON_TYPE)
+    public void changePassword(Document body, @Context HttpServletRequest request) {
+        UUID account = signedInAccount(request);
+        Fields fields = new Fields(body).only("PublicKey", "ByPassword");
+        keys.changePassword(account, publicKey(fields), fields.bytes("ByPassword", 1, MAX_ENVELOPE_BYTES),
+                actor(request));
+    }
+
+    @DELETE
+    @Path("key")
+    public void deleteKey(@Context HttpServletRequest request) {
+        keys.delete(signedInAccount(request), actor(request));
+    }
+
+    @PUT
+    @Path("spaces/{name}")
+    @Consumes(Format.JSON_TYPE)
+    public void start(@PathParam("name") String name, Document body, @Context HttpServletRequest request) {
+        spaces.start(name, account(request), envelope(body), actor(request));
+    }
+
+    @DELETE
+    @Path("spaces/{name}")
+    public void stop(@PathParam("name") String name, @Context HttpServletRequest request) {
+        spaces.stop(name, account(request), actor(request));
+    }
+
+    @GET
+    @Path("spaces/{name}/members")
+    public Document members(@PathParam("name") String name, @Context HttpServletRequest request) {
+        return new Document().with("Entries", spaces.members(name, account(request)).stream()
+                .map(member -> new Document().with("Name", member.name())
+                        .with("PublicKey", member.publicKey().orElse(null)).with("HasKey", member.hasKey())).toList());
+    }
+
+    @PUT
+    @Path("spaces/{name}/members/{member}")
+    @Consumes(Format.JSON_TYPE)
+    public void give(@PathParam("name") String name, @PathParam("member") String member, Document body,
+            @Context HttpServletRequest request) {
+        spaces.give(name, account(request), member, envelope(body), actor(request));
+    }
+
+    private static EncryptedSpaces.Envelope envelope(Document body) {
+        Fields fields = new Fields(body).only("KeyId", "PublicKey", "Envelope");
+        return new EncryptedSpaces.Envelope(
+                fields.bytes("KeyId", EncryptedForm.KEY_ID_BYTES, EncryptedForm.KEY_ID_BYTES), publicKey(fields),
+                fields.bytes("Envelope", 1, MAX_ENVELOPE_BYTES));
+    }
+
+    private static byte[] publicKey(Fields fields) {
+        return fields.bytes("PublicKey", EncryptedForm.PUBLIC_KEY_BYTES, EncryptedForm.PUBLIC_KEY_BYTES);
+    }
+
+    private UUID account(HttpServletRequest request) {
+        return authenticator.require(request).requireAccount();
+    }
+
+    /** A stolen token must not be able to destroy keys. */
+    private UUID signedInAccount(HttpServletRequest request) {
+        Identity identity = authenticator.require(request);
+        identity.requireSession();
+        return identity.requireAccount();
+    }
+
+    private Audit.Actor actor(HttpServletRequest request) {
+        return authenticator.actor(authenticator.require(request), request);
+    }
+}

@@ -1,0 +1,38 @@
+package apidrive.api.accounts;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+import apidrive.common.wire.Document;
+import apidrive.directory.share.Share;
+import apidrive.directory.share.Shares;
+
+/** Describes shares as the API lists them. */
+public final class ShareDocuments {
+    /** The cursor of the first page. */
+    public static final String FIRST = "00000000-0000-0000-0000-000000000000";
+
+    private ShareDocuments() {
+    }
+
+    /** Describes a page of shares, each with {@code describe}, and the cursor of the next page. */
+    public static Document page(List<Share> page, Function<Share, Document> describe) {
+        return new Document().with("Entries", page.stream().map(describe).toList())
+                .with("Next", page.size() < Shares.PAGE ? null : page.get(page.size() - 1).id().toString());
+    }
+
+    /** Describes a share. {@code url} is empty unless the share is a link that the caller may see. */
+    public static Document share(Share share, Optional<String> url) {
+        return new Document().with("Id", share.id().toString()).with("Space", share.path().space())
+                .with("Path", share.path().toString()).with("Kind", share.kind())
+                .with("With", share.with().orElse(null)).with("Rights", share.rights().texts())
+                .with("EndsAt", share.endsAt().orElse(null)).with("CreatedBy", share.createdBy())
+                .with("CreatedAt", share.createdAt())
+                .with("HasPassword", share.link().flatMap(Share.Link::passwordHash).isPresent())
+                .with("MaxDownloads", share.link().flatMap(Share.Link::maxDownloads).orElse(null))
+                .with("Downloads", share.link().map(Share.Link::downloads).orElse(0L))
+                .with("IsInTrash", share.isInTrash())
+                .with("Url", url.orElse(null));
+    }
+}

@@ -1,0 +1,124 @@
+package apidrive.api.admin;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+
+import apidrive.api.admin.auth.AdminAuthFilter;
+import apidrive.api.admin.auth.AdminOnly;
+import apidrive.api.files.FileDocuments;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.directory.Spaces;
+import apidrive.directory.account.Account;
+import apidrive.directory.account.Accounts;
+import apidrive.directory.account.Passwords;
+import apidrive.http.Fields;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+
+/** Accounts, groups, and the quotas of spaces. */
+@Path("/api/admin")
+@Produces(Format.JSON_TYPE)
+@AdminOnly
+public final class AccountAdminResource {
+    private final Accounts accounts;
+    private final Passwords passwords;
+    private final Spaces spaces;
+    private final URI url;
+
+    /** Invitations and reset links begin with {@code url}. */
+    public AccountAdminResource(Accounts accounts, Passwords passwords, Spaces spaces, URI url) {
+        this.accounts = accounts;
+        this.passwords = passwords;
+        this.spaces = spaces;
+        this.url = url;
+    }
+
+    @GET
+    @Path("accounts")
+    public List<Document> list() {
+        return accounts.all().stream().map(account -> new Document().with("Name", account.name())
+                .with("DisplayName", account.displayName()).with("IsGroup", account.isGroup())
+                .with("IsAdministrator", account.isAdministrator()).with("IsDisabled", account.isDisabled())
+                .with("HasPassword", account.hasPassword()).with("Members", account.members())
+                .with("CreatedAt", account.createdAt())).toList();
+    }
+
+    /** Creates a group, or an account and its invitation. */
+    @POST
+    @Path("accounts")
+    @Consumes(Format.JSON_TYPE)
+    public Document create(Document body, @Context HttpServletRequest request) {
+        Fields fields = new Fields(body);
+        Account account = accounts.create(new Accounts.Draft(fields.required("Name"), fields.text("DisplayName"),
+                fields.flag("IsGroup").orElse(false), fields.flag("IsAdministrator").orElse(false), Optional.empty()),
+                AdminAuthFilter.actor(request));
+        return account.isGroup() ? new Document().with("Name", account.name()).with("Url", null).with("EndsAt", null)
+                : passwordLink(account.name(), request);
+    }
+
+    @PUT
+    @Path("accounts/{name}")
+    @Consumes(Format.JSON_TYPE)
+    public void update(@PathParam("name") String name, Document body, @Context HttpServletRequest request) {
+        Fields fields = new Fields(body);
+        accounts.update(name, new Accounts.Update(fields.text("DisplayName"), fields.flag("IsAdministrator"),
+                fields.flag("IsDisabled")), AdminAuthFilter.actor(request));
+    }
+
+    @DELETE
+    @Path("accounts/{name}")
+    public void delete(@PathParam("name") String name, @Context HttpServletRequest request) {
+        accounts.delete(name, AdminAuthFilter.actor(request));
+    }
+
+    @POST
+    @Path("accounts/{name}/password-link")
+    public Document passwordLink(@PathParam("name") String name, @Context HttpServletRequest request) {
+        Passwords.Link link = passwords.createLink(name, AdminAuthFilter.actor(request));
+        return new Document().with("Name", name).with("Url", url + "/account/#" + link.token().text())
+                .with("EndsAt", link.endsAt());
+    }
+
+    @PUT
+    @Path("accounts/{name}/members/{member}")
+    public void addMember(@PathParam("name") String group, @PathParam("member") String member,
+            @Context HttpServletRequest request) {
+        accounts.setMember(group, member, true, AdminAuthFilter.actor(request));
+    }
+
+    @DELETE
+    @Path("accounts/{name}/members/{member}")
+    public void removeMember(@PathParam("name") String group, @PathParam("member") String member,
+            @Context HttpServletRequest request) {
+        accounts.setMember(group, member, false, AdminAuthFilter.actor(request));
+    }
+
+    @GET
+    @Path("spaces/{name}")
+    public Document usage(@PathParam("name") String name) {
+        return FileDocuments.usage(spaces.usage(name));
+    }
+
+    /** Sets {@code Quota} in bytes; null removes it. */
+    @PUT
+    @Path("spaces/{name}")
+    @Consumes(Format.JSON_TYPE)
+    public void setQuota(@PathParam("name") String name, Document body, @Context HttpServletRequest request) {
+        if (!new Fields(body).has("Quota")) {
+            throw MALFORMED.because("Quota is missing; send null to remove the quota");
+        }
+        spaces.setQuota(name, new Fields(body).number("Quota", 0, Long.MAX_VALUE), AdminAuthFilter.actor(request));
+    }
+}

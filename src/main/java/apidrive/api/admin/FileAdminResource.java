@@ -1,0 +1,104 @@
+package apidrive.api.admin;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import apidrive.api.admin.auth.AdminAuthFilter;
+import apidrive.api.admin.auth.AdminOnly;
+import apidrive.api.files.FileDocuments;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.directory.Directory;
+import apidrive.directory.FilePath;
+import apidrive.directory.Listing;
+import apidrive.directory.Precondition;
+import apidrive.directory.account.Audit;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+
+/** The spaces of the directory, with their files and folders. */
+@Path("/api/admin")
+@Produces(Format.JSON_TYPE)
+@AdminOnly
+public final class FileAdminResource {
+    private static final String NAMES = "SELECT name FROM apidrive.space ORDER BY name";
+    private static final String USAGE = "SELECT name, files, bytes, in_trash FROM apidrive_view.spaces ORDER BY name";
+    private static final String QUOTAS = "SELECT name, quota FROM apidrive.space WHERE quota IS NOT NULL";
+
+    private record Usage(String name, long files, long bytes, long inTrash) {
+    }
+
+    private final Database database;
+    private final Directory directory;
+    private final Listing listing;
+    private final CachedQuery<List<Usage>> usage;
+    private final AuditedActions actions;
+
+    /** {@code database} is the directory's database. */
+    public FileAdminResource(Database database, Directory directory, Listing listing, Audit audit) {
+        this.database = database;
+        this.directory = directory;
+        this.listing = listing;
+        this.usage = new CachedQuery<>(this::countFiles);
+        this.actions = new AuditedActions(audit);
+    }
+
+    /** Returns the names of the spaces. */
+    @GET
+    @Path("files")
+    public Document spaces() {
+        return new Document().with("Spaces",
+                database.autocommit(connection -> Sql.rows(connection, NAMES, row -> row.getString(1))));
+    }
+
+    /** Returns the files, bytes and quota of each space. In a large directory the counts may be minutes old. */
+    @GET
+    @Path("spaces")
+    public List<Document> usage() {
+        Map<String, Long> quotas = database
+                .autocommit(connection -> Sql.rows(connection, QUOTAS,
+                        row -> Map.entry(row.getString(1), row.getLong(2))))
+                .stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        return usage.result().stream().map(space -> new Document().with("Name", space.name())
+                .with("Files", space.files()).with("Bytes", space.bytes()).with("InTrash", space.inTrash())
+                .with("Quota", quotas.get(space.name()))).toList();
+    }
+
+    /** Returns a page of the folder {@code path}. An empty path is the top folder; other paths end in a slash. */
+    @GET
+    @Path("files/{space}")
+    public Document page(@PathParam("space") String space, @QueryParam("path") @DefaultValue("") String path,
+            @QueryParam("after") @DefaultValue("") String after, @QueryParam("limit") @DefaultValue("50") String limit,
+            @Context HttpServletRequest request) {
+        Listing.Page page = listing.page(FilePath.parse(space, path), AdminAuthFilter.caller(request),
+                new Listing.Query("", after, QueryParameters.limit(limit), false));
+        return new Document().with("Entries", page.entries().stream().map(FileDocuments::entry).toList())
+                .with("Next", page.next().orElse(null));
+    }
+
+    /** Deletes a file with all its versions, or a folder with everything in it, bypassing the trash. */
+    @DELETE
+    @Path("files/{space}")
+    public void delete(@PathParam("space") String space, @QueryParam("path") @DefaultValue("") String path,
+            @Context HttpServletRequest request) {
+        actions.run(AdminAuthFilter.actor(request), "delete-file", space + "/" + path, () -> {
+            directory.delete(FilePath.parse(space, path), AdminAuthFilter.caller(request), Precondition.NONE, true);
+            return null;
+        });
+    }
+
+    private List<Usage> countFiles() {
+        return database.autocommit(connection -> Sql.rows(connection, USAGE,
+                row -> new Usage(row.getString(1), row.getLong(2), row.getLong(3), row.getLong(4))));
+    }
+}

@@ -1,0 +1,62 @@
+package apidrive.api.admin;
+
+import static apidrive.common.problem.Problem.NOT_FOUND;
+
+import java.time.Duration;
+import java.util.List;
+
+import apidrive.api.admin.auth.AdminAuthFilter;
+import apidrive.api.admin.auth.AdminOnly;
+import apidrive.common.job.JobRunner;
+import apidrive.common.job.Progress;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.directory.account.Audit;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+
+/** Lists and triggers the background jobs of this WAR. */
+@Path("/api/admin/jobs")
+@Produces(Format.JSON_TYPE)
+@AdminOnly
+public final class JobResource {
+    private final JobRunner jobs;
+    private final Audit audit;
+
+    public JobResource(JobRunner jobs, Audit audit) {
+        this.jobs = jobs;
+        this.audit = audit;
+    }
+
+    @GET
+    public List<Document> list() {
+        return jobs.statuses().stream().map(job -> new Document().with("Name", job.name())
+                .with("Description", job.description()).with("Running", job.isRunning())
+                .with("StepsInARow", job.consecutiveSteps())
+                .with("Steps", job.steps()).with("Failures", job.failures())
+                .with("LastRun", job.lastRun().orElse(null))
+                .with("LastMs", job.lastDuration().map(Duration::toMillis).orElse(null))
+                .with("NextRun", job.nextRun().orElse(null)).with("LastError", job.lastError().orElse(null))
+                .with("Progress", job.progress().map(JobResource::describe).orElse(null))).toList();
+    }
+
+    /** Schedules the job's next step to run now. */
+    @POST
+    @Path("{name}/run")
+    public void run(@PathParam("name") String name, @Context HttpServletRequest request) {
+        if (!jobs.runNow(name)) {
+            throw NOT_FOUND.because("there is no job " + name);
+        }
+        audit.add(AdminAuthFilter.actor(request), "run-job", name, Audit.DONE);
+    }
+
+    private static Document describe(Progress progress) {
+        return new Document().with("Done", progress.done()).with("All", progress.total())
+                .with("Units", progress.units());
+    }
+}

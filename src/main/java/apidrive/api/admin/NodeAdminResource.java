@@ -1,0 +1,76 @@
+package apidrive.api.admin;
+
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+
+import apidrive.api.admin.auth.AdminOnly;
+import apidrive.api.node.NodeResource;
+import apidrive.chunk.ChunkService;
+import apidrive.chunk.Slots;
+import apidrive.cluster.membership.Membership;
+import apidrive.cluster.membership.member.ServerState;
+import apidrive.common.config.Setting;
+import apidrive.common.config.Settings;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+
+/** Describes this node: its identity, its slots and their expiry, and its settings with their origins. */
+@Path("/api/admin")
+@Produces(Format.JSON_TYPE)
+@AdminOnly
+public final class NodeAdminResource {
+    private final NodeResource.Identity identity;
+    private final Instant startedAt;
+    private final Settings settings;
+    private final ChunkService chunks;
+    private final ChunkTable table;
+    private final Membership membership;
+
+    public NodeAdminResource(NodeResource.Identity identity, Instant startedAt, Settings settings, ChunkService chunks,
+            ChunkTable table, Membership membership) {
+        this.identity = identity;
+        this.startedAt = startedAt;
+        this.settings = settings;
+        this.chunks = chunks;
+        this.table = table;
+        this.membership = membership;
+    }
+
+    @GET
+    @Path("node")
+    public Document node() {
+        return new Document().with("Id", identity.id().toString()).with("Url", identity.url().toString())
+                .with("Zone", identity.zone())
+                .with("State", ServerState.of(membership.self().profile().declared()).text())
+                .with("Version", identity.version())
+                .with("StartedAt", startedAt)
+                .with("Java", System.getProperty("java.vendor") + " " + System.getProperty("java.version"))
+                .with("System", System.getProperty("os.name") + " " + System.getProperty("os.version") + ", "
+                        + Runtime.getRuntime().availableProcessors() + " processors");
+    }
+
+    /** Returns the slot counts, and the chunks and bytes that expire on each day (UTC) unless they are retrieved. */
+    @GET
+    @Path("slots")
+    public Document slots() {
+        Slots slots = chunks.slots();
+        return new Document().with("Total", slots.total()).with("Used", slots.used()).with("Free", slots.free())
+                .with("LifetimeSeconds", chunks.lifetime().toSeconds())
+                .with("Calendar", table.calendar().stream().map(day -> new Document().with("Day", day.day().toString())
+                        .with("Chunks", day.chunks()).with("Bytes", day.bytes())).toList());
+    }
+
+    @GET
+    @Path("settings")
+    public List<Document> settings() {
+        return Arrays.stream(Setting.values()).map(setting -> new Document().with("Key", setting.environmentKey())
+                .with("Value", settings.redactedText(setting)).with("Default", setting.defaultValue())
+                .with("Origin", settings.value(setting).origin().name().toLowerCase(Locale.ROOT))
+                .with("Meaning", setting.meaning())).toList();
+    }
+}

@@ -1,0 +1,47 @@
+package apidrive.api.admin;
+
+import java.util.function.Supplier;
+
+import apidrive.api.admin.auth.AdminOnly;
+import apidrive.cluster.status.Capacity;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Disk;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.directory.dump.DumpList;
+import apidrive.object.ObjectPins;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+
+/** Reports the room for files in the whole network, and the state of the data on this node. */
+@Path("/api/admin/storage")
+@Produces(Format.JSON_TYPE)
+@AdminOnly
+public final class StorageResource {
+    private final Supplier<Capacity> capacity;
+    private final CachedQuery<Long> damaged;
+    private final CachedQuery<Long> uploads;
+    private final DumpList dumps;
+    private final DatabaseStatistics statistics;
+    private final Disk disk;
+
+    public StorageResource(Supplier<Capacity> capacity, Database database, ObjectPins pins, DumpList dumps,
+            Disk disk) {
+        this.capacity = capacity;
+        this.damaged = new CachedQuery<>(new ChunkTable(database)::countDamaged);
+        this.uploads = new CachedQuery<>(pins::countUploads);
+        this.dumps = dumps;
+        this.statistics = new DatabaseStatistics(database);
+        this.disk = disk;
+    }
+
+    @GET
+    public Document storage() {
+        Capacity room = capacity.get();
+        return new Document().with("TotalBytes", room.total()).with("UsedBytes", room.total() - room.free())
+                .with("DamagedChunks", damaged.result()).with("Uploads", uploads.result())
+                .with("DumpedAt", dumps.lastStoredAt().orElse(null))
+                .with("UnsafeSettings", statistics.unsafeSettings()).with("Disk", disk.state().text());
+    }
+}

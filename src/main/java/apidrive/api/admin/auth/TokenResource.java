@@ -1,0 +1,103 @@
+package apidrive.api.admin.auth;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+
+import java.net.URI;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+
+import apidrive.common.sql.Database;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.directory.account.Audit;
+import apidrive.directory.account.Credential;
+import apidrive.directory.account.Credentials;
+import apidrive.directory.secret.TokenText;
+import apidrive.http.Fields;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+
+/** Manages this node's own tokens, which belong to no account, and single-use links to its admin page. */
+@Path("/api/admin")
+@Produces(Format.JSON_TYPE)
+@AdminOnly
+public final class TokenResource {
+    private static final String TOKEN = "token";
+    private static final String WRITER = "writer";
+
+    private final Database database;
+    private final Credentials credentials;
+    private final URI url;
+    private final InstantSource clock;
+
+    /** {@code url} is the public URL of this node. */
+    public TokenResource(Database database, URI url, InstantSource clock) {
+        this.database = database;
+        this.credentials = new Credentials(database);
+        this.url = url;
+        this.clock = clock;
+    }
+
+    @GET
+    @Path("tokens")
+    public List<Document> list() {
+        return credentials.list(Optional.empty()).stream().map(token -> new Document()
+                .with("Id", token.id().toString()).with("Name", token.name())
+                .with("Kind", token.identity().isAdministrator() ? token.kind().text() : WRITER)
+                .with("CreatedAt", token.createdAt()).with("UsedAt", token.usedAt().orElse(null))
+                .with("ExpiresAt", token.endsAt().orElse(null))).toList();
+    }
+
+    /**
+     * Creates an administrator token, or a writer token if {@code Kind} is "writer". The secret appears only in this
+     * response. To reuse a token from another node as a writer token, send it as {@code Token}.
+     */
+    @POST
+    @Path("tokens")
+    @Consumes(Format.JSON_TYPE)
+    public Document create(Document body, @Context HttpServletRequest request) {
+        Fields fields = new Fields(body);
+        String kind = fields.text("Kind").orElse(TOKEN);
+        if (!kind.equals(TOKEN) && !kind.equals(WRITER)) {
+            throw MALFORMED.because("Kind must be " + TOKEN + " or " + WRITER);
+        }
+        Credential.Draft draft = Credential.Draft.nodeToken(fields.required("Name"), kind.equals(TOKEN));
+        TokenText token = fields.text("Token").map(text -> TokenText.parse(text).filter(known -> kind.equals(WRITER))
+                .orElseThrow(() ->
+                        MALFORMED.because("Token must be a token of another node, and Kind must be writer")))
+                .orElseGet(TokenText::random);
+        database.inTransaction(connection -> {
+            Audit.recordSuccess(connection, AdminAuthFilter.actor(request), "create-" + kind, draft.name());
+            return Credentials.insert(connection, token, draft);
+        });
+        return new Document().with("Name", draft.name()).with("Token", token.text());
+    }
+
+    /** Revokes a token, and ends the sessions that were opened with it. */
+    @DELETE
+    @Path("tokens/{id}")
+    public void revoke(@PathParam("id") String id, @Context HttpServletRequest request) {
+        credentials.revoke(Optional.empty(), Fields.id(id), AdminAuthFilter.actor(request));
+    }
+
+    /** Creates a link with this {@code Name} for another administrator. */
+    @POST
+    @Path("links")
+    @Consumes(Format.JSON_TYPE)
+    public Document link(Document body, @Context HttpServletRequest request) {
+        String name = new Fields(body).required("Name").strip();
+        Instant end = clock.instant().plus(AdminLink.LIFETIME);
+        return new Document().with("Name", name)
+                .with("Url", AdminLink.create(database, url, name, AdminAuthFilter.actor(request), end))
+                .with("ExpiresAt", end);
+    }
+}

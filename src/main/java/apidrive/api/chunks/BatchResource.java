@@ -1,0 +1,225 @@
+package apidrive.api.chunks;
+
+import static apidrive.common.problem.Problem.BUSY;
+import static apidrive.common.problem.Problem.CHUNK_NOT_FOUND;
+import static apidrive.common.problem.Problem.INTERNAL;
+import static apidrive.common.problem.Problem.NOT_READY;
+import static apidrive.common.problem.Problem.TOO_LARGE;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+import apidrive.chunk.ChunkProblems;
+import apidrive.chunk.ChunkStore;
+import apidrive.chunk.GetResult;
+import apidrive.cluster.replication.ReplicatedChunks;
+import apidrive.cluster.replication.write.WriteResult;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.SqlFailure;
+import apidrive.common.wire.BsonSequence;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.DriveRequest;
+import apidrive.common.wire.Format;
+import apidrive.http.limit.StoreRateLimit;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.StreamingOutput;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores, retrieves or renews many chunks in one request. The body is a sequence of BSON items; the answer has one
+ * result for each, in the same order, and each succeeds or fails on its own. If the framing is broken, the whole
+ * request fails; earlier chunks stay stored, and storing them again is harmless.
+ *
+ * <p>The whole request is read before the answer begins, so a client that sends everything before it reads cannot
+ * deadlock with the server. This is why the number of items is limited.
+ */
+@Path("/api/drive/batch")
+@Consumes(Format.BSON_TYPE)
+@Produces(Format.BSON_TYPE)
+public final class BatchResource {
+    /** Items in one request: 256 MiB of full chunks. */
+    static final int MAX_ITEMS = 4_096;
+    private static final Logger LOG = LoggerFactory.getLogger(BatchResource.class);
+    private static final int MAX_STORE_BYTES = 1 << 20;  // a slightly oversized chunk does not fail the batch
+    private static final int MAX_ID_BYTES = 1_024;
+    private static final int MAX_IN_FLIGHT = 128;  // chunks of one request that wait to be stored: 8 MiB
+    private static final int RENEW_BATCH = 1_000;
+
+    private final ReplicatedChunks chunks;
+    private final StoreRateLimit rateLimit;
+
+    public BatchResource(ReplicatedChunks chunks, StoreRateLimit rateLimit) {
+        this.chunks = chunks;
+        this.rateLimit = rateLimit;
+    }
+
+    @POST
+    @Path("store")
+    public StreamingOutput store(InputStream body, @Context HttpServletRequest httpRequest) {
+        BsonSequence items = new BsonSequence(body, MAX_STORE_BYTES);
+        List<Document> results = new ArrayList<>();
+        Deque<CompletableFuture<Document>> inFlight = new ArrayDeque<>();
+        try {
+            for (Optional<byte[]> next = items.next(); next.isPresent(); next = items.next()) {
+                requireBelowLimit(results.size() + inFlight.size());
+                if (inFlight.size() == MAX_IN_FLIGHT) {
+                    results.add(inFlight.remove().join());
+                }
+                inFlight.add(submit(next.get(), httpRequest, inFlight, results));
+            }
+        } finally {
+            inFlight.forEach(result -> results.add(result.join()));
+        }
+        return out -> {
+            for (Document result : results) {
+                Format.BSON.write(result, out);
+            }
+        };
+    }
+
+    @POST
+    @Path("retrieve")
+    public StreamingOutput retrieve(InputStream body) {
+        List<Object> wanted = ids(body);
+        return out -> {
+            for (int from = 0; from < wanted.size(); from += ChunkStore.MAX_GET) {
+                retrieve(wanted.subList(from, Math.min(wanted.size(), from + ChunkStore.MAX_GET)), out);
+            }
+        };
+    }
+
+    @POST
+    @Path("renew")
+    public StreamingOutput renew(InputStream body) {
+        List<Object> wanted = ids(body);
+        return out -> {
+            for (int from = 0; from < wanted.size(); from += RENEW_BATCH) {
+                renew(wanted.subList(from, Math.min(wanted.size(), from + RENEW_BATCH)), out);
+            }
+        };
+    }
+
+    /** Starts one store; the future never fails. If the queue is full, waits for earlier chunks of this request. */
+    private CompletableFuture<Document> submit(byte[] item, HttpServletRequest httpRequest,
+            Deque<CompletableFuture<Document>> inFlight, List<Document> results) {
+        try {
+            DriveRequest request = Format.BSON.readRequest(item);
+            Chunk chunk = Chunk.of(request.requireData());
+            rateLimit.admit(httpRequest);
+            while (true) {
+                try {
+                    return chunks.submit(chunk, chunks.writeConcern(request.copies(), request.ack()))
+                            .handle((stored, thrown) -> result(chunk.id(), stored, thrown));
+                } catch (ProblemException failure) {
+                    if (failure.problem() != BUSY || inFlight.isEmpty()) {
+                        return CompletableFuture.completedFuture(ChunkDocuments.failed(chunk.id(), failure));
+                    }
+                    results.add(inFlight.remove().join());
+                }
+            }
+        } catch (ProblemException failure) {
+            return CompletableFuture.completedFuture(ChunkDocuments.failed(null, failure));
+        }
+    }
+
+    private Document result(ChunkId id, WriteResult stored, Throwable thrown) {
+        return thrown == null ? ChunkDocuments.stored(stored.info())
+                .with("Replicas", ReplicaHeader.urls(chunks, stored)) : failed(id, thrown);
+    }
+
+    private static Document failed(ChunkId id, Throwable thrown) {
+        Throwable cause = thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause()
+                : thrown;
+        if (cause instanceof ProblemException failure) {
+            return ChunkDocuments.failed(id, failure);
+        }
+        if (SqlFailure.findIn(cause).filter(SqlFailure::isOutage).isPresent()) {
+            return ChunkDocuments.failed(id, NOT_READY.because("the database cannot be used now"));
+        }
+        LOG.error("A chunk of a batch failed.", cause);
+        return ChunkDocuments.failed(id, INTERNAL.because("An error has occurred."));
+    }
+
+    private void retrieve(List<Object> wanted, OutputStream out) throws IOException {
+        answerEach(wanted, chunks::retrieve, BatchResource::retrieved, out);
+    }
+
+    private static Document retrieved(ChunkId id, GetResult result) {
+        return result.failure(id).map(failure -> ChunkDocuments.failed(id, failure))
+                .orElseGet(() -> ChunkDocuments.retrieved(id, result.stored().chunk().data()));
+    }
+
+    private void renew(List<Object> wanted, OutputStream out) throws IOException {
+        answerEach(wanted, chunks::renew, (id, until) -> until == null
+                ? ChunkDocuments.failed(id, ChunkProblems.of(CHUNK_NOT_FOUND, id)) : ChunkDocuments.renewed(id, until),
+                out);
+    }
+
+    /** Makes one call for all valid ids, and writes one document for each of {@code wanted}. */
+    private <T> void answerEach(List<Object> wanted, Function<List<ChunkId>, Map<ChunkId, T>> call,
+            BiFunction<ChunkId, T, Document> reply, OutputStream out) throws IOException {
+        Function<ChunkId, Document> answer;
+        try {
+            Map<ChunkId, T> results = call.apply(validIds(wanted));
+            answer = id -> reply.apply(id, results.get(id));
+        } catch (RuntimeException failure) {
+            answer = id -> failed(id, failure);
+        }
+        for (Object one : wanted) {
+            write(one instanceof ChunkId id ? answer.apply(id) : (Document) one, out);
+        }
+    }
+
+    /** Returns the ids of all items in order, with an error document in place of each malformed item. */
+    private static List<Object> ids(InputStream body) {
+        BsonSequence items = new BsonSequence(body, MAX_ID_BYTES);
+        List<Object> ids = new ArrayList<>();
+        for (Optional<byte[]> next = items.next(); next.isPresent(); next = items.next()) {
+            requireBelowLimit(ids.size());
+            ids.add(id(next.get()));
+        }
+        return ids;
+    }
+
+    private static Object id(byte[] item) {
+        try {
+            DriveRequest request = Format.BSON.readRequest(item);
+            return request.requireId();
+        } catch (ProblemException failure) {
+            return ChunkDocuments.failed(null, failure);
+        }
+    }
+
+    private static List<ChunkId> validIds(List<Object> wanted) {
+        return wanted.stream().filter(ChunkId.class::isInstance).map(ChunkId.class::cast).toList();
+    }
+
+    private static void requireBelowLimit(int count) {
+        if (count == MAX_ITEMS) {
+            throw TOO_LARGE.because("a batch has at most " + MAX_ITEMS + " items");
+        }
+    }
+
+    private static void write(Document result, OutputStream out) throws IOException {
+        Format.BSON.write(result, out);
+    }
+}

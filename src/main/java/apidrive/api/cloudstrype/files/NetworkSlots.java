@@ -1,5 +1,0 @@
-package apidrive.api.cloudstrype.files;
-
-/** The slots of all servers together, and how many are in use. */
-public record NetworkSlots(long total, long used) {
-}

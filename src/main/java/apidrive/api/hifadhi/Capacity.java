@@ -1,5 +1,0 @@
-package apidrive.api.hifadhi;
-
-/** The total and free storage for files, in bytes. */
-public record Capacity(long total, long free) {
-}

@@ -1,9 +1,0 @@
-/**
- * HTTP helpers that all protocols share: request bodies, conditions, client addresses, rate limits and request
- * metrics.
- *
- * <p>{@link apidrive.api.http.ContentNegotiation} chooses the format of the answer before a request is served, and
- * {@link apidrive.api.http.ProblemAnswers} turns every failure into an answer. Routes that bypass JAX-RS, such as the
- * subclasses of {@link apidrive.api.http.ApiServlet}, return an {@link apidrive.api.http.Answer}.
- */
-package apidrive.api.http;

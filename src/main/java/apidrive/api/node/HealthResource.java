@@ -1,0 +1,60 @@
+package apidrive.api.node;
+
+import static apidrive.common.problem.Problem.NOT_READY;
+
+import java.time.Duration;
+import java.util.Map;
+
+import apidrive.common.job.SharedRun;
+import apidrive.common.sql.Disk;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Response;
+
+/** The routes for monitoring: liveness, readiness and metrics. */
+@Path("/")
+@Produces({Format.JSON_TYPE, Format.TEXT_JSON_TYPE, Format.BSON_TYPE})
+public final class HealthResource {
+    private static final Duration TIMEOUT = Duration.ofMillis(2_500);  // monitors wait for 3 s or longer
+
+    private final Readiness readiness;
+    private final Disk disk;
+    private final SharedRun<String> scrape;
+
+    public HealthResource(Readiness readiness, Disk disk, PrometheusMeterRegistry metrics) {
+        this.readiness = readiness;
+        this.disk = disk;
+        this.scrape = new SharedRun<>("apidrive-metrics", metrics::scrape, TIMEOUT);
+    }
+
+    @GET
+    @Path("health/live")
+    public Document live() {
+        return new Document().with("Status", "up");
+    }
+
+    /** Answers 503 while any readiness check fails. A node with a full disk is ready: it can read and delete. */
+    @GET
+    @Path("health/ready")
+    public Response ready() {
+        Document details = new Document();
+        Map<String, Boolean> results = readiness.results();
+        results.forEach((check, isPassed) -> details.with(check, isPassed ? "up" : "down"));
+        boolean isReady = !results.containsValue(false);
+        return Response.status(isReady ? 200 : 503)
+                .entity(new Document().with("Status", isReady ? "up" : "down").with("Checks", details)
+                        .with("Disk", disk.state().text())).build();
+    }
+
+    /** Returns the metrics in the Prometheus text format 0.0.4. */
+    @GET
+    @Path("metrics")
+    @Produces("text/plain; version=0.0.4; charset=utf-8")
+    public String metrics() {
+        return scrape.await().orElseThrow(() -> NOT_READY.because("the metrics could not be read in time"));
+    }
+}

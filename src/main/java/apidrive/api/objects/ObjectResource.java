@@ -1,0 +1,189 @@
+package apidrive.api.objects;
+
+import static apidrive.common.problem.Problem.FORBIDDEN;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import apidrive.cluster.replication.ReplicatedChunks;
+import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Disposition;
+import apidrive.common.wire.DriveRequest;
+import apidrive.common.wire.Format;
+import apidrive.common.wire.Lifetime;
+import apidrive.directory.right.Caller;
+import apidrive.http.StoreRequest;
+import apidrive.http.auth.AuthHeaders;
+import apidrive.http.auth.Authenticator;
+import apidrive.http.limit.ClientAddressResolver;
+import apidrive.http.limit.ClientAddresses;
+import apidrive.http.limit.StoreRateLimit;
+import apidrive.object.ObjectDocument;
+import apidrive.object.ObjectPeers;
+import apidrive.object.ObjectPins;
+import apidrive.object.Uploader;
+import apidrive.object.read.ObjectReader;
+import apidrive.object.read.OpenObject;
+import apidrive.object.write.ObjectWriter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HEAD;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+
+/** Stores, returns and deletes objects of any size. */
+@Path("/api/drive/object")
+public final class ObjectResource {
+    static final String PATH = "/api/drive/object/";
+
+    private final ObjectWriter writer;
+    private final ObjectReader reader;
+    private final ObjectPins pins;
+    private final ObjectPeers peers;
+    private final ReplicatedChunks chunks;
+    private final ObjectDownload downloads;
+    private final StoreRateLimit rateLimit;
+    private final ClientAddresses addresses;
+    private final Authenticator authenticator;
+
+    public ObjectResource(ObjectWriter writer, ObjectReader reader, ObjectPins pins, ObjectPeers peers,
+            ReplicatedChunks chunks, ObjectDownload downloads, StoreRateLimit rateLimit, ClientAddresses addresses,
+            Authenticator authenticator) {
+        this.writer = writer;
+        this.reader = reader;
+        this.pins = pins;
+        this.peers = peers;
+        this.chunks = chunks;
+        this.downloads = downloads;
+        this.rateLimit = rateLimit;
+        this.addresses = addresses;
+        this.authenticator = authenticator;
+    }
+
+    @PUT
+    @Produces({Format.JSON_TYPE, Format.TEXT_JSON_TYPE, Format.BSON_TYPE})
+    public Response put(InputStream body, @QueryParam("name") String name, @QueryParam("copies") String copies,
+            @QueryParam("ack") String ack, @QueryParam("lifetime") String lifetime,
+            @Context HttpServletRequest httpRequest) throws IOException {
+        return store(body, name, writeConcern(chunks, copies, ack), lifetime(lifetime), httpRequest);
+    }
+
+    @POST
+    @Produces({Format.JSON_TYPE, Format.TEXT_JSON_TYPE, Format.BSON_TYPE})
+    public Response post(InputStream body, @QueryParam("name") String name, @QueryParam("copies") String copies,
+            @QueryParam("ack") String ack, @QueryParam("lifetime") String lifetime,
+            @Context HttpServletRequest httpRequest) throws IOException {
+        return store(body, name, writeConcern(chunks, copies, ack), lifetime(lifetime), httpRequest);
+    }
+
+    /**
+     * Returns all bytes or ranges. With {@code download}, a browser saves them, under {@code name} if that is given.
+     */
+    @GET
+    @Path("{root}")
+    @Produces(MediaType.WILDCARD)
+    public Response get(@PathParam("root") String root, @QueryParam("download") String download,
+            @QueryParam("name") String name, @Context HttpServletRequest request) {
+        return downloads.get(reader.open(root), new ObjectDownload.Options(download, name), request).build();
+    }
+
+    /** Returns the headers that a GET without ranges would return. */
+    @HEAD
+    @Path("{root}")
+    @Produces(MediaType.WILDCARD)
+    public Response head(@PathParam("root") String root, @QueryParam("download") String download,
+            @QueryParam("name") String name, @Context HttpServletRequest request) {
+        return downloads.head(reader.open(root).object(), new ObjectDownload.Options(download, name),
+                request).build();
+    }
+
+    /**
+     * Deletes the caller's object on all reachable servers. Files and other clients' uploads with the same bytes are
+     * kept.
+     */
+    @DELETE
+    @Path("{root}")
+    public Response delete(@PathParam("root") String root, @Context HttpServletRequest request) {
+        Caller caller = authenticator.caller(request, AuthHeaders.secret(request));
+        ChunkId id = ChunkId.parse(root).orElseGet(() -> reader.open(root).object().id());
+        if (!peers.delete(id, caller.uploaders().stream().map(Uploader::new).toList(), caller.isAdministrator())) {
+            reader.open(id);  // throws if the bytes do not exist
+            throw FORBIDDEN.because("you do not have the right 'delete' here; only administrators and the uploader "
+                    + "have it. The uploader signs in, or sends the header Apidrive-Secret. The bytes of a file are "
+                    + "deleted with the file");
+        }
+        return Response.noContent().build();
+    }
+
+    /** Returns the object's manifest, in the format that clients of the original API Drive read. */
+    @GET
+    @Path("{root}.apidrive")
+    @Produces(MediaType.WILDCARD)
+    public Response manifest(@PathParam("root") String root, @Context HttpServletRequest request) {
+        OpenObject object = reader.open(root);
+        String name = object.object().label().fileName().orElse(object.object().id().toString());
+        URI self = URI.create(base(request));  // comes first, because the client may not reach the other nodes
+        Function<ChunkId, Stream<URI>> servers = id -> Stream.concat(Stream.of(self), chunks.peerUrls(id));
+        boolean isHead = request.getMethod().equals("HEAD");  // writes no body, so it would never release a permit
+        return Response.ok(isHead ? null : downloads.manifest(name, object, servers, request))
+                .header(HttpHeaders.CONTENT_TYPE, Format.JSON_TYPE).header("X-Content-Type-Options", "nosniff")
+                .header(HttpHeaders.CONTENT_DISPOSITION, Disposition.of(true, Optional.of(name + ".apidrive")))
+                .header(HttpHeaders.CACHE_CONTROL, "no-store").build();
+    }
+
+    /** Returns the write concern that a client asks for; null stands for the default. */
+    static WriteConcern writeConcern(ReplicatedChunks chunks, String copies, String ack) {
+        return chunks.writeConcern(copies == null ? null : DriveRequest.copies(copies),
+                ack == null ? null : DriveRequest.ack(ack));
+    }
+
+    /** Parses an object's lifetime; empty means that it is kept until a client deletes it. */
+    static Optional<Duration> lifetime(String text) {
+        return Optional.ofNullable(text).map(Lifetime::parse);
+    }
+
+    /** Returns the URL of an object, without scheme and host. */
+    static String location(HttpServletRequest request, ChunkId root) {
+        return request.getContextPath() + PATH + root;
+    }
+
+    private Response store(InputStream body, String name, WriteConcern writeConcern, Optional<Duration> lifetime,
+            HttpServletRequest httpRequest) throws IOException {
+        StoreRequest request = StoreRequest.of(httpRequest, name);
+        writer.requireAllowed(request.length(), request.condition());
+        rateLimit.requireRemaining(httpRequest, ObjectWriter.chunks(Math.max(0, request.length())));
+        NewUploader client = NewUploader.of(httpRequest, authenticator);
+        ObjectPins.Stored stored = writer.write(body, request.condition(), request.label(), writeConcern,
+                () -> rateLimit.admit(httpRequest), pins.committer(lifetime, client.uploader()));
+        StoredObject object = stored.object();
+        return Response.status(Response.Status.CREATED)
+                .entity(ObjectDocument.of(object).with("EndsAt", stored.endsAt().orElse(null)))
+                .tag(ObjectDownload.tag(object))
+                .header(AuthHeaders.SECRET, client.newSecret())
+                .header(HttpHeaders.LOCATION, location(httpRequest, object.id())).build();
+    }
+
+    /** Returns the URL at which the client reached this node. */
+    private String base(HttpServletRequest request) {
+        String url = request.getRequestURL().toString();
+        String scheme = ClientAddressResolver.isSecure(addresses, request) ? "https" : request.getScheme();
+        return scheme + url.substring(url.indexOf(':'), url.length() - request.getRequestURI().length())
+                + request.getContextPath();
+    }
+}

@@ -1,0 +1,217 @@
+package apidrive.api.pages;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+import apidrive.common.wire.Digest;
+import apidrive.http.RequestPath;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpFilter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+
+/**
+ * Serves the web pages and their assets with a content-based ETag, and adds security headers to every answer outside
+ * the API. Other servlets may override these headers.
+ */
+public final class PageFilter extends HttpFilter {
+    private static final long serialVersionUID = 1L;
+    /** Maps each library's URL path to its WebJar and the path in it. pom.xml selects these files for the WAR. */
+    private static final Map<String, List<String>> LIBRARIES = Map.of(
+            "/lib/js-sha256.js", List.of("js-sha256", "build/sha256.min.js"),
+            "/lib/chart.js", List.of("chart.js", "dist/chart.umd.min.js"),
+            // The default build of PDF.js runs only in the very latest browsers.
+            "/lib/pdfjs/pdf.mjs", List.of("pdfjs-dist", "legacy/build/pdf.min.mjs"),
+            "/lib/pdfjs/pdf.worker.mjs", List.of("pdfjs-dist", "legacy/build/pdf.worker.min.mjs"),
+            "/lib/pdfjs/standard_fonts/", List.of("pdfjs-dist", "standard_fonts/"),
+            "/lib/pdfjs/wasm/", List.of("pdfjs-dist", "wasm/"),  // has a JPEG 2000 decoder in JavaScript
+            "/lib/pdfjs/cmaps/", List.of("pdfjs-dist", "cmaps/"));
+    private static final String JAR = "META-INF/maven/org.webjars.npm/%s/pom.properties";
+    private static final String FILE = "META-INF/resources/webjars/%s/%s/%s";
+    private static final Set<String> API = Set.of("api", "accounts", "health", "metrics");
+    private static final String LINKS = "/s/";
+    private static final String LINK_PAGE = "/link/";
+    private static final Set<String> PAGES = Set.of("/", "/index.html", "/style.css", "/favicon.svg");
+    /** The other paths of the original API Drive's home page. */
+    private static final Pattern HOME = Pattern.compile("(?i)/home(/index)?/?");
+    private static final String POLICY = "Content-Security-Policy";
+    private static final String API_PREFIX = "/api/";
+    private static final String NOT_FOUND = "/WEB-INF/not-found.html";
+    private static final Set<String> HIDDEN = Set.of("WEB-INF", "META-INF", "apidrive");
+    private static final Map<String, String> TYPES = Map.of("html", "text/html; charset=utf-8",
+            "css", "text/css; charset=utf-8", "js", "text/javascript; charset=utf-8", "svg", "image/svg+xml",
+            "mjs", "text/javascript; charset=utf-8", "ttf", "font/ttf", "pfb", "application/octet-stream",
+            "bcmap", "application/octet-stream");
+    private static final Map<String, String> SECURITY_HEADERS = Map.of(
+            POLICY,
+            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob:; "
+                    + "media-src 'self' blob:; connect-src 'self' blob:; "  // previews of decrypted files
+                    + "worker-src 'self'; font-src 'self'; frame-ancestors 'none'; "
+                    + "base-uri 'none'; form-action 'self'",
+            "X-Content-Type-Options", "nosniff",
+            "Referrer-Policy", "no-referrer",
+            "Cross-Origin-Opener-Policy", "same-origin",
+            "Cross-Origin-Resource-Policy", "same-origin",
+            "Permissions-Policy", "camera=(), display-capture=(), geolocation=(), microphone=(), payment=(), usb=()");
+
+    /** Returns the folders that this filter serves, below the context path. Protocols must not claim them. */
+    public static Set<String> folders() {
+        return Set.of("/page", "/drive", "/view", "/admin", "/account", "/link", "/lib", "/docs");
+    }
+
+    /** Whether the request is for the API or a page. Unknown pages count too, so that browsers get our 404 page. */
+    public static boolean isNative(HttpServletRequest request) {
+        String path = RequestPath.of(request);
+        return path.startsWith(API_PREFIX) || path.startsWith(LINKS)
+                || PAGES.contains(path) || isHome(request) || folders().contains('/' + first(path))
+                || API.contains(first(path).toLowerCase(Locale.ROOT)) || wantsPage(request);
+    }
+
+    @Override
+    protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        String path = isLinkPage(request) ? LINK_PAGE : RequestPath.of(request);
+        String first = first(path);
+        if (path.startsWith(LINKS) || API.contains(first.toLowerCase(Locale.ROOT))) {
+            chain.doFilter(request, response);
+            return;
+        }
+        SECURITY_HEADERS.forEach(response::setHeader);
+        if (isHome(request)) {
+            sendHome(path, request, response);
+            return;
+        }
+        boolean isFile = isRead(request) && !HIDDEN.contains(first);
+        byte[] file = isFile ? read(path.endsWith("/") ? path + "index.html" : path) : null;
+        if (file == null && isFile && read(path + "/index.html") != null) {
+            response.setStatus(HttpServletResponse.SC_FOUND);
+            response.setHeader("Location", first + '/');  // relative, as a proxy may have changed host and path
+        } else if (file == null && wantsPage(request)) {
+            sendNotFound(path, response);
+        } else if (file == null && folders().contains('/' + first)) {
+            response.sendError(HttpServletResponse.SC_NOT_FOUND);  // else some containers would list the folder
+        } else if (file == null) {
+            chain.doFilter(request, response);
+        } else {
+            send(file, type(path.endsWith("/") ? "html" : suffix(path)), request, response);
+        }
+    }
+
+    /** Whether a browser is navigating to a shared link, and so gets the link page. Other clients get the file. */
+    private static boolean isLinkPage(HttpServletRequest request) {
+        String query = Objects.requireNonNullElse(request.getQueryString(), "");  // mail programs may add parameters
+        return wantsPage(request) && RequestPath.of(request).matches(LINKS + "[^/]+")
+                && !query.matches("(.*&)?(download|raw|info|zip|thumbnail)([=&].*)?");
+    }
+
+    private static boolean isHome(HttpServletRequest request) {
+        return isRead(request) && HOME.matcher(RequestPath.of(request)).matches();
+    }
+
+    private static boolean isRead(HttpServletRequest request) {
+        return request.getMethod().equals("GET") || request.getMethod().equals("HEAD");
+    }
+
+    /** Browsers accept XHTML when a person opens an address; scripts and other clients do not ask for it. */
+    public static boolean wantsPage(HttpServletRequest request) {
+        return isRead(request)
+                && Objects.requireNonNullElse(request.getHeader("Accept"), "").contains("application/xhtml+xml");
+    }
+
+    /** Returns the first segment of a path. */
+    private static String first(String path) {
+        return path.split("/", 3).length < 2 ? "" : path.split("/", 3)[1];
+    }
+
+    private static String suffix(String path) {
+        return path.substring(path.lastIndexOf('.') + 1);
+    }
+
+    private static String type(String suffix) {
+        return TYPES.get(suffix);
+    }
+
+    /** Returns a file's bytes, or null. Not cached: files are small, and developers edit them while a node runs. */
+    private byte[] read(String path) throws IOException {
+        if (path.startsWith("/docs/")) {
+            return Documentation.render(path).map(html -> html.getBytes(StandardCharsets.UTF_8)).orElse(null);
+        }
+        if (!TYPES.containsKey(suffix(path)) || path.contains("..")) {
+            return null;
+        }
+        try (InputStream in = open(path)) {
+            return in == null ? null : in.readAllBytes();
+        }
+    }
+
+    /** Opens a file of a library or of the webapp; returns null if there is none. */
+    private InputStream open(String path) throws IOException {
+        String key = LIBRARIES.containsKey(path) ? path : path.substring(0, path.lastIndexOf('/') + 1);
+        List<String> jarAndPath = LIBRARIES.get(key);
+        return jarAndPath == null ? getServletContext().getResourceAsStream(path)
+                : library(jarAndPath.get(0), jarAndPath.get(1) + path.substring(key.length()));
+    }
+
+    /** Opens a file in a WebJar. The version is read from the jar, so only the pom has to name it. */
+    private static InputStream library(String name, String file) throws IOException {
+        ClassLoader loader = PageFilter.class.getClassLoader();
+        Properties jar = new Properties();
+        try (InputStream in = loader.getResourceAsStream(JAR.formatted(name))) {
+            jar.load(in);
+        }
+        return loader.getResourceAsStream(FILE.formatted(name, jar.getProperty("version"), file));
+    }
+
+    /**
+     * Sends the 404 page. As on all pages, its links are relative, so they work behind a proxy that adds a prefix.
+     */
+    private void sendNotFound(String path, HttpServletResponse response) throws IOException {
+        String page = new String(read(NOT_FOUND), StandardCharsets.UTF_8).replace("{root}", root(path));
+        response.setStatus(HttpServletResponse.SC_NOT_FOUND);
+        response.setContentType(TYPES.get("html"));
+        response.getOutputStream().write(page.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Sends the start page at another path. A base element keeps its relative links working. */
+    private void sendHome(String path, HttpServletRequest request, HttpServletResponse response) throws IOException {
+        String page = new String(read("/index.html"), StandardCharsets.UTF_8)
+                .replace("<head>", "<head><base href=\"" + root(path) + "\">");
+        response.setHeader(POLICY, SECURITY_HEADERS.get(POLICY).replace("base-uri 'none'", "base-uri 'self'"));
+        send(page.getBytes(StandardCharsets.UTF_8), TYPES.get("html"), request, response);
+    }
+
+    /** Returns the URL of the start page, relative to {@code path}. */
+    private static String root(String path) {
+        long depth = path.chars().filter(character -> character == '/').count() - 1;
+        return "./" + "../".repeat((int) depth);
+    }
+
+    /** Sends a file, or 304 if the browser's copy is current. Browsers revalidate on every use. */
+    private static void send(byte[] file, String type, HttpServletRequest request, HttpServletResponse response)
+            throws IOException {
+        String tag = '"' + Digest.of(file).toString() + '"';
+        response.setHeader("ETag", tag);
+        response.setHeader("Cache-Control", "no-cache");
+        String known = request.getHeader("If-None-Match");
+        if (known != null && Arrays.stream(known.split(",")).map(String::strip)
+                .anyMatch(one -> one.equals("*") || one.equals(tag) || one.equals("W/" + tag))) {
+            response.setStatus(HttpServletResponse.SC_NOT_MODIFIED);
+            return;
+        }
+        response.setContentType(type);
+        response.setContentLength(file.length);
+        if (request.getMethod().equals("GET")) {
+            response.getOutputStream().write(file);
+        }
+    }
+}

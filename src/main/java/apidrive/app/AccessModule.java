@@ -1,0 +1,206 @@
+package apidrive.app;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+import apidrive.api.accounts.AccountResource;
+import apidrive.api.accounts.EncryptionResource;
+import apidrive.api.accounts.ShareResource;
+import apidrive.api.accounts.SignInResource;
+import apidrive.api.accounts.UnfinishedUploadResource;
+import apidrive.api.admin.AccountAdminResource;
+import apidrive.api.admin.ShareAdminResource;
+import apidrive.api.files.SearchResource;
+import apidrive.cluster.replication.replica.MemberClusterView;
+import apidrive.common.config.NodeConfig;
+import apidrive.common.config.ProtocolName;
+import apidrive.common.config.PublicAccess;
+import apidrive.common.sql.Database;
+import apidrive.directory.Directory;
+import apidrive.directory.EncryptedSpaces;
+import apidrive.directory.Listing;
+import apidrive.directory.Search;
+import apidrive.directory.Spaces;
+import apidrive.directory.account.AccessKeys;
+import apidrive.directory.account.AccessTokens;
+import apidrive.directory.account.AccountKeys;
+import apidrive.directory.account.Accounts;
+import apidrive.directory.account.Applications;
+import apidrive.directory.account.Credentials;
+import apidrive.directory.account.Grants;
+import apidrive.directory.account.LoginThrottle;
+import apidrive.directory.account.Passwords;
+import apidrive.directory.account.Sessions;
+import apidrive.directory.s3.Multiparts;
+import apidrive.directory.secret.JwtSigner;
+import apidrive.directory.secret.MasterKey;
+import apidrive.directory.secret.Secret;
+import apidrive.directory.share.Shares;
+import apidrive.directory.store.Stores;
+import apidrive.http.auth.Authenticator;
+import apidrive.http.auth.Forwarded;
+import apidrive.http.auth.IdentitySource;
+import apidrive.http.forward.DirectoryProxy;
+import apidrive.http.forward.DirectoryUrl;
+import apidrive.http.limit.ClientAddressResolver;
+import apidrive.http.limit.ClientAddresses;
+import apidrive.http.route.Protocol;
+import apidrive.legacy.cloudstrype.CloudstrypeProtocol;
+import apidrive.legacy.cloudstrype.Route;
+import apidrive.legacy.cloudstrype.auth.AccountMail;
+import apidrive.legacy.cloudstrype.auth.AuthParts;
+import apidrive.legacy.cloudstrype.auth.Mailer;
+import apidrive.legacy.cloudstrype.oauth.ApplicationRoutes;
+import apidrive.legacy.cloudstrype.oauth.ApplicationTokens;
+import apidrive.legacy.cloudstrype.oauth.ClientRoutes;
+import apidrive.legacy.cloudstrype.oauth.ConsentRoutes;
+import jakarta.servlet.Filter;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The part of a node that authenticates clients, and forwards requests if another node hosts the directory. */
+final class AccessModule implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(AccessModule.class);
+    private static final Pattern CLOUDSTRYPE_PATHS =
+            Pattern.compile("/api/auth/|/api/rest-auth/|/oauth2/|/api/v1/me/?(\\.\\w+)?\\z");
+
+    private final NodeConfig config;
+    private final InstantSource clock;
+    private final MasterKey masterKey;
+    private final JwtSigner jwts;
+    private final Optional<JwtSigner> forwarding;
+    private final Optional<DirectoryProxy> proxy;
+    private final Authenticator authenticator;
+    private final Grants grants;
+    private final Optional<Mailer> mailer;
+
+    AccessModule(NodeContext context, MemberClusterView network, ClientAddresses addresses) {
+        Database localDatabase = context.database();
+        Database directory = context.directoryDatabase();
+        this.config = context.config();
+        this.clock = context.clock();
+        this.masterKey = masterKey(config);
+        this.jwts = masterKey.signer("access tokens", clock);
+        this.grants = new Grants(directory, masterKey.signer("application tokens", clock));
+        this.mailer = config.access().smtp().map(Mailer::new);
+        this.forwarding = config.network().key().map(key -> Forwarded.signer(key.bytes(), clock));
+        PublicAccess publicAccess = config.access().publicAccess();
+        IdentitySource nodeIdentities = IdentitySource.of(localDatabase, jwts).withoutAccounts();
+        this.proxy = config.directory().node()
+                .map(url -> new DirectoryProxy(new DirectoryUrl(url, network, localDatabase),
+                request -> new Forwarded(ClientAddressResolver.client(addresses, request),
+                        ClientAddressResolver.isSecure(addresses, request),
+                        publicAccess, nodeIdentities.find(request)), forwarding.orElseThrow()));
+        IdentitySource directoryIdentities = proxy.isPresent() ? proxy.get()
+                : IdentitySource.of(directory, jwts).or(new ApplicationTokens(grants));
+        IdentitySource identities =
+                config.directory().isLocal() ? directoryIdentities : nodeIdentities.or(directoryIdentities);
+        this.authenticator =
+                new Authenticator(identities, publicAccess, new LoginThrottle(localDatabase, clock), addresses);
+    }
+
+    Shares shares(Directory directory, Database database) {
+        return new Shares(directory, database, masterKey);
+    }
+
+    AccessKeys accessKeys(Database database) {
+        return new AccessKeys(database, masterKey);
+    }
+
+    Stores stores(Database database) {
+        return new Stores(database, masterKey);
+    }
+
+    /** Signs what a browser must remember while it is at a cloud provider. */
+    JwtSigner providerSignInSigner() {
+        return masterKey.signer("provider sign-in", clock);
+    }
+
+    Authenticator authenticator() {
+        return authenticator;
+    }
+
+    /** Present if another node hosts the directory. */
+    Optional<DirectoryProxy> proxy() {
+        return proxy;
+    }
+
+    /** The filter that must see each request before the address or identity of its client is used. */
+    Filter forwardedVerifier() {
+        return Forwarded.verifier(forwarding);
+    }
+
+    /** The resources for accounts, shares and search. {@code database} is the directory's database. */
+    List<Object> resources(Database database, Directory directory) {
+        Accounts accounts = new Accounts(database);
+        Passwords passwords = new Passwords(database, clock);
+        Sessions sessions = new Sessions(database);
+        Credentials credentials = new Credentials(database);
+        Spaces spaces = new Spaces(database);
+        Shares shares = shares(directory, database);
+        return List.of(
+                new SignInResource(authenticator, accounts, passwords, sessions, credentials,
+                        new AccessTokens(jwts, sessions), config.access().isRegistrationOpen()),
+                new ShareAdminResource(shares),
+                new AccountResource(authenticator, accounts, passwords, sessions, credentials, accessKeys(database),
+                        spaces, clock),
+                new UnfinishedUploadResource(authenticator, new Multiparts(directory, database)),
+                new EncryptionResource(authenticator, new AccountKeys(database), new EncryptedSpaces(database)),
+                new ShareResource(authenticator, shares, accounts, config.url(), clock),
+                new SearchResource(authenticator, new Search(database)),
+                new AccountAdminResource(accounts, passwords, spaces, config.url()));
+    }
+
+    /** Cloudstrype's routes for accounts and applications. {@code database} is the directory's database. */
+    Protocol cloudstrype(Database database) {
+        Accounts accounts = new Accounts(database);
+        Passwords passwords = new Passwords(database, clock);
+        Sessions sessions = new Sessions(database);
+        Credentials credentials = new Credentials(database);
+        Applications applications = new Applications(database);
+        AccountMail mail = new AccountMail(mailer, accounts, passwords, new LoginThrottle(database, clock),
+                config.url());
+        AuthParts auth = new AuthParts(authenticator, accounts, passwords, sessions, credentials,
+                new AccessTokens(jwts, sessions), new Listing(database), mail, config.access().isRegistrationOpen());
+        List<Route> routes = new ArrayList<>(auth.routes());
+        routes.addAll(new ApplicationRoutes(applications, credentials).routes());
+        routes.addAll(new ConsentRoutes(applications, grants).routes());
+        routes.addAll(new ClientRoutes(applications, grants, credentials, authenticator).routes());
+        return new CloudstrypeProtocol(ProtocolName.CLOUDSTRYPE_AUTH, CLOUDSTRYPE_PATHS, routes, authenticator);
+    }
+
+    @Override
+    public void close() {
+        mailer.ifPresent(Mailer::close);
+        proxy.ifPresent(DirectoryProxy::close);
+    }
+
+    /**
+     * Loads or creates the master key. If the data folder is not writable, as is common in containers, uses a
+     * temporary key; no stored file depends on it.
+     */
+    private static MasterKey masterKey(NodeConfig config) {
+        Optional<Path> file = config.access().masterKeyFile();
+        if (file.isEmpty() && config.network().key().isPresent()) {
+            return new MasterKey(config.network().key().get().bytes());
+        }
+        try {
+            return MasterKey.load(file.orElse(config.data().resolve("master.key")));
+        } catch (IOException e) {
+            if (file.isPresent()) {
+                throw new IllegalStateException("APIDRIVE_MASTER_KEY_FILE cannot be read or created: " + e, e);
+            }
+            LOG.warn("The master key cannot be saved. After a restart, access keys stop working with S3, and "
+                    + "owners cannot look up their shared links. Set APIDRIVE_MASTER_KEY_FILE. cause={}",
+                    e.toString());
+            return new MasterKey(Secret.random().getBytes(UTF_8));
+        }
+    }
+}

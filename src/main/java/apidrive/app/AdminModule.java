@@ -1,0 +1,186 @@
+package apidrive.app;
+
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+import apidrive.api.admin.AuditResource;
+import apidrive.api.admin.BlockResource;
+import apidrive.api.admin.ChunkAdminResource;
+import apidrive.api.admin.ChunkTable;
+import apidrive.api.admin.ClientResource;
+import apidrive.api.admin.DatabaseResource;
+import apidrive.api.admin.DocumentReader;
+import apidrive.api.admin.FileAdminResource;
+import apidrive.api.admin.FsckResource;
+import apidrive.api.admin.HealResource;
+import apidrive.api.admin.HealTable;
+import apidrive.api.admin.HistoryResource;
+import apidrive.api.admin.JobResource;
+import apidrive.api.admin.MetricHistory;
+import apidrive.api.admin.NetworkResource;
+import apidrive.api.admin.NodeAdminResource;
+import apidrive.api.admin.ObjectAdminResource;
+import apidrive.api.admin.ReleaseResource;
+import apidrive.api.admin.RepairResource;
+import apidrive.api.admin.StorageResource;
+import apidrive.api.admin.auth.AdminAuthFilter;
+import apidrive.api.admin.auth.AdminLink;
+import apidrive.api.admin.auth.NoStoreFilter;
+import apidrive.api.admin.auth.SessionResource;
+import apidrive.api.admin.auth.TokenResource;
+import apidrive.api.node.NodeResource;
+import apidrive.chunk.LeaseClock;
+import apidrive.chunk.postgres.PinCheck;
+import apidrive.chunk.postgres.PostgresPins;
+import apidrive.chunk.postgres.PostgresReleases;
+import apidrive.chunk.postgres.SlotCheck;
+import apidrive.common.config.NodeConfig;
+import apidrive.common.job.JobRunner;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Disk;
+import apidrive.directory.Listing;
+import apidrive.directory.account.Audit;
+import apidrive.directory.account.LoginThrottle;
+import apidrive.directory.account.SessionExpiry;
+import apidrive.directory.account.Sessions;
+import apidrive.http.auth.Authenticator;
+import apidrive.legacy.dtfc.DtfcPurgeResource;
+import apidrive.legacy.dtfc.DtfcResource;
+import apidrive.legacy.dtfc.Purge;
+import apidrive.legacy.hifadhi.HifadhiResource;
+import apidrive.legacy.sos.SosResource;
+import apidrive.object.check.TreeCheck;
+import apidrive.object.check.TreeFindings;
+import apidrive.object.read.ObjectReader;
+import apidrive.piece.server.PieceTable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The part of a node that serves administrators: its resources, its jobs, and the link to the admin page at the first
+ * start.
+ */
+final class AdminModule implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(AdminModule.class);
+
+    private final NodeConfig config;
+    private final NodeResource.Identity identity;
+    private final Database database;
+    private final Disk disk;
+    private final Database directory;
+    private final StorageModules storage;
+    private final PieceTable pieces;
+    private final JobRunner jobs;
+    private final InstantSource clock;
+    private final LeaseClock leaseClock;
+    private final Instant startedAt;
+    private final LoginThrottle throttle;
+    private final Audit audit;
+    private final MetricHistory history;
+
+    AdminModule(NodeContext context, StorageModules storage, PieceTable pieces, JobRunner jobs, String version) {
+        this.config = context.config();
+        this.identity =
+                new NodeResource.Identity(storage.network().membership().id(), config.url(), config.zone(), version);
+        this.database = context.database();
+        this.disk = context.disk();
+        this.directory = context.directoryDatabase();
+        this.storage = storage;
+        this.pieces = pieces;
+        this.jobs = jobs;
+        this.clock = context.clock();
+        this.leaseClock = context.leaseClock();
+        this.startedAt = clock.instant();
+        this.throttle = new LoginThrottle(database, clock);
+        this.audit = new Audit(database);
+        this.history = new MetricHistory(context.metrics());
+    }
+
+    /** The resources and providers of {@code /api/admin}. */
+    List<Object> resources(Authenticator authenticator, ClientTraffic traffic, DriveModule drive) {
+        return Stream.of(authResources(authenticator), nodeResources(traffic), networkResources(),
+                fileResources(drive)).flatMap(List::stream).toList();
+    }
+
+    /** Starts the jobs. At the first start on a database, logs a link to the admin page. */
+    void start() {
+        jobs.start(new SessionExpiry(database, throttle));
+        jobs.start(history);
+        if (audit.isEmpty()) {
+            LOG.info("the admin page opens once, within {} hours, at {} ; 'apidrive admin-link' makes another link",
+                    AdminLink.LIFETIME.toHours(), AdminLink.create(database, config.url(), "first start", clock));
+        }
+    }
+
+    /** Ends the live streams of open admin pages. */
+    @Override
+    public void close() {
+        history.close();
+    }
+
+    private List<Object> authResources(Authenticator authenticator) {
+        return List.of(new AdminAuthFilter(authenticator), new NoStoreFilter(), new DocumentReader(),
+                new SessionResource(authenticator, new Sessions(database), throttle, audit),
+                new TokenResource(database, config.url(), clock));
+    }
+
+    private List<Object> nodeResources(ClientTraffic traffic) {
+        ChunkTable table = new ChunkTable(database);
+        return List.of(
+                new NodeAdminResource(identity, startedAt, config.settings(), storage.local().service(), table,
+                        storage.network().membership()),
+                new StorageResource(new NetworkCapacity(storage.network().membership(), storage.local().service(),
+                        config.network().copies()), database, storage.objects().pins(), storage.network().dumps(),
+                        disk),
+                new HistoryResource(history),
+                new JobResource(jobs, audit),
+                new ClientResource(database, traffic.quota(), traffic.limits(), audit, clock),
+                new ChunkAdminResource(table, storage.replication().chunks(), audit),
+                new BlockResource(table, storage.replication().blocker(), audit),
+                new DatabaseResource(database),
+                new AuditResource(audit));
+    }
+
+    private List<Object> networkResources() {
+        MembershipModule network = storage.network();
+        ReplicationModule replication = storage.replication();
+        ObjectModule objects = storage.objects();
+        int copies = config.network().copies();
+        BooleanSupplier hasFiles = () -> config.directory().isLocal() && !new Listing(directory).isEmpty();
+        return List.of(
+                new NetworkResource(config.network().name(), network.isClosed(), network.membership(), hasFiles,
+                        audit),
+                new RepairResource(network.view(), replication.repair(), objects.pins()::unsettled, pieces::count,
+                        replication.statusCollector(), storage.local().inventory(), jobs, audit, leaseClock, copies),
+                new HealResource(new HealTable(database), replication.statusCollector(), leaseClock),
+                new ObjectAdminResource(objects.reader(), objects.peers(), objects.pins(), replication.locator(),
+                        copies, audit));
+    }
+
+    private List<Object> fileResources(DriveModule drive) {
+        return List.of(
+                fsckResource(drive),
+                new FileAdminResource(directory, drive.directory(), drive.listing(), audit),
+                new ReleaseResource(database, new PostgresReleases(directory), clock, audit),
+                new HifadhiResource(directory),
+                new SosResource(drive.blobs(), audit),
+                new DtfcResource(database, drive.dtfc().switches(), drive.dtfc().tombstones(), audit),
+                new DtfcPurgeResource(new Purge(drive.dtfc().contents(), clock), audit));
+    }
+
+    private FsckResource fsckResource(DriveModule drive) {
+        ReplicationModule replication = storage.replication();
+        TreeFindings findings =
+                new TreeFindings(replication.chunks(), replication.repairRequests(), new PostgresPins(database));
+        ObjectReader reader = storage.objects().reader(replication.chunks()::peek);
+        return new FsckResource(Map.of(
+                "files", new TreeCheck(drive.contents(), reader, replication.locator(), findings, clock),
+                "objects", new TreeCheck(storage.objects().pins(), reader, replication.locator(), findings, clock),
+                "chunks", new PinCheck(database, storage.local().lease(), leaseClock),
+                "slots", new SlotCheck(database)), audit);
+    }
+}

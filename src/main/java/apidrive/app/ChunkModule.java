@@ -1,0 +1,84 @@
+package apidrive.app;
+
+import apidrive.chunk.ChunkService;
+import apidrive.chunk.Lease;
+import apidrive.chunk.LeaseClock;
+import apidrive.chunk.postgres.DeferredDeleteJob;
+import apidrive.chunk.postgres.DeferredDeletes;
+import apidrive.chunk.postgres.DiskSpaceJob;
+import apidrive.chunk.postgres.PartitionSweepJob;
+import apidrive.chunk.postgres.PostgresBlockList;
+import apidrive.chunk.postgres.PostgresChunkStore;
+import apidrive.chunk.postgres.PostgresInventory;
+import apidrive.common.config.NodeConfig;
+import apidrive.common.job.JobRunner;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Disk;
+
+/** The part of a node that stores chunks in its own database. It knows nothing about peers. */
+final class ChunkModule implements AutoCloseable {
+    private final Database database;
+    private final Disk disk;
+    private final LeaseClock clock;
+    private final Lease lease;
+    private final PostgresChunkStore store;
+    private final PostgresInventory inventory;
+    private final PostgresBlockList blocks;
+    private final ChunkService service;
+
+    ChunkModule(NodeContext context) {
+        NodeConfig config = context.config();
+        this.database = context.database();
+        this.disk = context.disk();
+        this.clock = context.leaseClock();
+        this.lease = new Lease(config.chunks().lifetime());
+        this.store = new PostgresChunkStore(database, disk, config.chunks().slots(), lease);
+        store.createPartitionsAhead(clock.instant());
+        this.inventory = new PostgresInventory(database);
+        this.blocks = new PostgresBlockList(database);
+        this.service = new ChunkService(store, inventory, blocks, clock, lease, limits(config), context.metrics());
+    }
+
+    Lease lease() {
+        return lease;
+    }
+
+    PostgresChunkStore store() {
+        return store;
+    }
+
+    PostgresInventory inventory() {
+        return inventory;
+    }
+
+    ChunkService service() {
+        return service;
+    }
+
+    /** Whether the expiry partition for new chunks exists. */
+    boolean isReady() {
+        return store.isReady(lease.from(clock.instant()));
+    }
+
+    void start(JobRunner jobs) {
+        jobs.start(new PartitionSweepJob(store, lease), clock);
+        jobs.start(blocks, clock);
+        jobs.start(new DeferredDeleteJob(new DeferredDeletes(database), disk));
+        jobs.start(new DiskSpaceJob(disk));
+        jobs.start(service.renewals(), clock);
+    }
+
+    @Override
+    public void close() {
+        service.close();
+    }
+
+    private static ChunkService.Limits limits(NodeConfig config) {
+        NodeConfig.Store writes = config.chunks().store();
+        NodeConfig.Read reads = config.chunks().read();
+        int otherConnections = config.postgres().pool() - writes.writers() - reads.readers();
+        long cacheBytes = config.chunks().cacheBytes() * 3 / 4;  // the rest caches chunks from peers
+        return new ChunkService.Limits(writes.writers(), writes.queue(), writes.maxWait(), reads.readers(),
+                otherConnections, reads.queue(), cacheBytes);
+    }
+}

@@ -1,0 +1,171 @@
+package apidrive.app;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+
+import apidrive.cluster.membership.member.NodeKey;
+import apidrive.cluster.transport.PeerAddress;
+import apidrive.cluster.transport.PeerClient;
+import apidrive.cluster.transport.PeerFailure;
+import apidrive.cluster.transport.RequestSigner;
+import apidrive.common.config.NodeConfig;
+import apidrive.common.config.PublicAccess;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Schema;
+import apidrive.common.sql.Sql;
+import apidrive.common.sql.SqlFailure;
+import apidrive.directory.account.Identity;
+import apidrive.directory.dump.Dump;
+import apidrive.directory.dump.DumpList;
+import apidrive.directory.dump.EncryptedFile;
+import apidrive.http.auth.Forwarded;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Restores the newest dump of the directory into the database of a new node, which replaces the node that was lost.
+ */
+public final class DirectoryRestore {
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryRestore.class);
+    private static final String IS_NEW = "SELECT key IS NULL FROM apidrive.node";
+    private static final String FILES = "SELECT count(*) FROM apidrive.entry WHERE version IS NOT NULL";
+    private static final Comparator<DumpList.Stored> NEWEST_FIRST =
+            Comparator.comparingLong(DumpList.Stored::epoch).thenComparing(DumpList.Stored::at).reversed();
+
+    private DirectoryRestore() {
+    }
+
+    /**
+     * Restores the dump into the database of {@code config}, which no node may have used yet. Returns a message for
+     * the operator. Throws {@link IllegalStateException} with such a message.
+     */
+    public static String run(NodeConfig config) {
+        byte[] key = config.network().key().orElseThrow(() -> new IllegalStateException(
+                "Only a closed network has dumps of its directory. "
+                + "Give its key with --network-key-file, or use a join token.")).bytes();
+        if (config.network().join().isEmpty()) {
+            throw new IllegalStateException("Give the URL of a server of the network with --join.");
+        }
+        config.directory().node().ifPresent(url -> {
+            throw new IllegalStateException("The join token says that " + url + " has the files. Add --url " + url
+                    + ", also when you start the server, so that this server takes its place.");
+        });
+        try (NodeDatabase database = NodeDatabase.open(config, config.postgres().startTimeout());
+                PeerClient peers = client(config)) {
+            Schema.migrate(database.owner(), database.runner());
+            Database runner = new Database(database.runner());
+            if (!runner.autocommit(connection -> Sql.first(connection, IS_NEW, row -> row.getBoolean(1)))
+                    .orElseThrow()) {
+                throw new IllegalStateException("A node uses this database already. Restore into a new one, for "
+                        + "example with --data FOLDER.");
+            }
+            for (AvailableDump dump : dumps(peers, config)) {
+                Path file = Files.createTempFile("apidrive-directory-", ".dump");
+                try {
+                    download(dump, file, key);
+                    restore(new Database(database.owner()), file, key);
+                    long files = runner.autocommit(connection -> Sql.first(connection, FILES, row -> row.getLong(1)))
+                            .orElseThrow();
+                    return "Restored " + files + " files as they were at " + dump.stored().at() + ".";
+                } catch (IOException e) {
+                    LOG.warn("dump of the directory not usable at={} cause={}", dump.stored().at(), e.getMessage());
+                } finally {
+                    Files.delete(file);
+                }
+            }
+            throw new IllegalStateException("The servers that were asked have no usable dump of the directory.");
+        } catch (IOException e) {
+            throw new IllegalStateException(e.getMessage(), e);
+        }
+    }
+
+    /** A dump, and a node that can read it. */
+    private record AvailableDump(URI node, DumpList.Stored stored) {
+    }
+
+    /** Returns the dumps of the server being replaced, newest first. */
+    private static List<AvailableDump> dumps(PeerClient peers, NodeConfig config) {
+        List<AvailableDump> all = config.network().join().stream().flatMap(url -> dumps(peers, url))
+                .sorted(Comparator.comparing(AvailableDump::stored, NEWEST_FIRST)).toList();
+        if (all.stream().map(dump -> dump.stored().node()).distinct().count() <= 1) {
+            return all;
+        }
+        List<String> urls = all.stream().map(dump -> dump.stored().url()).distinct().toList();
+        UUID replaced = all.stream().map(AvailableDump::stored)
+                .filter(dump -> dump.url().equals(config.url().toString()))
+                .max(Comparator.comparing(DumpList.Stored::at)).orElseThrow(() -> new IllegalStateException(
+                        "Several servers had files: " + String.join(", ", urls)
+                        + ". Name the one to replace with --url.")).node();
+        return all.stream().filter(dump -> dump.stored().node().equals(replaced)).toList();
+    }
+
+    private static Stream<AvailableDump> dumps(PeerClient peers, URI node) {
+        try {
+            return DumpList.fetch(peers, node).stream().map(dump -> new AvailableDump(node, dump));
+        } catch (ProblemException | PeerFailure e) {
+            LOG.warn("{} does not answer: {}", node, e.getMessage());
+            return Stream.empty();
+        }
+    }
+
+    /** Authenticates like a node that forwards a request, because the other node may be closed to the public. */
+    private static void download(AvailableDump dump, Path file, byte[] key) throws IOException {
+        String path = "/api/drive/object/" + dump.stored().root();
+        URLConnection connection = URI.create(dump.node() + path).toURL().openConnection();
+        Identity self = new Identity("directory restore", Optional.empty(), false);
+        connection.setRequestProperty(Forwarded.HEADER, new Forwarded("127.0.0.1/32", false, PublicAccess.NONE,
+                Optional.of(self)).sign(Forwarded.signer(key, InstantSource.system()), "GET", path));
+        try (InputStream in = connection.getInputStream()) {
+            Files.copy(in, file, StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
+
+    private static void restore(Database owner, Path file, byte[] key) throws IOException {
+        try (InputStream in = EncryptedFile.read(file, key)) {
+            owner.inTransaction(connection -> read(connection, in));
+        } catch (SqlFailure e) {
+            throw new IllegalStateException("The dump could not be restored: " + e.getMessage(), e);
+        }
+    }
+
+    private static Void read(Connection connection, InputStream in) throws SQLException {
+        try {
+            Dump.read(connection, in);
+            return null;
+        } catch (IOException e) {
+            throw new SQLException(e);
+        }
+    }
+
+    private static PeerClient client(NodeConfig config) {
+        NodeConfig.Network network = config.network();
+        RequestSigner signer = new RequestSigner(network.name(), network.partitionBits(),
+                network.key().map(NodeConfig.Key::bytes), NodeKey.generate(new SecureRandom()),
+                InstantSource.system());
+        try {
+            return new PeerClient(signer, new PeerAddress(network.allowPrivatePeers(), InetAddress::getAllByName),
+                    SSLContext.getDefault(), new SimpleMeterRegistry());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Java has no default settings for TLS", e);
+        }
+    }
+}

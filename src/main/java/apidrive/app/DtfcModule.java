@@ -1,0 +1,68 @@
+package apidrive.app;
+
+import java.util.function.BooleanSupplier;
+
+import apidrive.cluster.transport.PeerAddress;
+import apidrive.common.config.NodeConfig;
+import apidrive.http.route.Protocol;
+import apidrive.legacy.dtfc.CopyRules;
+import apidrive.legacy.dtfc.DownloadHandler;
+import apidrive.legacy.dtfc.DtfcFiles;
+import apidrive.legacy.dtfc.DtfcProtocol;
+import apidrive.legacy.dtfc.MethodSwitches;
+import apidrive.legacy.dtfc.PeerFetch;
+import apidrive.legacy.dtfc.PeerList;
+import apidrive.legacy.dtfc.PeerReader;
+import apidrive.legacy.dtfc.Tombstones;
+import apidrive.legacy.dtfc.UploadHandler;
+
+/** The part of a node that serves clients of dtfc. */
+final class DtfcModule implements AutoCloseable {
+    private final MethodSwitches switches;
+    private final Tombstones tombstones;
+    private final DtfcFiles contents;
+    private final PeerReader peers;
+    private final Protocol protocol;
+
+    /** {@code isReady} is the readiness check of the node. */
+    DtfcModule(NodeContext context, StorageModules storage, DriveModule drive, ClientTraffic traffic,
+            BooleanSupplier isReady) {
+        NodeConfig config = context.config();
+        ObjectModule objects = storage.objects();
+        PeerAddress peerAddresses = storage.network().addresses();
+        NodeConfig.Dtfc settings = config.protocols().dtfc();
+        this.switches = new MethodSwitches(context.database());
+        this.tombstones = new Tombstones(context.directoryDatabase());
+        this.contents = new DtfcFiles(drive.files(), drive.directory(), drive.listing(), objects.reader(), tombstones,
+                settings.permanentDeletes());
+        UploadHandler uploads = new UploadHandler(objects.writer(), storage.replication().chunks(), contents,
+                traffic.rateLimit(), new CopyRules(settings.copies()), traffic.addresses());
+        DownloadHandler downloads = new DownloadHandler(objects.reader(), objects.responder());
+        this.peers = new PeerReader(peerAddresses, PeerReader.Timeouts.DEFAULT, config.objects().maxBytes());
+        PeerFetch peerFetch = new PeerFetch(new PeerList(settings.peerFile(), config.url(), peerAddresses), peers,
+                uploads, contents);
+        this.protocol = new DtfcProtocol(uploads, downloads, peerFetch, contents, switches, isReady, settings,
+                traffic.addresses());
+    }
+
+    Tombstones tombstones() {
+        return tombstones;
+    }
+
+    MethodSwitches switches() {
+        return switches;
+    }
+
+    DtfcFiles contents() {
+        return contents;
+    }
+
+    Protocol protocol() {
+        return protocol;
+    }
+
+    @Override
+    public void close() {
+        peers.close();
+    }
+}

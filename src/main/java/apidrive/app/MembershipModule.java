@@ -1,0 +1,166 @@
+package apidrive.app;
+
+import static apidrive.common.problem.Problem.NOT_READY;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.InetAddress;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+
+import apidrive.api.peer.PeerServlet;
+import apidrive.cluster.membership.Membership;
+import apidrive.cluster.membership.PeerStore;
+import apidrive.cluster.membership.member.AnnouncedState;
+import apidrive.cluster.membership.member.LoadReport;
+import apidrive.cluster.membership.member.Member;
+import apidrive.cluster.membership.member.MemberTable;
+import apidrive.cluster.membership.member.Profile;
+import apidrive.cluster.replication.replica.MemberClusterView;
+import apidrive.cluster.transport.PeerAddress;
+import apidrive.cluster.transport.PeerClient;
+import apidrive.cluster.transport.PeerRoute;
+import apidrive.cluster.transport.RequestSigner;
+import apidrive.common.config.NodeConfig;
+import apidrive.common.config.PublicAccess;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.NodeId;
+import apidrive.directory.dump.DumpList;
+import apidrive.directory.secret.Secret;
+import apidrive.legacy.cloudstrype.files.NetworkSlots;
+import org.slf4j.LoggerFactory;
+
+/** The part of a node that talks to peers: its identity, the member list, the peer client and the peer servlet. */
+final class MembershipModule implements AutoCloseable {
+    private static final String REPLACED =
+            "The directory of this node was restored on another server, which has taken its place. Stop this node";
+    private static final String ANY_PEER = """
+            SELECT id FROM apidrive.peer WHERE declared <> 'left' AND id <> (SELECT id FROM apidrive.node) LIMIT 1""";
+
+    private final PeerAddress addresses;
+    private final RequestSigner signer;
+    private final PeerClient client;
+    private final Membership membership;
+    private final MemberClusterView view;
+    private final DumpList dumps;
+
+    MembershipModule(NodeContext context, String version, Supplier<LoadReport> load) {
+        NodeConfig config = context.config();
+        Database database = context.database();
+        NodeConfig.Network network = config.network();
+        PeerStore store = new PeerStore(database);
+        PeerStore.Own own = store.own();
+        this.addresses = new PeerAddress(network.allowPrivatePeers(), InetAddress::getAllByName);
+        Optional<byte[]> key = network.key().map(NodeConfig.Key::bytes);
+        if (key.isEmpty() && config.access().publicAccess() == PublicAccess.NONE) {
+            if (database.autocommit(connection -> Sql.first(connection, ANY_PEER, row -> true)).isPresent()) {
+                throw new IllegalStateException("APIDRIVE_PUBLIC_ACCESS=none would cut this node off from its open "
+                        + "network, which has some of its chunks. Give all nodes APIDRIVE_NETWORK_KEY_FILE first.");
+            }
+            key = Optional.of(Secret.random().getBytes(UTF_8));  // otherwise any node could join and read all chunks
+        }
+        this.signer = new RequestSigner(network.name(), network.partitionBits(), key, own.key(), context.clock());
+        this.client = new PeerClient(signer, addresses, tls(), context.metrics());
+        Profile profile = new Profile(config.url(), config.zone(), network.group(), config.chunks().slots(),
+                network.weight(), network.preferred(), AnnouncedState.ACTIVE, version);
+        this.membership = new Membership(network, store, own, profile, addresses, client, load);
+        this.view = new MemberClusterView(membership.id(), membership.table(), network.partitionBits(), isClosed(),
+                () -> membership.self().profile().declared(), () -> !hasUniqueIdentity());
+        this.dumps = new DumpList(database, view, client);
+    }
+
+    MemberClusterView view() {
+        return view;
+    }
+
+    DumpList dumps() {
+        return dumps;
+    }
+
+    Membership membership() {
+        return membership;
+    }
+
+    /** Returns the total slots of all reachable servers, as reported a few seconds ago. */
+    NetworkSlots slots() {
+        long total = 0;
+        long used = 0;
+        List<Member> page = membership.table().page(NodeId.LOWEST, MemberTable.MAX_PAGE);
+        while (!page.isEmpty()) {
+            for (Member member : page.stream().filter(Member::reachable).toList()) {
+                boolean isSelf = member.id().equals(membership.id());
+                total += member.profile().slots();
+                used += (isSelf ? membership.loadReport() : member.loadReport().orElse(LoadReport.NONE)).slotsUsed();
+            }
+            page = membership.table().page(page.get(page.size() - 1).id(), MemberTable.MAX_PAGE);
+        }
+        return new NetworkSlots(total, used);
+    }
+
+    PeerClient client() {
+        return client;
+    }
+
+    /** Decides which addresses this node may call. */
+    PeerAddress addresses() {
+        return addresses;
+    }
+
+    boolean isClosed() {
+        return signer.isClosed();
+    }
+
+    /** Whether no other database is known to run with this node's key. */
+    boolean hasUniqueIdentity() {
+        return signer.fence().isEmpty();
+    }
+
+    /** Throws NOT_READY if another database has replaced this node, because changes made here would be lost. */
+    void requireUniqueIdentity() {
+        signer.fence().ifPresent(reason -> {
+            throw NOT_READY.because(reason);
+        });
+    }
+
+    /**
+     * Asks a peer whether a restored node with a higher epoch has replaced this one, since the two may be unable to
+     * reach each other. Throws NOT_READY if so.
+     */
+    void requireNoSuccessor(NodeId peer) {
+        if (isClosed() && dumps.knowsSuccessor(peer)) {
+            signer.fence(REPLACED);
+            LoggerFactory.getLogger(MembershipModule.class).error(REPLACED);
+        }
+        requireUniqueIdentity();
+    }
+
+    /** Creates the servlet that peers call, with the membership routes and {@code otherRoutes}. */
+    PeerServlet servlet(List<PeerRoute> otherRoutes, ClientTraffic traffic) {
+        List<PeerRoute> routes = new ArrayList<>(membership.routes());
+        routes.addAll(otherRoutes);
+        if (isClosed()) {
+            routes.add(dumps);
+        }
+        return new PeerServlet(signer, routes, membership::isMember, membership.rejections(), traffic.metrics(),
+                traffic.rateLimit());
+    }
+
+    @Override
+    public void close() {
+        membership.close();
+        client.close();
+    }
+
+    /** Returns the default TLS context, which uses the JVM's trust store. */
+    private static SSLContext tls() {
+        try {
+            return SSLContext.getDefault();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this Java has no usable default for TLS: " + e.getMessage(), e);
+        }
+    }
+}

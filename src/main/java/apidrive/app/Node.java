@@ -1,0 +1,282 @@
+package apidrive.app;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+import apidrive.api.chunks.BatchResource;
+import apidrive.api.chunks.RawChunkServlet;
+import apidrive.api.node.HealthResource;
+import apidrive.api.node.NetworkInfoResource;
+import apidrive.api.node.NodeLoad;
+import apidrive.api.node.NodeResource;
+import apidrive.api.node.Readiness;
+import apidrive.api.node.ServersResource;
+import apidrive.api.pages.PageFilter;
+import apidrive.cluster.membership.member.LoadReport;
+import apidrive.cluster.transport.PeerRoute;
+import apidrive.common.config.NodeConfig;
+import apidrive.common.job.JobRunner;
+import apidrive.common.sql.Schema;
+import apidrive.common.sql.Sql;
+import apidrive.common.sql.SqlFailure;
+import apidrive.common.wire.Digest;
+import apidrive.http.AbortedResponseFilter;
+import apidrive.http.ApiServlet;
+import apidrive.http.ContentNegotiation;
+import apidrive.http.DocumentWriter;
+import apidrive.http.ProblemMapper;
+import apidrive.http.auth.AccessFilter;
+import apidrive.http.auth.CorsFilter;
+import apidrive.http.connection.SlowClientFilter;
+import apidrive.http.forward.ForwardingFilter;
+import apidrive.http.route.ApiPathFilter;
+import apidrive.http.route.ExactPathFilter;
+import apidrive.http.route.Protocol;
+import apidrive.http.route.ProtocolFilter;
+import apidrive.legacy.original.StoreRetrieveServlet;
+import jakarta.servlet.Filter;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A running node. Creates its modules from the bottom up, starts their jobs, and stops them. */
+public final class Node implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+    private static final String BUILD = "/apidrive/build.properties";
+    private static final String NODE_ID = "SELECT id FROM apidrive.node";
+
+    private final String version = readVersion();
+    private final NodeDatabase nodeDatabase;
+    private final NodeContext context;
+    private final JobRunner jobs;
+    private final ClientTraffic traffic;
+    private final ChunkModule chunks;
+    private final MembershipModule network;
+    private final AccessModule access;
+    private final ReplicationModule replication;
+    private final ObjectModule objects;
+    private final StoreModule stores;
+    private final PieceModule pieces;
+    private final DriveModule drive;
+    private final AdminModule admin;
+    private final NodeMetrics metrics;
+    private final Set<Object> resources;
+    private final List<ApiServlet> servlets;
+    private final List<Filter> filters;
+    private boolean stopped;
+
+    /**
+     * Starts a node, which serves requests when this returns. Throws {@link IllegalStateException} with a message for
+     * the operator if the database does not answer within {@code databaseWait}, is newer than this build, or cannot be
+     * migrated.
+     */
+    static Node start(NodeConfig config, Duration databaseWait) {
+        NodeDatabase database = NodeDatabase.open(config, databaseWait);
+        try {
+            Schema.migrate(database.owner(), database.runner());
+            database.closeOwner();
+            Node node = new Node(config, database);
+            node.startBackgroundWork();
+            return node;
+        } catch (RuntimeException e) {
+            database.close();
+            throw e;
+        }
+    }
+
+    private Node(NodeConfig config, NodeDatabase nodeDatabase) {
+        this.nodeDatabase = nodeDatabase;
+        this.context = NodeContext.create(config, nodeDatabase);
+        this.chunks = new ChunkModule(context);
+        this.traffic = ClientTraffic.create(context);
+        this.jobs = new JobRunner(context.clock());
+        NodeLoad load = new NodeLoad(chunks.service(), traffic.metrics());
+        this.network = new MembershipModule(context, version, () -> loadReport(load));
+        Readiness readiness = createReadiness();
+        this.access = new AccessModule(context, network.view(), traffic.addresses());
+        this.replication = new ReplicationModule(context, chunks, network);
+        this.objects = new ObjectModule(context, replication.chunks(), network, traffic, access.authenticator());
+        StorageModules storage = new StorageModules(chunks, network, replication, objects);
+        this.stores = new StoreModule(context, access, network);
+        this.pieces = new PieceModule(context, storage, stores, access);
+        this.drive = new DriveModule(context, storage, pieces, access, traffic, readiness::isReady);
+        this.admin = new AdminModule(context, storage, stores.localPieces(), jobs, version);
+        this.metrics = new NodeMetrics(context.metrics(), readiness);
+        this.resources = createResources(load, readiness);
+        this.servlets = createServlets();
+        this.filters = createFilters();
+    }
+
+    /** The servlets of the routes that are not JAX-RS resources. */
+    List<ApiServlet> servlets() {
+        return servlets;
+    }
+
+    /** The filters that a request passes, in order, before it reaches a servlet or resource. */
+    List<Filter> filters() {
+        return filters;
+    }
+
+    /** The protocols besides the native API. */
+    List<Protocol> protocols() {
+        return drive.protocols();
+    }
+
+    /** The JAX-RS resources and providers. */
+    Set<Object> resources() {
+        return resources;
+    }
+
+    /**
+     * Stops the jobs, flushes pending data, and closes the database. Further calls do nothing. The container calls
+     * this after the last request; a shutdown hook would stop the node while requests still run.
+     */
+    @Override
+    public synchronized void close() {
+        if (!stopped) {
+            stopped = true;
+            admin.close();
+            network.close();
+            jobs.close();
+            stores.close();
+            access.close();
+            drive.close();
+            pieces.close();
+            objects.close();
+            replication.close();
+            try {
+                chunks.close();
+                traffic.quota().step(context.clock().instant());
+            } catch (SqlFailure failure) {
+                LOG.warn("renewed leases and request counts are lost because the database failed cause={}",
+                        failure.getMessage());
+            } finally {
+                metrics.close();
+                nodeDatabase.close();
+                LOG.info("node stopped");
+            }
+        }
+    }
+
+    private void startBackgroundWork() {
+        NodeConfig config = context.config();
+        chunks.start(jobs);
+        jobs.start(traffic.quota());
+        jobs.start(new ClockJob(context.clock(), context.leaseClock()));
+        jobs.start(network.membership().persister());
+        replication.start(jobs);
+        objects.start(jobs);
+        pieces.start(jobs);
+        drive.start(jobs);
+        admin.start();
+        registerMetrics(config);
+        network.membership().start();
+        openMemberPorts();
+        Thread warmUp = new Thread(Digest::warmUp, "apidrive-warm-up");
+        warmUp.setDaemon(true);
+        warmUp.start();
+        LOG.info("node started version={} url={} slots={} lifetime={}", version, config.url(),
+                config.chunks().slots(), config.chunks().lifetime());
+    }
+
+    private void openMemberPorts() {
+        try {
+            stores.openMemberPorts();
+        } catch (IllegalStateException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private Readiness createReadiness() {
+        Map<String, BooleanSupplier> checks = new LinkedHashMap<>();
+        checks.put("Database", () -> context.database()
+                .autocommit(connection -> Sql.first(connection, NODE_ID, row -> true)).isPresent());
+        checks.put("Partitions", chunks::isReady);
+        checks.put("Identity", network::hasUniqueIdentity);
+        return new Readiness(checks);
+    }
+
+    private Set<Object> createResources(NodeLoad load, Readiness readiness) {
+        NodeConfig.Network settings = context.config().network();
+        Set<Object> all = new LinkedHashSet<>(List.of(
+                new ContentNegotiation(), new ProblemMapper(), new DocumentWriter(),
+                traffic.rateLimit(), traffic.metrics(),
+                new BatchResource(replication.chunks(), traffic.rateLimit()),
+                new NodeResource(chunks.service(), load, traffic.metrics(), context.metrics()),
+                new ServersResource(network.membership(), chunks.service(), load, context.clock()),
+                new NetworkInfoResource(settings.name(), settings.partitionBits(), settings.copies(), settings.ack(),
+                        network.isClosed()),
+                new HealthResource(readiness, context.disk(), context.metrics())));
+        all.addAll(admin.resources(access.authenticator(), traffic, drive));
+        all.addAll(objects.resources());
+        all.addAll(stores.resources());
+        all.addAll(pieces.resources());
+        all.addAll(access.resources(context.directoryDatabase(), drive.directory()));
+        return all;
+    }
+
+    private List<ApiServlet> createServlets() {
+        List<PeerRoute> peerRoutes = new ArrayList<>(replication.routes());
+        peerRoutes.addAll(objects.routes());
+        peerRoutes.addAll(stores.peerRoutes());
+        List<ApiServlet> all = new ArrayList<>(drive.servlets());
+        all.add(new StoreRetrieveServlet(replication.chunks(), traffic.metrics(), traffic.rateLimit()));
+        all.add(new RawChunkServlet(replication.chunks(), traffic.metrics(), traffic.rateLimit()));
+        all.add(network.servlet(peerRoutes, traffic));
+        return all;
+    }
+
+    private List<Filter> createFilters() {
+        List<Filter> all = new ArrayList<>();
+        all.add(new SlowClientFilter(context.config(), traffic.addresses()));
+        all.add(new AbortedResponseFilter());
+        all.add(new ExactPathFilter());
+        all.add(access.forwardedVerifier());
+        ProtocolFilter protocols = new ProtocolFilter(drive.protocols(), context.config().protocols(),
+                PageFilter::isNative, access.authenticator(), traffic.metrics());
+        all.add(new CorsFilter(context.config().access().corsOrigins(), protocols::isOpenToAllOrigins,
+                traffic.metrics()));
+        all.add(protocols);
+        all.add(new PageFilter());
+        access.proxy().ifPresent(proxy -> all.add(new ForwardingFilter(proxy, traffic.metrics())));
+        all.add(new AccessFilter(access.authenticator(), traffic.metrics()));
+        all.add(new ApiPathFilter());
+        return all;
+    }
+
+    private void registerMetrics(NodeConfig config) {
+        metrics.registerProcess();
+        metrics.registerSlots(config.chunks().slots(), chunks.service());
+        metrics.registerDisk(context.disk());
+        metrics.registerMembership(network.membership());
+        metrics.registerReplication(replication, context.leaseClock());
+        metrics.registerObjects(objects);
+        metrics.registerStores(pieces.problems());
+        metrics.registerJobs(jobs);
+    }
+
+    private LoadReport loadReport(NodeLoad load) {
+        return new LoadReport(chunks.service().slots().used(), (float) load.score(),
+                (float) replication.statusCollector().share());
+    }
+
+    private static String readVersion() {
+        Properties build = new Properties();
+        try (InputStream file = Node.class.getResourceAsStream(BUILD)) {
+            build.load(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return build.getProperty("version");
+    }
+}

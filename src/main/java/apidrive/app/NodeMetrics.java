@@ -1,0 +1,142 @@
+package apidrive.app;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Supplier;
+
+import apidrive.api.node.Readiness;
+import apidrive.chunk.ChunkService;
+import apidrive.chunk.LeaseClock;
+import apidrive.cluster.membership.Membership;
+import apidrive.cluster.membership.member.ObservedState;
+import apidrive.cluster.membership.member.RejectionReason;
+import apidrive.cluster.repair.RepairJobs;
+import apidrive.common.job.JobRunner;
+import apidrive.common.sql.Disk;
+import apidrive.directory.store.StoreProblemsJob;
+import apidrive.http.RequestMetrics;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
+import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
+import io.micrometer.core.instrument.binder.system.UptimeMetrics;
+
+/**
+ * Registers the gauges and counters of {@code GET /metrics}. To add a metric, add a call here and a row to
+ * {@code src/site/markdown/metrics.md}; a test compares the two.
+ *
+ * <p>The metrics here are read at scrape time. Event-driven metrics are defined where they are updated: in
+ * {@link ChunkService} (which also registers its queue and cache metrics), {@link RequestMetrics},
+ * {@code PeerMetrics} and {@link ReplicationMetrics}.
+ */
+final class NodeMetrics implements AutoCloseable {
+    private final MeterRegistry registry;
+    private final Readiness readiness;
+    private final JvmGcMetrics gcMetrics = new JvmGcMetrics();
+
+    NodeMetrics(MeterRegistry registry, Readiness readiness) {
+        this.registry = registry;
+        this.readiness = readiness;
+    }
+
+    void registerProcess() {
+        new JvmMemoryMetrics().bindTo(registry);
+        gcMetrics.bindTo(registry);
+        new JvmThreadMetrics().bindTo(registry);
+        new ProcessorMetrics().bindTo(registry);
+        new UptimeMetrics().bindTo(registry);
+        gauge("apidrive.ready", "1 if GET /health/ready succeeds, otherwise 0", () -> readiness.isReady() ? 1 : 0);
+    }
+
+    void registerSlots(long offered, ChunkService chunks) {
+        gauge("apidrive.slots.offered", "Capacity of this node in chunks", () -> offered);
+        databaseGauge("apidrive.slots.used", "Slots used by chunks and pieces", () -> chunks.slots().used());
+    }
+
+    void registerDisk(Disk disk) {
+        Gauge.builder("apidrive.disk.room", () -> disk.room().map(Long::doubleValue).orElse(Double.NaN))
+                .baseUnit("bytes").description("Disk space that uploads may still use").register(registry);
+        gauge("apidrive.disk.low", "1 if the disk of the database is full or nearly full, otherwise 0",
+                () -> disk.state().isLowOrFull() ? 1 : 0);
+    }
+
+    void registerMembership(Membership membership) {
+        for (ObservedState state : List.of(ObservedState.ALIVE, ObservedState.SUSPECT, ObservedState.DEAD)) {
+            Gauge.builder("apidrive.peers", () -> membership.table().count(state))
+                    .tag("observed", state.name().toLowerCase(Locale.ROOT))
+                    .description("Servers in the network, including this one").register(registry);
+        }
+        gauge("apidrive.peer.health", "Extra periods between probes, up to 8; 0 while peers answer in time",
+                membership::localHealth);
+        for (RejectionReason reason : RejectionReason.values()) {
+            FunctionCounter.builder("apidrive.peer.refused", membership, source -> source.rejections().of(reason))
+                    .tag("reason", reason.name().toLowerCase(Locale.ROOT))
+                    .description("Refused calls and announcements of peers").register(registry);
+        }
+    }
+
+    void registerReplication(ReplicationModule replication, LeaseClock clock) {
+        RepairJobs repair = replication.repair();
+        gauge("apidrive.replication.queue", "Chunks waiting to be sent to peers", replication.writer()::waiting);
+        databaseGauge("apidrive.heal.copies", "Copies in this node's heal queue",
+                () -> repair.backlog(clock.instant()).hints());
+        databaseGauge("apidrive.heal.chunks", "Chunks in this node's heal queue",
+                () -> repair.backlog(clock.instant()).chunks());
+        Gauge.builder("apidrive.repair.rate", () -> repair.throttle().rate()).baseUnit("bytes")
+                .description("Current limit of heal and scrub, in bytes per second").register(registry);
+        FunctionCounter.builder("apidrive.healed.copies", repair, jobs -> jobs.heal().healed())
+                .description("Copies that the heal job created, on this node or on peers").register(registry);
+        FunctionCounter.builder("apidrive.healed", repair, jobs -> jobs.heal().healedBytes()).baseUnit("bytes")
+                .description("Bytes that the heal job copied").register(registry);
+        FunctionCounter.builder("apidrive.scrub.checked", repair, jobs -> jobs.scrub().checked())
+                .description("Chunks that the scrub has read").register(registry);
+        FunctionCounter.builder("apidrive.scrub.damaged", repair, jobs -> jobs.scrub().damaged())
+                .description("Chunks that the scrub found damaged").register(registry);
+    }
+
+    void registerObjects(ObjectModule objects) {
+        gauge("apidrive.object.uploads", "Object uploads in progress", objects.uploadLimit()::running);
+        gauge("apidrive.object.downloads", "Object downloads in progress", objects.downloadLimit()::running);
+    }
+
+    /** Registers gauges that are NaN on a node without the directory, and while the job fails. */
+    void registerStores(StoreProblemsJob job) {
+        gauge("apidrive.stores.failing", "Stores whose last health check failed",
+                () -> job.latest().map(problems -> (double) problems.stores().size()).orElse(Double.NaN));
+        gauge("apidrive.stripes.degraded", "Stripes that lack a piece, but can be read",
+                () -> job.latest().map(problems -> (double) problems.degraded()).orElse(Double.NaN));
+        gauge("apidrive.stripes.unreadable", "Stripes that lack too many pieces to be read",
+                () -> job.latest().map(problems -> (double) problems.unreadable()).orElse(Double.NaN));
+    }
+
+    /** Registers counters for the jobs that have been started so far. */
+    void registerJobs(JobRunner jobs) {
+        for (JobRunner.Status job : jobs.statuses()) {
+            FunctionCounter.builder("apidrive.job.steps", jobs, runner -> status(runner, job.name()).steps())
+                    .tag("job", job.name()).description("Successful job steps").register(registry);
+            FunctionCounter.builder("apidrive.job.failures", jobs, runner -> status(runner, job.name()).failures())
+                    .tag("job", job.name()).description("Failed job steps").register(registry);
+        }
+    }
+
+    @Override
+    public void close() {
+        gcMetrics.close();
+    }
+
+    private void gauge(String name, String description, Supplier<Number> value) {
+        Gauge.builder(name, value).description(description).register(registry);
+    }
+
+    /** Registers a gauge that runs a query. It is NaN while the node is not ready, because the query could hang. */
+    private void databaseGauge(String name, String description, Supplier<Number> query) {
+        gauge(name, description, () -> readiness.isReady() ? query.get() : Double.NaN);
+    }
+
+    private static JobRunner.Status status(JobRunner jobs, String name) {
+        return jobs.statuses().stream().filter(job -> job.name().equals(name)).findFirst().orElseThrow();
+    }
+}

@@ -1,0 +1,157 @@
+package apidrive.app;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import apidrive.api.objects.ObjectDownload;
+import apidrive.api.objects.ObjectResource;
+import apidrive.api.objects.TusFilter;
+import apidrive.api.objects.UploadResource;
+import apidrive.chunk.postgres.ObjectTable;
+import apidrive.cluster.replication.ReplicatedChunks;
+import apidrive.cluster.replication.replica.MemberClusterView;
+import apidrive.cluster.transport.PeerClient;
+import apidrive.cluster.transport.PeerRoute;
+import apidrive.common.batch.Bulkhead;
+import apidrive.common.config.NodeConfig;
+import apidrive.common.job.JobRunner;
+import apidrive.common.sql.Database;
+import apidrive.http.auth.Authenticator;
+import apidrive.http.download.ObjectResponder;
+import apidrive.object.ObjectCleanupJob;
+import apidrive.object.ObjectHandoffJob;
+import apidrive.object.ObjectPeers;
+import apidrive.object.ObjectPins;
+import apidrive.object.read.ChunkSource;
+import apidrive.object.read.ObjectLookup;
+import apidrive.object.read.ObjectReader;
+import apidrive.object.upload.UploadAppend;
+import apidrive.object.upload.Uploads;
+import apidrive.object.write.ObjectPinner;
+import apidrive.object.write.ObjectWriter;
+
+/** The part of a node that stores and reads objects of any size, as chunks of the whole network. */
+final class ObjectModule implements AutoCloseable {
+    private static final Duration IDLE = Duration.ofSeconds(30);
+    private static final int FETCHES_PER_TRANSFER = 2;  // groups of chunks that are fetched concurrently
+
+    private final ExecutorService fetchPool;
+    private final ObjectPins pins;
+    private final ObjectPeers peers;
+    private final ObjectWriter writer;
+    private final ObjectPinner pinner;
+    private final Function<ChunkSource, ObjectReader> readers;
+    private final ObjectReader reader;
+    private final Bulkhead uploadLimit;
+    private final Bulkhead downloadLimit;
+    private final ObjectResponder responder;
+    private final List<Object> resources;
+    private final ObjectCleanupJob cleanup;
+    private final ObjectHandoffJob handoff;
+
+    ObjectModule(NodeContext context, ReplicatedChunks chunks, MembershipModule membership, ClientTraffic traffic,
+            Authenticator authenticator) {
+        NodeConfig config = context.config();
+        Database database = context.database();
+        InstantSource clock = context.clock();
+        MemberClusterView network = membership.view();
+        PeerClient client = membership.client();
+        NodeConfig.Objects limits = config.objects();
+        this.fetchPool = fetchPool(FETCHES_PER_TRANSFER * (limits.downloads() + limits.uploads()));
+        ObjectTable table = new ObjectTable(database);
+        this.pins = new ObjectPins(database, network.self(), clock);
+        this.peers = new ObjectPeers(table, pins, network, client, config.network().copies());
+        ObjectLookup lookup = new ObjectLookup(table, peers);
+        this.uploadLimit = new Bulkhead("uploads", limits.uploads());
+        this.downloadLimit = new Bulkhead("downloads", limits.downloads());
+        this.readers = source -> new ObjectReader(source, lookup, limits.readAhead(), fetchPool);
+        this.reader = readers.apply(chunks::retrieve);
+        this.writer = new ObjectWriter(chunks, lookup, uploadLimit, limits.maxBytes());
+        this.pinner = new ObjectPinner(chunks, limits.maxBytes());
+        Uploads uploads = new Uploads(database, chunks, network.self(),
+                new UploadAppend.LeafSource(chunks, limits.readAhead(), fetchPool), clock,
+                uploadLimit, limits.maxBytes(), limits.uploadLifetime());
+        this.cleanup = new ObjectCleanupJob(uploads, pins);
+        this.handoff = new ObjectHandoffJob(pins, reader, pinner, network, client);
+        this.responder = new ObjectResponder(downloadLimit);
+        this.resources =
+                List.of(new ObjectResource(writer, reader, pins, peers, chunks, new ObjectDownload(downloadLimit),
+                traffic.rateLimit(), traffic.addresses(), authenticator),
+                new UploadResource(uploads, chunks, traffic.rateLimit(), authenticator), new TusFilter());
+    }
+
+    /** The resources and providers of objects. */
+    List<Object> resources() {
+        return resources;
+    }
+
+    ObjectPins pins() {
+        return pins;
+    }
+
+    /** The routes that peers call for objects. */
+    List<PeerRoute> routes() {
+        return Stream.concat(peers.routes().stream(), Stream.of(handoff)).toList();
+    }
+
+    ObjectPeers peers() {
+        return peers;
+    }
+
+    ObjectWriter writer() {
+        return writer;
+    }
+
+    ObjectPinner pinner() {
+        return pinner;
+    }
+
+    /** Reads objects from the whole network. */
+    ObjectReader reader() {
+        return reader;
+    }
+
+    /** Returns a reader that gets the chunks from {@code source}. */
+    ObjectReader reader(ChunkSource source) {
+        return readers.apply(source);
+    }
+
+    Bulkhead uploadLimit() {
+        return uploadLimit;
+    }
+
+    Bulkhead downloadLimit() {
+        return downloadLimit;
+    }
+
+    ObjectResponder responder() {
+        return responder;
+    }
+
+    void start(JobRunner jobs) {
+        jobs.start(cleanup);
+        jobs.start(handoff);
+    }
+
+    @Override
+    public void close() {
+        fetchPool.shutdownNow();
+    }
+
+    /** Returns a pool that starts up to {@code maxThreads} threads on demand. */
+    private static ExecutorService fetchPool(int maxThreads) {
+        return new ThreadPoolExecutor(0, maxThreads, IDLE.toSeconds(), TimeUnit.SECONDS, new SynchronousQueue<>(),
+                task -> {
+            Thread thread = new Thread(task, "apidrive-object");
+            thread.setDaemon(true);
+            return thread;
+        }, new ThreadPoolExecutor.CallerRunsPolicy());
+    }
+}

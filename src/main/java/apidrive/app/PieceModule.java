@@ -1,0 +1,114 @@
+package apidrive.app;
+
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+
+import apidrive.api.admin.StoreProblemsResource;
+import apidrive.api.storage.SharedStoreResource;
+import apidrive.api.storage.SpaceStorageResource;
+import apidrive.cluster.replication.replica.ClusterView;
+import apidrive.common.config.NodeConfig;
+import apidrive.common.job.Job;
+import apidrive.common.job.JobRunner;
+import apidrive.common.sql.Database;
+import apidrive.directory.store.StoreProblemsJob;
+import apidrive.directory.store.StoreVerification;
+import apidrive.directory.store.Stores;
+import apidrive.piece.PieceJobs;
+import apidrive.piece.PieceMover;
+import apidrive.piece.PieceReader;
+import apidrive.piece.PieceTables;
+import apidrive.piece.RepairDelays;
+import apidrive.piece.ServerListJob;
+import apidrive.piece.SpaceStorage;
+import apidrive.piece.StoreConnector;
+import apidrive.piece.StripeReader;
+import apidrive.piece.StripeWriter;
+
+/** The part of a node that moves contents to stores, reads them there, and repairs them. */
+final class PieceModule implements AutoCloseable {
+    private static final long STOP_SECONDS = 5;
+
+    /** Each download and each job has a fixed maximum of tasks, which limits the threads. */
+    private final ExecutorService transfers = Executors.newCachedThreadPool(task -> {
+        Thread thread = new Thread(task, "apidrive-piece");
+        thread.setDaemon(true);
+        return thread;
+    });
+    private final PieceReader reader;
+    private final PieceMover mover;
+    private final SpaceStorage spaces;
+    private final StoreProblemsJob problems;
+    private final List<Object> resources;
+    private final List<Job> jobs = new ArrayList<>();
+
+    PieceModule(NodeContext context, StorageModules storage, StoreModule stores, AccessModule access) {
+        NodeConfig.Directory directory = context.config().directory();
+        InstantSource clock = context.clock();
+        ClusterView network = storage.network().view();
+        StoreConnector connector = stores::open;
+        PieceTables tables = PieceTables.of(context.directoryDatabase(), directory.restoreWindow());
+        StripeReader stripes = new StripeReader(tables.pieces(), connector, clock);
+        StripeWriter writer = new StripeWriter(tables.deletions(), connector, transfers);
+        RepairDelays delays = new RepairDelays(context.config().network().healDelay(), directory.storeRepairDelay());
+        this.reader = new PieceReader(tables.sets(), tables.pieces(), stripes,
+                storage.local().service().blocks()::isBlocked, transfers);
+        this.mover = new PieceMover(tables, storage.objects().reader(), reader, stripes, writer, clock);
+        Database database = context.directoryDatabase();
+        this.spaces = new SpaceStorage(database, new SpaceStorage.Network(context.config().network().copies(),
+                network::size,
+                () -> storage.replication().statusCollector().lacking(context.leaseClock().instant()).chunks() > 0));
+        this.problems = new StoreProblemsJob(database);
+        Stores rows = access.stores(database);
+        StoreVerification verification = new StoreVerification(database, rows, tables.pieces(), clock);
+        this.resources = List.of(new SpaceStorageResource(access.authenticator(), spaces, rows, verification),
+                new SharedStoreResource(access.authenticator(), rows, verification),
+                new StoreProblemsResource(problems));
+        if (directory.node().isEmpty()) {
+            jobs.add(new ServerListJob(tables, stores::servers, network::isReachable));
+            jobs.addAll(new PieceJobs(tables, connector, stripes, writer, transfers, clock)
+                    .create(mover, delays, network::isReplaced, storage.replication().isLowOnSpace()));
+            jobs.add(problems);
+        }
+    }
+
+    PieceReader reader() {
+        return reader;
+    }
+
+    PieceMover mover() {
+        return mover;
+    }
+
+    SpaceStorage spaces() {
+        return spaces;
+    }
+
+    StoreProblemsJob problems() {
+        return problems;
+    }
+
+    /** The JAX-RS resources that show and change where files are stored. */
+    List<Object> resources() {
+        return resources;
+    }
+
+    /** Starts the jobs, unless this node forwards requests for files to another. */
+    void start(JobRunner runner) {
+        jobs.forEach(runner::start);
+    }
+
+    @Override
+    public void close() {
+        transfers.shutdownNow();
+        try {
+            transfers.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,210 @@
+package apidrive.app;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.DoubleSupplier;
+import java.util.stream.Stream;
+
+import apidrive.chunk.ChunkService;
+import apidrive.chunk.Lease;
+import apidrive.chunk.LeaseClock;
+import apidrive.chunk.Slots;
+import apidrive.chunk.postgres.PostgresPins;
+import apidrive.chunk.postgres.PostgresReleases;
+import apidrive.cluster.release.PinCollectorJob;
+import apidrive.cluster.release.PinReleaseJob;
+import apidrive.cluster.repair.RepairJobs;
+import apidrive.cluster.repair.RepairRequests;
+import apidrive.cluster.repair.ScrubCursor;
+import apidrive.cluster.replication.ChunkBlocker;
+import apidrive.cluster.replication.ReplicatedChunks;
+import apidrive.cluster.replication.read.HedgedReader;
+import apidrive.cluster.replication.read.ReplicaLocator;
+import apidrive.cluster.replication.replica.LocalReplicaStore;
+import apidrive.cluster.replication.replica.MemberClusterView;
+import apidrive.cluster.replication.replica.PostgresHealQueue;
+import apidrive.cluster.replication.replica.ReplicaStores;
+import apidrive.cluster.replication.rpc.RemoteReplicaStores;
+import apidrive.cluster.replication.rpc.ReplicaRpc;
+import apidrive.cluster.replication.write.ReplicatedWriter;
+import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.cluster.status.ChunkCounts;
+import apidrive.cluster.status.ReplicationStatus;
+import apidrive.cluster.status.ReplicationStatusCollector;
+import apidrive.cluster.status.ReplicationStatusJob;
+import apidrive.cluster.status.ReplicationStatusTable;
+import apidrive.cluster.transport.PeerRoute;
+import apidrive.common.config.NodeConfig;
+import apidrive.common.job.DelayedExecutor;
+import apidrive.common.job.JobRunner;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Disk;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+
+/** The part of a node that replicates chunks: quorum writes, reads from peers, and the repair jobs. */
+final class ReplicationModule implements AutoCloseable {
+    private static final int MAX_CALLS = 256;  // concurrent calls to peers; each blocks a thread
+    private static final Duration IDLE = Duration.ofSeconds(30);
+    private static final double MEDIAN = 0.5;
+    private static final int PEER_CACHE_DIVISOR = 4;  // a quarter of the cache is for chunks from peers
+    private static final int LOW_SPACE_DIVISOR = 20;  // below 1/20 free slots, deleted files are released immediately
+
+    private final ExecutorService calls = threads();
+    private final DelayedExecutor delayedCopies = new DelayedExecutor(ReplicatedWriter.LINGER);
+    private final DelayedExecutor hedgedWrites = new DelayedExecutor(ReplicatedWriter.HEDGE_DELAY);
+    private final DelayedExecutor hedgedReads = new DelayedExecutor(HedgedReader.HEDGE_DELAY);
+    private final ReplicatedChunks chunks;
+    private final RepairJobs repair;
+    private final ReplicatedWriter writer;
+    private final LocalReplicaStore replicaStore;
+    private final BooleanSupplier isLowOnSpace;
+    private final PinReleaseJob releaseJob;
+    private final PinCollectorJob collector;
+    private final ReplicationStatusCollector statusCollector;
+    private final ReplicaLocator locator;
+    private final RepairRequests repairRequests;
+    private final ChunkBlocker blocker;
+    private final ReplicationStatusTable statusTable;
+    private final ReplicationMetrics statusMetrics;
+    private final LeaseClock clock;
+
+    ReplicationModule(NodeContext context, ChunkModule local, MembershipModule membership) {
+        NodeConfig config = context.config();
+        Database database = context.database();
+        ChunkService localChunks = local.service();
+        Lease lease = local.lease();
+        MemberClusterView network = membership.view();
+        this.clock = context.leaseClock();
+        RemoteReplicaStores peers = new RemoteReplicaStores(membership.client(), network);
+        NodeConfig.Network settings = config.network();
+        PostgresHealQueue queue = new PostgresHealQueue(database, network.self());
+        this.writer = new ReplicatedWriter(network, localChunks, peers, queue, lease, clock, Runnable::run,
+                delayedCopies, hedgedWrites);
+        HedgedReader reader = new HedgedReader(network, peers, settings.copies(), Runnable::run, hedgedReads,
+                new Random());
+        this.chunks = new ReplicatedChunks(localChunks, network, peers, writer, reader, queue, clock,
+                new WriteConcern(settings.copies(), settings.ack()),
+                config.chunks().cacheBytes() / PEER_CACHE_DIVISOR);
+        this.repair = new RepairJobs(network, peers, localChunks, queue, lease, local.store()::get,
+                new ScrubCursor(database), settings.repairRate(), latency(context.metrics()));
+        PostgresReleases releases = new PostgresReleases(database);
+        ReplicaStores receivers = peer -> {
+            membership.requireNoSuccessor(peer);  // a node that was replaced must not release pins
+            return peers.replicaStore(peer);
+        };
+        Disk disk = context.disk();
+        Consumer<Collection<ChunkId>> onDeleted = ids -> {
+            localChunks.evict(ids);
+            disk.recordChange((long) ids.size() * Chunk.MAX_BYTES);
+        };
+        this.isLowOnSpace = () -> isLowOnSpace(localChunks.slots(), disk);
+        this.releaseJob = new PinReleaseJob(releases, network, receivers, onDeleted, isLowOnSpace, context.clock(),
+                clock, calls);
+        this.collector = new PinCollectorJob(network, peers, new PostgresPins(database), releaseJob,
+                repair.heal()::pollMissedRelease);
+        this.replicaStore = new LocalReplicaStore(localChunks, network, queue, releaseJob, lease, clock);
+        this.locator = new ReplicaLocator(network, peers, replicaStore, calls);
+        this.repairRequests = new RepairRequests(network, queue, clock);
+        this.blocker = new ChunkBlocker(network, peers, localChunks.blocks(), clock);
+        this.statusCollector = new ReplicationStatusCollector(network, new ChunkCounts(database, network.self()),
+                repair.sync(), settings.copies());
+        this.statusTable = new ReplicationStatusTable(database, clock::toRealTime);
+        this.statusMetrics = new ReplicationMetrics(context.metrics(), clock);
+    }
+
+    /** Tests whether this node has so little room that it does not wait for the restore window. */
+    BooleanSupplier isLowOnSpace() {
+        return isLowOnSpace;
+    }
+
+    ReplicatedChunks chunks() {
+        return chunks;
+    }
+
+    ReplicatedWriter writer() {
+        return writer;
+    }
+
+    RepairJobs repair() {
+        return repair;
+    }
+
+    ReplicationStatusCollector statusCollector() {
+        return statusCollector;
+    }
+
+    ReplicaLocator locator() {
+        return locator;
+    }
+
+    RepairRequests repairRequests() {
+        return repairRequests;
+    }
+
+    ChunkBlocker blocker() {
+        return blocker;
+    }
+
+    /** The routes through which peers read and write this node's chunks. */
+    List<PeerRoute> routes() {
+        return Stream.of(ReplicaRpc.values()).map(route -> route.route(replicaStore)).toList();
+    }
+
+    void start(JobRunner jobs) {
+        jobs.start(writer.hintAckJob(), clock);
+        jobs.start(releaseJob);
+        jobs.start(collector, clock);
+        repair.jobs().forEach(job -> jobs.start(job, clock));
+        jobs.start(new ReplicationStatusJob(statusCollector, this::publish), clock);
+    }
+
+    @Override
+    public void close() {
+        delayedCopies.close();
+        hedgedWrites.close();
+        hedgedReads.close();
+        calls.shutdownNow();
+    }
+
+    private static boolean isLowOnSpace(Slots slots, Disk disk) {
+        return slots.free() * LOW_SPACE_DIVISOR < slots.total() || disk.state().isLowOrFull();
+    }
+
+    private void publish(ReplicationStatus replicationStatus) {
+        statusMetrics.update(replicationStatus);
+        statusTable.write(replicationStatus);
+    }
+
+    /** Returns the latency that clients see now: the median of recent stores or retrievals, whichever is higher. */
+    private static DoubleSupplier latency(MeterRegistry metrics) {
+        return () -> Stream.of("apidrive.store", "apidrive.retrieve").map(name -> metrics.find(name).timer())
+                .mapToDouble(timer -> timer == null ? Double.NaN : median(timer)).filter(millis -> millis > 0).max()
+                .orElse(Double.NaN);
+    }
+
+    private static double median(Timer timer) {
+        return Stream.of(timer.takeSnapshot().percentileValues()).filter(value -> value.percentile() == MEDIAN)
+                .mapToDouble(value -> value.value(TimeUnit.MILLISECONDS)).findFirst().orElse(Double.NaN);
+    }
+
+    /** Returns a pool that starts threads on demand. If all are busy, the calling thread runs the task. */
+    private static ExecutorService threads() {
+        return new ThreadPoolExecutor(0, MAX_CALLS, IDLE.toSeconds(), TimeUnit.SECONDS, new SynchronousQueue<>(),
+                task -> {
+            Thread thread = new Thread(task, "apidrive-peer-call");
+            thread.setDaemon(true);
+            return thread;
+        }, new ThreadPoolExecutor.CallerRunsPolicy());
+    }
+}

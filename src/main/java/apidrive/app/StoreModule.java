@@ -1,0 +1,102 @@
+package apidrive.app;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import apidrive.api.storage.CloudResource;
+import apidrive.api.storage.ProviderListResource;
+import apidrive.api.storage.ProviderSignIn;
+import apidrive.api.storage.ProviderSignInResource;
+import apidrive.cluster.transport.PeerRoute;
+import apidrive.common.config.NodeConfig;
+import apidrive.common.sql.Database;
+import apidrive.directory.account.LoginThrottle;
+import apidrive.directory.account.Sessions;
+import apidrive.directory.store.StoreAddress;
+import apidrive.directory.store.StoreKind;
+import apidrive.directory.store.Stores;
+import apidrive.piece.ByteStore;
+import apidrive.piece.StoreConnector;
+import apidrive.piece.cloud.CloudAccounts;
+import apidrive.piece.cloud.Clouds;
+import apidrive.piece.server.PieceRoutes;
+import apidrive.piece.server.PieceTable;
+import apidrive.piece.server.ServerInfo;
+import apidrive.piece.server.ServerStores;
+
+/** The part of a node that connects to stores: servers, desktop members and clouds. */
+final class StoreModule implements AutoCloseable {
+    private final Stores stores;
+    private final MemberModule members;
+    private final PieceTable localPieces;
+    private final ServerStores servers;
+    private final Clouds clouds;
+    private final List<PeerRoute> peerRoutes;
+    private final Map<StoreKind, StoreConnector> connectors = new EnumMap<>(StoreKind.class);
+    private final List<Object> resources = new ArrayList<>();
+
+    StoreModule(NodeContext context, AccessModule access, MembershipModule network) {
+        this.stores = access.stores(context.directoryDatabase());
+        this.localPieces = new PieceTable(context.database(), context.disk(), context.config().chunks().slots(),
+                network.view()::acceptsChunks);
+        this.servers = new ServerStores(localPieces, context.directoryDatabase(), network.membership(),
+                network.view(), network.client());
+        this.peerRoutes = network.isClosed() ? PieceRoutes.of(localPieces) : List.of();
+        connectors.put(StoreKind.SERVER, servers);
+        this.clouds = new Clouds(context.config().clouds(), stores, context.clock());
+        Stream.of(StoreKind.values()).filter(StoreKind::isCloud).forEach(kind -> connectors.put(kind, clouds));
+        resources.addAll(cloudResources(context, access));
+        this.members = new MemberModule(context, stores);
+        connectors.put(StoreKind.MEMBER, members.connector());
+        resources.add(members.resource(access.authenticator()));
+    }
+
+    /** Throws {@link IllegalStateException} with a message for the operator if a port cannot be opened. */
+    void openMemberPorts() {
+        members.start();
+    }
+
+    /** Opens a store of any kind. */
+    ByteStore open(StoreAddress address) {
+        return connectors.get(address.kind()).open(address);
+    }
+
+    List<ServerInfo> servers() {
+        return servers.servers();
+    }
+
+    /** The pieces in this node's own database. */
+    PieceTable localPieces() {
+        return localPieces;
+    }
+
+    /** The routes through which other nodes store pieces on this one; none in an open network. */
+    List<PeerRoute> peerRoutes() {
+        return peerRoutes;
+    }
+
+    /** The JAX-RS resources of {@link apidrive.api.storage}. */
+    List<Object> resources() {
+        return resources;
+    }
+
+    @Override
+    public void close() {
+        members.close();
+        clouds.close();
+    }
+
+    private List<Object> cloudResources(NodeContext context, AccessModule access) {
+        NodeConfig config = context.config();
+        Database directory = context.directoryDatabase();
+        ProviderSignIn signIn = new ProviderSignIn(access.authenticator(), clouds,
+                new CloudAccounts(directory, stores, context.clock()), new Sessions(directory),
+                new LoginThrottle(directory, context.clock()), config.access().isRegistrationOpen());
+        return List.of(new CloudResource(access.authenticator(), stores, clouds),
+                new ProviderListResource(clouds.providers(), config.url()),
+                new ProviderSignInResource(signIn, stores, access.providerSignInSigner(), config.url()));
+    }
+}

@@ -1,0 +1,47 @@
+package apidrive.app.launch;
+
+import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+import apidrive.app.AdminAccess;
+import apidrive.common.config.ConfigException;
+import apidrive.common.config.NodeConfig;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+
+/** {@code admin-link}: prints a single-use link to the admin page. Needs the same settings as the node. */
+final class AdminLinkCommand {
+    private static final int FAILED = 1;
+    /** Silenced, so that only the link and errors appear. The strong references preserve their levels. */
+    private static final List<Logger> NOISY_LOGGERS = List.of(Logger.getLogger("apidrive"),
+            Logger.getLogger("com.zaxxer.hikari"));
+
+    /** The command. Each setting of a node is an option. */
+    CommandSpec spec() {
+        CommandSpec spec = CommandSpec.wrapWithoutInspection((Runnable) () -> { });
+        spec.name("admin-link").mixinStandardHelpOptions(true);
+        spec.usageMessage().description("Prints a link that opens the admin page once, within 24 hours.",
+                "Needs the same settings as the node (options, environment or properties file), since it "
+                        + "works on the node's database; the node may be running.");
+        SettingOptions.addTo(spec);
+        return spec;
+    }
+
+    /** Runs the parsed command; returns its exit code. */
+    int run(ParseResult parsed) {
+        SettingOptions.apply(parsed);
+        NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
+        try {
+            parsed.commandSpec().commandLine().getOut().println(AdminAccess.link(NodeConfig.ofProcess()));
+            return CommandLine.ExitCode.OK;
+        } catch (ConfigException e) {
+            parsed.commandSpec().commandLine().getErr().println(e.getMessage());
+            return CommandLine.ExitCode.USAGE;
+        } catch (IllegalStateException e) {
+            parsed.commandSpec().commandLine().getErr().println("No link was made. " + e.getMessage());
+            return FAILED;
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package apidrive.app.launch;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+import apidrive.common.config.ConfigException;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code demo}: runs a network of several nodes on this machine, until the process ends. */
+@Command(name = "demo", description = {
+        "Starts a network of several nodes on this machine. Ctrl-C or SIGTERM stops them.",
+        "Each node has its own process, address, port and database; they share one embedded PostgreSQL. A later "
+                + "demo in the same folder reuses the data."},
+        mixinStandardHelpOptions = true)
+final class DemoCommand implements Callable<Integer> {
+    private static final int MAX_NODES = 20;
+    private static final int MAX_PORT = 65_535;
+    /** Silenced, so that only the demo's own messages appear. The strong references preserve their levels. */
+    private static final List<Logger> NOISY_LOGGERS = List.of(Logger.getLogger("apidrive"),
+            Logger.getLogger("com.zaxxer.hikari"));
+
+    private final Path war;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--nodes", paramLabel = "N", defaultValue = "5",
+            description = "The number of nodes, 1 to 20. Default: ${DEFAULT-VALUE}.")
+    private int nodes;
+
+    @Option(names = "--port", paramLabel = "PORT", defaultValue = "8080", description = "The port of the first node; "
+            + "the others use the following ports. Default: ${DEFAULT-VALUE}.")
+    private int port;
+
+    @Option(names = "--zones", paramLabel = "N", defaultValue = "3", description = "The number of zones. "
+            + "Nodes are spread over them evenly. Default: ${DEFAULT-VALUE}.")
+    private int zones;
+
+    @Option(names = "--data", paramLabel = "FOLDER",
+            description = "The folder for all data and logs. Default: ~/.apidrive/demo.")
+    private Path data;
+
+    @Option(names = "--heal-delay", paramLabel = "DURATION", defaultValue = "PT30S",
+            description = "How long a node may be dead before its chunks are copied elsewhere; "
+                    + "short, so that you can watch. Default: ${DEFAULT-VALUE}.")
+    private Duration healDelay;
+
+    @Option(names = "--slots", paramLabel = "N", defaultValue = "16384", description = "The capacity of each node, "
+            + "in chunks of up to 64 KiB. Only used slots need disk space. Default: ${DEFAULT-VALUE}, 1 GiB.")
+    private long slots;
+
+    @Option(names = "--restart", description = "Restart a node when it exits.")
+    private boolean restart;
+
+    DemoCommand(Path war) {
+        this.war = war;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException, IOException {
+        require(nodes >= 1 && nodes <= MAX_NODES, "--nodes must be 1 to " + MAX_NODES);
+        require(zones >= 1, "--zones must be at least 1");
+        require(port >= 1 && port <= MAX_PORT - nodes + 1, "--port must be 1 to " + (MAX_PORT - nodes + 1));
+        NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.SEVERE));
+        PrintWriter out = spec.commandLine().getOut();
+        Path folder = data != null ? data.toAbsolutePath().normalize()
+                : Path.of(System.getProperty("user.home"), ".apidrive", "demo");
+        DemoPlan plan = new DemoPlan(war, folder, nodes, port, zones, slots, healDelay);
+        plan.requireFreePorts();
+        out.println("Starting " + nodes + (nodes == 1 ? " node" : " nodes") + ", data and logs in " + folder + " ...");
+        out.flush();
+        try (Demo demo = Demo.start(plan, out)) {
+            DemoMessages.greet(out, plan, demo.nodes());
+            IdleMemory.release();
+            demo.watch(restart, out);
+            return CommandLine.ExitCode.OK;
+        } catch (ConfigException e) {
+            spec.commandLine().getErr().println(e.getMessage());
+            return CommandLine.ExitCode.USAGE;
+        }
+    }
+
+    private void require(boolean condition, String rule) {
+        if (!condition) {
+            throw new ParameterException(spec.commandLine(), rule);
+        }
+    }
+}

@@ -1,0 +1,194 @@
+package apidrive.app.launch;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.TimeUnit;
+
+import apidrive.app.AdminAccess;
+import apidrive.app.postgres.EmbeddedDatabase;
+import apidrive.app.postgres.Tenant;
+import apidrive.common.config.NodeConfig;
+import apidrive.common.config.Setting;
+import apidrive.common.config.Settings;
+
+/** One node of a demo: its folder with settings, passwords and log, and its process. */
+final class DemoNode {
+    /**
+     * The heap is small because several nodes share the machine. With five nodes on two cores, after three minutes of
+     * load, a store cost 4.1 ms of CPU with the default G1 and 2.3 ms with the serial collector. The young generation
+     * and its survivor spaces are large enough for the batches of running transactions; otherwise these move to the
+     * old generation and cause frequent full collections.
+     */
+    private static final List<String> JAVA_OPTIONS = List.of("-XX:+UseSerialGC", "-Xmx256m", "-Xmn128m",
+            "-XX:SurvivorRatio=3");
+    private static final String SETTINGS = "apidrive.properties";
+    private static final String OWNER_ONLY_FILE = "rw-------";
+    private static final int PASSWORD_BYTES = 24;
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(5);
+
+    private final int number;
+    private final DemoPlan plan;
+    private final Path folder;
+    private Process process;
+
+    private DemoNode(int number, DemoPlan plan) {
+        this.number = number;
+        this.plan = plan;
+        this.folder = plan.folder(number);
+    }
+
+    /**
+     * Creates the database and the settings. Throws {@link apidrive.common.config.ConfigException} for invalid
+     * settings.
+     */
+    static DemoNode prepare(int number, DemoPlan plan, EmbeddedDatabase server) throws IOException {
+        DemoNode node = new DemoNode(number, plan);
+        Files.createDirectories(node.folder);
+        Tenant tenant = new Tenant("node_" + number, password(), password());
+        Map<Setting, String> settings = plan.settings(number);
+        settings.put(Setting.JDBC_URL, server.provision(tenant));
+        settings.put(Setting.JDBC_USER, tenant.runner());
+        settings.put(Setting.JDBC_PASSWORD_FILE,
+                node.writeSecret("runner.password", tenant.runnerPassword()).toString());
+        settings.put(Setting.JDBC_OWNER, tenant.owner());
+        settings.put(Setting.JDBC_OWNER_PASSWORD_FILE,
+                node.writeSecret("owner.password", tenant.ownerPassword()).toString());
+        Properties file = new Properties();
+        settings.forEach((setting, value) -> file.setProperty(setting.key(), value));
+        try (Writer writer = Files.newBufferedWriter(node.folder.resolve(SETTINGS))) {
+            file.store(writer, "Node " + number + " of a demo; overwritten at each start of the demo");
+        }
+        node.config();
+        return node;
+    }
+
+    int number() {
+        return number;
+    }
+
+    URI url() {
+        return plan.url(number);
+    }
+
+    String zone() {
+        return plan.zone(number);
+    }
+
+    Path log() {
+        return folder.resolve("node.log");
+    }
+
+    long pid() {
+        return process.pid();
+    }
+
+    /** A single-use link to the node's admin page. */
+    String adminLink() {
+        return AdminAccess.link(config());
+    }
+
+    /** The command that starts this node by hand. */
+    List<String> command() {
+        return List.of("java", "-jar", plan.war().toString(), "serve", "--data", folder.toString());
+    }
+
+    /** Starts the process of the node. */
+    Process launch() throws IOException {
+        List<String> command =
+                new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        command.addAll(JAVA_OPTIONS);
+        command.addAll(List.of("-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"), "-jar",
+                plan.war().toString(), "serve", "--data", folder.toString(), ExitOnEndOfInput.OPTION));
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().keySet().removeIf(key -> key.startsWith("APIDRIVE_"));
+        process = builder.redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile())).start();
+        return process;
+    }
+
+    /** Describes a failed start in one line: what happened to the node, and the last message in its log. */
+    IllegalStateException failure(String event) {
+        return new IllegalStateException("node " + number + " " + event + ". Its log, " + log() + ", ends: "
+                + lastMessage());
+    }
+
+    /** Asks the process to exit; call {@link #awaitExit} next. */
+    void stop() {
+        if (process != null) {
+            process.destroy();
+        }
+    }
+
+    /** Waits for the process to exit, and kills it at the deadline. */
+    void awaitExit(long untilNanos) {
+        if (process == null) {
+            return;
+        }
+        try {
+            if (!process.waitFor(Math.max(0, untilNanos - System.nanoTime()), TimeUnit.NANOSECONDS)) {
+                process.destroyForcibly().waitFor();
+            }
+        } catch (InterruptedException e) {
+            process.destroyForcibly();
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private NodeConfig config() {
+        return NodeConfig.of(Settings.of(new Properties(), Map.of(Setting.DATA.environmentKey(), folder.toString())));
+    }
+
+    boolean isReady(HttpClient http) throws InterruptedException {
+        try {
+            return http.send(HttpRequest.newBuilder(url().resolve("/health/ready")).timeout(READY_TIMEOUT).build(),
+                    BodyHandlers.discarding()).statusCode() == 200;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Returns the last line of the log that is not a frame of a stack trace. */
+    private String lastMessage() {
+        try {
+            return Files.readAllLines(log()).stream().filter(line -> !line.isBlank() && !line.startsWith("\t"))
+                    .reduce((earlier, later) -> later).orElse("(nothing)");
+        } catch (IOException e) {
+            return "(it cannot be read: " + e + ")";
+        }
+    }
+
+    /** Returns a random password. Each start sets new passwords in the database. */
+    private static String password() {
+        byte[] random = new byte[PASSWORD_BYTES];
+        new SecureRandom().nextBytes(random);
+        return HexFormat.of().formatHex(random);
+    }
+
+    private Path writeSecret(String name, String text) {
+        Path file = folder.resolve(name);
+        try {
+            if (!Files.exists(file)) {
+                Files.createFile(file,
+                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER_ONLY_FILE)));
+            }
+            return Files.writeString(file, text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

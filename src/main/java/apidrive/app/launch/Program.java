@@ -1,0 +1,61 @@
+package apidrive.app.launch;
+
+import java.nio.file.Path;
+import java.util.Set;
+
+import apidrive.client.ApiDriveCommand;
+import picocli.CommandLine;
+import picocli.CommandLine.ParseResult;
+
+/** Runs the command line after {@link Main} has unpacked its libraries. */
+public final class Program {
+    private static final String SERVE = "serve";
+    private static final String ADMIN_LINK = "admin-link";
+    private static final String JOIN_TOKEN = "join-token";
+    private static final Set<String> TRANSFERS = Set.of("put", "get", "verify");
+
+    private Program() {
+    }
+
+    /** Runs a command and returns its exit code; {@code unpacked} is a folder that is deleted at exit. */
+    public static int run(Path war, Path unpacked, String[] args) {
+        ServeCommand serve = new ServeCommand(war, unpacked);
+        AdminLinkCommand adminLink = new AdminLinkCommand();
+        JoinTokenCommand joinToken = new JoinTokenCommand();
+        CommandLine commands = ApiDriveCommand.commandLine();
+        commands.addSubcommand(SERVE, serve.spec());
+        commands.addSubcommand(ADMIN_LINK, adminLink.spec());
+        commands.addSubcommand(JOIN_TOKEN, joinToken.spec());
+        DirectoryCommand directory = new DirectoryCommand();
+        commands.addSubcommand(DirectoryCommand.NAME, directory.spec());
+        commands.addSubcommand(new DemoCommand(war));
+        return commands.setExecutionStrategy(parsed -> {
+            ParseResult last = last(parsed);
+            String name = last.commandSpec().name();
+            if (TRANSFERS.contains(name)) {
+                QuickCompiler.use(unpacked);
+            }
+            if (last.isUsageHelpRequested() || last.isVersionHelpRequested()) {
+                return new CommandLine.RunLast().execute(parsed);
+            }
+            var parent = last.commandSpec().parent();
+            if (parent != null && parent.name().equals(DirectoryCommand.NAME)) {
+                return directory.run(last);
+            }
+            return switch (name) {
+                case SERVE -> serve.run(last);
+                case ADMIN_LINK -> adminLink.run(last);
+                case JOIN_TOKEN -> joinToken.run(last);
+                default -> new CommandLine.RunLast().execute(parsed);
+            };
+        }).execute(args);
+    }
+
+    private static ParseResult last(ParseResult parsed) {
+        ParseResult last = parsed;
+        while (last.hasSubcommand()) {
+            last = last.subcommand();
+        }
+        return last;
+    }
+}

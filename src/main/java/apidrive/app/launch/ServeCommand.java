@@ -1,0 +1,82 @@
+package apidrive.app.launch;
+
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.Collectors;
+
+import apidrive.common.config.ConfigException;
+import apidrive.common.config.NodeConfig;
+import apidrive.common.config.ProtocolName;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+
+/** {@code serve}: starts a node and runs it until the process is stopped. Every setting is an option. */
+final class ServeCommand {
+    private static final int FAILED = 1;
+    /** Libraries that log every step at INFO. The strong references preserve their levels. */
+    private static final List<Logger> NOISY_LOGGERS =
+            List.of(Logger.getLogger("org.eclipse.jetty"), Logger.getLogger("com.zaxxer.hikari"));
+
+    /** Silenced because it logs the paths of aborted requests, which contain ids. The node logs the cause itself. */
+    private static final Logger PATHS = Logger.getLogger("org.eclipse.jetty.ee10.servlet.ServletChannel");
+
+    private final Path war;
+    private final Path unpacked;
+
+    ServeCommand(Path war, Path unpacked) {
+        this.war = war;
+        this.unpacked = unpacked;
+    }
+
+    /** The command. Each setting of a node is an option. */
+    CommandSpec spec() {
+        CommandSpec spec = CommandSpec.wrapWithoutInspection((Runnable) () -> { });
+        spec.name("serve").mixinStandardHelpOptions(true);
+        spec.usageMessage().description("Starts a node and runs it until the process is stopped (SIGTERM, Ctrl-C).",
+                "Each option can also be set in the environment (APIDRIVE_JDBC_URL for --jdbc-url) or in the "
+                        + "properties file (jdbc-url = ...); an option overrides both.");
+        SettingOptions.addTo(spec);
+        ExitOnEndOfInput.addTo(spec);
+        return spec;
+    }
+
+    /** Runs the parsed command; returns its exit code. */
+    int run(ParseResult parsed) {
+        SettingOptions.apply(parsed);
+        ExitOnEndOfInput.watchIfRequested(parsed);
+        NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
+        PATHS.setLevel(Level.SEVERE);
+        try {
+            NodeConfig config = NodeConfig.ofProcess();
+            JettyServer server = new JettyServer(war, unpacked, config.serve().host(), config.serve().port(),
+                    config.protocols().ports().keySet(), config.serve().accessLog());
+            server.start();
+            IdleMemory.release();
+            PrintWriter out = parsed.commandSpec().commandLine().getOut();
+            out.println("API Drive serves at " + server.url());
+            config.protocols().ports().forEach((port, protocols) -> out.println("Port " + port + ": "
+                    + protocols.stream().map(ProtocolName::text).collect(Collectors.joining(", "))));
+            server.join();
+            return CommandLine.ExitCode.OK;
+        } catch (ConfigException e) {
+            parsed.commandSpec().commandLine().getErr().println(e.getMessage());
+            return CommandLine.ExitCode.USAGE;
+        } catch (Exception e) {
+            parsed.commandSpec().commandLine().getErr().println("The server did not start: " + rootMessage(e));
+            return FAILED;
+        }
+    }
+
+    private static String rootMessage(Throwable thrown) {
+        Throwable cause = thrown;
+        while (cause.getCause() != null && cause.getMessage() != null
+                && cause.getMessage().contains(cause.getCause().toString())) {
+            cause = cause.getCause();
+        }
+        return cause.getMessage() == null ? cause.toString() : cause.getMessage();
+    }
+}

@@ -1,0 +1,254 @@
+package apidrive.app.postgres;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.sql.DataSource;
+
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Disk;
+import org.postgresql.ds.PGSimpleDataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The process of an embedded PostgreSQL. If it crashes or is killed, it is restarted on the same port. */
+final class EmbeddedServer implements AutoCloseable {
+    static final String SUPERUSER = "postgres";
+
+    private static final Logger LOG = LoggerFactory.getLogger(EmbeddedServer.class);
+    /** The major version of the bundled binaries. Each major version has its own data folder. */
+    private static final int MAJOR = 15;
+    private static final String HOST = "127.0.0.1";
+    private static final String HBA = "host all all 127.0.0.1/32 scram-sha-256\n";
+    private static final String SETTINGS = "-c fsync=on -c synchronous_commit=on -c full_page_writes=on "
+            + "-c listen_addresses=" + HOST + " -c unix_socket_directories= -c timezone=UTC -c shared_buffers=128MB";
+    private static final int WAL_DIVISOR = 8;  // the write-ahead log may use an eighth of the free space
+    private static final long MIN_WAL_MIB = 32;  // PostgreSQL's minimum
+    private static final long MAX_WAL_MIB = 2_048;
+    private static final Duration START_TIMEOUT = Duration.ofHours(1);  // for crash recovery on a slow disk
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration ORPHAN_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);  // lets old backends release shared memory
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
+
+    private final Path folder;
+    private final String password;
+    private final int connections;
+    private final PostgresPrograms programs;
+    private final DiskReserve reserve;
+    private final Thread watcher = new Thread(this::watch, "apidrive-database");
+    private int port;
+
+    private EmbeddedServer(Path folder, String password, int connections) throws IOException {
+        this.folder = folder;
+        this.password = password;
+        this.connections = connections;
+        this.programs = PostgresPrograms.unpack(folder.resolve("postgresql"));
+        this.reserve = new DiskReserve(folder);
+    }
+
+    /** Starts the server whose data is in {@code folder}. The first start sets the superuser's password. */
+    static EmbeddedServer start(Path folder, String password, int connections) throws IOException {
+        EmbeddedServer server = new EmbeddedServer(folder, password, connections);
+        server.initialize();
+        server.port = freePort();
+        server.launch();
+        server.watcher.setDaemon(true);
+        server.watcher.start();
+        return server;
+    }
+
+    /** Returns the file whose first line is the process id. */
+    static Path pidFile(Path folder) {
+        return data(folder).resolve("postmaster.pid");
+    }
+
+    /** Returns the port, which stays the same after a crash. */
+    int port() {
+        return port;
+    }
+
+    /** Opens a connection as the superuser. */
+    Connection connect() throws SQLException {
+        return superuser("postgres").getConnection();
+    }
+
+    /** Returns the server's disk, for the node that uses this database. */
+    Disk disk(String database) {
+        return new EmbeddedDisk(reserve, new Database(superuser(database)));
+    }
+
+    long pid() {
+        try {
+            return pidOf(pidFile(folder));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Shuts the server down cleanly. */
+    @Override
+    public void close() {
+        watcher.interrupt();
+        boolean isInterrupted = Thread.interrupted();  // an interrupted caller must stop the server too
+        try {
+            watcher.join();
+            if (process().isPresent()) {
+                control("stop", STOP_TIMEOUT, "--mode=fast");
+            }
+        } catch (IOException e) {
+            LOG.warn("the embedded PostgreSQL has not stopped yet cause={}", e.getMessage());
+        } catch (InterruptedException e) {
+            isInterrupted = true;
+        }
+        if (isInterrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private DataSource superuser(String database) {
+        PGSimpleDataSource source = new PGSimpleDataSource();
+        source.setServerNames(new String[] {HOST});
+        source.setPortNumbers(new int[] {port});
+        source.setDatabaseName(database);
+        source.setUser(SUPERUSER);
+        source.setPassword(password);
+        return source;
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0)) {
+            return socket.getLocalPort();
+        }
+    }
+
+    /** Creates the data folder at the first start. */
+    private void initialize() throws IOException {
+        if (Files.exists(data(folder).resolve("postgresql.conf"))) {
+            return;
+        }
+        Path passwordFile = Files.createTempFile(folder, "initdb", null);
+        try {
+            Files.writeString(passwordFile, password);
+            programs.run("initdb", "--pgdata=" + data(folder), "--encoding=UTF-8", "--username=" + SUPERUSER,
+                    "--auth=scram-sha-256", "--pwfile=" + passwordFile);
+        } finally {
+            Files.delete(passwordFile);
+        }
+        Files.writeString(data(folder).resolve("pg_hba.conf"), HBA, StandardOpenOption.TRUNCATE_EXISTING,
+                StandardOpenOption.SYNC);
+    }
+
+    private void launch() throws IOException {
+        reserve.releaseForStart();
+        stopOrphan();
+        long walMib = Math.min(MAX_WAL_MIB, reserve.freeBytes() / DiskReserve.MIB / WAL_DIVISOR);
+        control("start", START_TIMEOUT, "--options=" + SETTINGS + " -p " + port + " -c max_connections=" + connections
+                + " -c max_wal_size=" + Math.max(MIN_WAL_MIB, walMib) + "MB");
+        reserve.adjust();
+    }
+
+    private void control(String action, Duration timeout, String option) throws IOException {
+        programs.run("pg_ctl", action, "--pgdata=" + data(folder), "--silent", "--timeout=" + timeout.toSeconds(),
+                option);
+    }
+
+    /** Adjusts the reserve, and restarts the process whenever it ends. Polls, because it is not a child process. */
+    private void watch() {
+        try {
+            while (true) {
+                Thread.sleep(POLL_INTERVAL.toMillis());
+                reserve.adjust();
+                if (process().isEmpty() && !watcher.isInterrupted()) {
+                    restart();
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Retries until the server runs. Meanwhile requests get 503, as in any database outage. */
+    private void restart() throws InterruptedException {
+        LOG.error("the embedded PostgreSQL has ended; restarting it");
+        for (Duration pause = FIRST_PAUSE; ; pause = backOff(pause)) {
+            Thread.sleep(pause.toMillis());
+            try {
+                launch();
+                LOG.info("the embedded PostgreSQL runs again");
+                return;
+            } catch (IOException | RuntimeException e) {
+                LOG.error("the embedded PostgreSQL did not start; retrying cause={}", e.getMessage());
+            }
+        }
+    }
+
+    private static Duration backOff(Duration pause) {
+        Duration twice = pause.multipliedBy(2);
+        return twice.compareTo(MAX_PAUSE) < 0 ? twice : MAX_PAUSE;
+    }
+
+    /** Stops a server that still runs on this data folder because its node was killed. */
+    private void stopOrphan() throws IOException {
+        Path pidFile = pidFile(folder);
+        if (!Files.exists(pidFile)) {
+            return;
+        }
+        Optional<ProcessHandle> orphan = process();
+        if (orphan.isEmpty()) {
+            if (Files.size(pidFile) == 0 || ProcessHandle.of(pidOf(pidFile)).isPresent()) {
+                // PostgreSQL does not start if a crash left the file empty, or if another program has this pid now.
+                Files.delete(pidFile);
+            }
+            return;  // otherwise PostgreSQL needs the file to detect remaining backends of the last server
+        }
+        LOG.info("stopping the PostgreSQL that an earlier node left pid={}", orphan.get().pid());
+        orphan.get().destroy();
+        try {
+            orphan.get().onExit().get(ORPHAN_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        } catch (TimeoutException e) {
+            orphan.get().destroyForcibly();
+            orphan.get().onExit().join();
+        } catch (InterruptedException | ExecutionException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while stopping an earlier PostgreSQL", e);
+        }
+    }
+
+    private static Path data(Path folder) {
+        return folder.resolve("pgdata-" + MAJOR);
+    }
+
+    private static long pidOf(Path pidFile) throws IOException {
+        return Long.parseLong(Files.readAllLines(pidFile).get(0).strip());
+    }
+
+    /** Returns the server's process; empty if it has ended, even if another process has its pid now. */
+    private Optional<ProcessHandle> process() {
+        try {
+            return ProcessHandle.of(pidOf(pidFile(folder))).filter(this::isOurs);
+        } catch (IOException | NumberFormatException | IndexOutOfBoundsException e) {
+            return Optional.empty();  // the file is missing or incomplete
+        }
+    }
+
+    private boolean isOurs(ProcessHandle process) {
+        String data = data(folder).toString();
+        try {
+            return Files.readString(Path.of("/proc", Long.toString(process.pid()), "cmdline")).contains(data);
+        } catch (IOException e) {
+            return process.info().commandLine().filter(line -> line.contains(data)).isPresent();
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package apidrive.client.chunks;
+
+import java.io.PrintWriter;
+import java.time.Duration;
+
+import apidrive.client.cli.Progress;
+import apidrive.client.http.Http;
+import apidrive.client.http.Tokens;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The options that transfers share. */
+public final class TransferOptions {
+    static final int MAX_CONNECTIONS = 512;
+    private static final int MIN_CONNECTIONS = 16;
+    private static final int CONNECTIONS_PER_SERVER = 8;
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    @Option(names = "--connections", paramLabel = "N", description = "Concurrent requests, 1 to 512. "
+            + "Default: 8 for each server, at least 16.")
+    private Integer connections;
+
+    @Option(names = "--retry-timeout", paramLabel = "SECONDS", defaultValue = "600", description = "How long to try "
+            + "again while a server is busy or cannot be reached. Default: ${DEFAULT-VALUE}.")
+    private long retryTimeoutSeconds;
+
+    @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "60", description = "How long one request may "
+            + "take. Default: ${DEFAULT-VALUE}.")
+    private long timeoutSeconds;
+
+    @Option(names = "--json", description = "Print the result as one JSON object.")
+    private boolean isJson;
+
+    @Option(names = {"-q", "--quiet"}, description = "No progress and no notes on stderr, only errors.")
+    private boolean isQuiet;
+
+    private Progress progress;
+
+    /** Throws if an option is out of range. Call it before any work. */
+    public void validate() {
+        connections(1);
+    }
+
+    /** Returns how many requests may be in flight to this number of servers. */
+    public int connections(int servers) {
+        if (connections != null && (connections < 1 || connections > MAX_CONNECTIONS)) {
+            throw new ParameterException(spec.commandLine(), "--connections must be 1 to " + MAX_CONNECTIONS);
+        }
+        return connections != null ? connections
+                : (int) Math.min(MAX_CONNECTIONS, Math.max(MIN_CONNECTIONS, (long) CONNECTIONS_PER_SERVER * servers));
+    }
+
+    public Duration retryTimeout() {
+        return Duration.ofSeconds(Math.max(0, Math.min(retryTimeoutSeconds, Duration.ofDays(30).toSeconds())));
+    }
+
+    public Http http(Tokens tokens) {
+        if (timeoutSeconds < 1) {
+            throw new ParameterException(spec.commandLine(), "--timeout must be at least 1");
+        }
+        return new Http(Duration.ofSeconds(Math.min(timeoutSeconds, Duration.ofDays(1).toSeconds())), tokens);
+    }
+
+    public boolean isJson() {
+        return isJson;
+    }
+
+    public PrintWriter out() {
+        return spec.commandLine().getOut();
+    }
+
+    PrintWriter err() {
+        return spec.commandLine().getErr();
+    }
+
+    /** Prints a note on stderr, unless {@code --quiet} is set. */
+    public void note(String text) {
+        if (!isQuiet) {
+            err().println(text);
+            err().flush();
+        }
+    }
+
+    /** Prints an error on a line of its own, even while a progress bar is shown. */
+    public void error(String text) {
+        if (progress != null) {
+            progress.hide();
+        }
+        err().println("apidrive: " + text);
+        err().flush();
+    }
+
+    public Progress progress(String label, long total, long done) {
+        progress = new Progress(err(), isQuiet, Progress.isTerminal(), label, total, done);
+        return progress;
+    }
+
+    /** Returns a progress bar that counts items instead of bytes. */
+    public Progress itemProgress(String label, long total) {
+        return new Progress(err(), isQuiet, Progress.isTerminal(), label, total, Progress.PLAIN_COUNT);
+    }
+}

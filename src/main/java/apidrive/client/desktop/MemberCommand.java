@@ -1,0 +1,114 @@
+package apidrive.client.desktop;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Progress;
+import apidrive.client.cli.Report;
+import apidrive.common.wire.MemberProtocol;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** {@code member}: lends disk space until the process ends or its thread is interrupted. Killing it is safe. */
+@Command(name = "member", mixinStandardHelpOptions = true,
+    description = {"Lends disk space of this computer to your drive, until you stop it.",
+        "The first start registers the member with your login, and saves its identity in DIR. Later starts need only "
+            + "--path and --size."})
+public final class MemberCommand implements Callable<Integer> {
+    private static final String LOCK_FILE = "member.lock";
+    private static final long STOP_SECONDS = 30;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private MemberSettings settings;
+
+    @Mixin
+    private Registration registration;
+
+    @Override
+    public Integer call() throws ExecutionException {
+        try {
+            lend(settings.path(), settings.size(), spec.commandLine().getOut());
+        } catch (FileAlreadyExistsException e) {
+            throw new CommandFailure(ExitCode.FAILED, e.getFile() + " is not a folder");
+        } catch (IOException e) {
+            throw new CommandFailure(ExitCode.FAILED, Report.describe(e));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return ExitCode.DONE;
+    }
+
+    private void lend(Path folder, long size, PrintWriter out)
+            throws IOException, InterruptedException, ExecutionException {
+        if (settings.guid().isPresent() && Files.notExists(folder)) {  // in a new folder, all pieces would seem lost
+            throw new CommandFailure(ExitCode.FAILED,
+                    folder + " does not exist; mount its disk, or create the folder if the member is new");
+        }
+        try (FileChannel lock = FileChannel.open(Files.createDirectories(folder).resolve(LOCK_FILE), CREATE, WRITE)) {
+            if (!tryLock(lock)) {
+                throw new CommandFailure(ExitCode.FAILED, "another member is running in " + folder);
+            }
+            MemberIdentity identity = registration.identity(settings, folder, out);
+            PieceFolder pieces = new PieceFolder(createPieceFolder(folder, identity), size);
+            MemberProtocol.Stat stat = pieces.stat();
+            out.println("lending " + Progress.bytes(size) + " in " + folder + ", " + Progress.bytes(stat.used())
+                    + " used" + (stat.capacity() < size ? "; the disk has room for " + Progress.bytes(stat.capacity())
+                    : ""));
+            out.flush();
+            run(identity.servers().stream().map(url -> new ServerLink(url, identity, pieces, out)).toList());
+        }
+    }
+
+    private static boolean tryLock(FileChannel lock) throws IOException {
+        try {
+            return lock.tryLock() != null;
+        } catch (OverlappingFileLockException e) {
+            return false;  // this process has the lock
+        }
+    }
+
+    /** A member that acts as Cloudstrype's client uses that client's folder, so it can continue with its pieces. */
+    private static Path createPieceFolder(Path folder, MemberIdentity identity) throws IOException {
+        return DurableFiles.createFolder(identity.isExtended() ? folder.resolve("pieces")
+                : DurableFiles.createFolder(folder.resolve(".cloudstrype")).resolve(identity.guid().toString()));
+    }
+
+    /** Runs the links until one of them throws, or until this thread is interrupted. */
+    private static void run(List<ServerLink> links) throws IOException, InterruptedException, ExecutionException {
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try {
+            CompletionService<Void> results = new ExecutorCompletionService<>(threads);
+            links.forEach(link -> results.submit(link, null));
+            results.take().get();
+        } finally {
+            threads.shutdown();
+            for (ServerLink link : links) {
+                link.stop();
+            }
+            threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+}

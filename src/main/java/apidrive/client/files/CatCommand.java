@@ -1,0 +1,66 @@
+package apidrive.client.files;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+import apidrive.client.chunks.FileDigest;
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+import apidrive.client.http.Http;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code cat}: writes files of the drive to standard output. */
+@Command(name = "cat", mixinStandardHelpOptions = true, footerHeading = "%nExample:%n",
+    description = "Writes files of the drive to standard output, one after another.",
+    footer = "  apidrive cat drive:/logs/today.txt | grep error")
+public final class CatCommand implements Callable<Integer> {
+    private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(10);  // if the server stops answering
+
+    @Parameters(paramLabel = "PATH", arity = "1..*", description = "The files, such as drive:/logs/today.txt.")
+    private List<DrivePath> paths;
+
+    @Mixin
+    private DriveOptions drive;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        try (Http http = drive.http()) {
+            DriveFiles files = drive.files(http);
+            return drive.forEach(paths, path -> write(path, files));
+        }
+    }
+
+    private void write(DrivePath path, DriveFiles files) throws IOException, InterruptedException {
+        DriveFile file = files.require(path);
+        if (file.isFolder()) {
+            throw new CommandFailure(ExitCode.FAILED, path + " is a folder; apidrive ls lists it");
+        }
+        file.encodingNote().ifPresent(spec.commandLine().getErr()::println);
+        MessageDigest sha256 = FileDigest.begin();
+        new RemoteFileReader(files, RETRY_TIMEOUT).read(path, file, 0, bytes -> write(bytes, sha256));
+        if (!FileDigest.finish(sha256).equals(file.sha256())) {
+            throw new CommandFailure(ExitCode.FAILED, path + ": the bytes that arrived are damaged");
+        }
+    }
+
+    private static void write(ByteBuffer bytes, MessageDigest sha256) throws IOException {
+        byte[] copy = new byte[bytes.remaining()];
+        bytes.get(copy);
+        sha256.update(copy);
+        System.out.write(copy);
+        if (System.out.checkError()) {
+            throw new IOException("standard output was closed");
+        }
+    }
+}

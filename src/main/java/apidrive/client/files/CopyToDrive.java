@@ -1,0 +1,66 @@
+package apidrive.client.files;
+
+import java.io.IOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+
+/** Finds the files to copy to the drive, from this computer or from elsewhere on the drive. */
+final class CopyToDrive {
+    private final DriveFiles files;
+    private final Upload upload;
+    private final DriveCopy driveCopy;
+    private final CopyTasks tasks;
+
+    CopyToDrive(DriveFiles files, Upload upload, CopyTasks tasks) {
+        this.files = files;
+        this.upload = upload;
+        this.driveCopy = new DriveCopy(files);
+        this.tasks = tasks;
+    }
+
+    /** Adds a file or folder of the drive. */
+    void add(DrivePath source, DrivePath target, boolean isRecursive) throws InterruptedException {
+        DriveFile file = files.require(source);
+        if (!file.isFolder()) {
+            tasks.add(source, target, 0, progress -> driveCopy.copyFile(source, file, target, files.find(target)));
+            return;
+        }
+        CpCommand.requireRecursive(isRecursive, source);
+        tasks.add(source, target, 0, progress -> {
+            driveCopy.copyFolder(source.asFolder(), target.asFolder());
+            return true;
+        });
+    }
+
+    /** Adds a local file, or a folder with everything in it. Follows symbolic links, because the drive has none. */
+    void add(Path source, DrivePath target, boolean isRecursive) throws IOException, InterruptedException {
+        BasicFileAttributes found = Files.readAttributes(source, BasicFileAttributes.class);
+        if (!found.isDirectory()) {
+            addFile(new LocalFile(source, found), target, files.find(target));
+            return;
+        }
+        CpCommand.requireRecursive(isRecursive, source);
+        Map<String, DriveFile> existing = files.find(target.asFolder()).isPresent() ? files.listAll(target) : Map.of();
+        NavigableMap<String, LocalFile> all = LocalFile.list(source, tasks::addFailure, FileVisitOption.FOLLOW_LINKS);
+        all.forEach((name, file) -> {
+            if (!file.attributes().isDirectory()) {
+                addFile(file, target.child(name), Optional.ofNullable(existing.get(name)));
+            } else if (LocalFile.isEmptyFolder(all, name) && !existing.containsKey(name)) {
+                tasks.add(file.path(), target.child(name), 0, progress -> {
+                    files.createFolder(target.child(name));
+                    return true;
+                });
+            }
+        });
+    }
+
+    private void addFile(LocalFile source, DrivePath target, Optional<DriveFile> existing) {
+        tasks.add(source.path(), target, source.attributes().size(),
+                progress -> upload.run(source.regularFile(), target, existing, Map.of(), progress));
+    }
+}

@@ -1,0 +1,315 @@
+package apidrive.client.files;
+
+import java.net.URI;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandler;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Table;
+import apidrive.client.crypto.SpaceKey;
+import apidrive.client.http.Http;
+import apidrive.client.http.RequestFailure;
+import apidrive.client.http.ServerResponse;
+import apidrive.client.http.ServerUrl;
+import apidrive.common.problem.Problem;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+
+/**
+ * The files and folders of all spaces on one server. Methods throw a {@link CommandFailure} if the server refuses or
+ * does not answer. All paths are plain; this class encrypts those of an encrypted space as it sends them.
+ */
+public final class DriveFiles {
+    static final String PUBLIC = "public";
+    private static final int MAX_ANSWER_BYTES = 16 << 20;  // room for a page of 1,000 entries with long paths
+    private static final int BAD_REQUEST = 400;
+    private static final int FORBIDDEN = 403;
+    private static final int NOT_FOUND = 404;
+    private static final int PRECONDITION_FAILED = 412;
+
+    private final Http http;
+    private final ServerUrl server;
+    private final Supplier<String> defaultSpace;
+    private final Optional<String> secret;
+    private final SpaceKeys keys;
+
+    /** {@code secret} proves which files belong to the caller. */
+    DriveFiles(Http http, ServerUrl server, Supplier<String> defaultSpace, Optional<String> secret) {
+        this.http = http;
+        this.server = server;
+        this.defaultSpace = defaultSpace;
+        this.secret = secret;
+        this.keys = new SpaceKeys(http, server);
+    }
+
+    Http http() {
+        return http;
+    }
+
+    public ServerUrl server() {
+        return server;
+    }
+
+    /** The name of the space that contains the path. */
+    public String space(DrivePath path) {
+        return path.space().orElseGet(defaultSpace);
+    }
+
+    /** The key of the path's space; empty if it is not encrypted. Throws a {@link CommandFailure} if it is locked. */
+    public Optional<SpaceKey> key(DrivePath path) {
+        return keys.of(space(path));
+    }
+
+    public boolean isPrivate(DrivePath path) {
+        return !space(path).equals(PUBLIC);
+    }
+
+    /**
+     * Finds the file at the path, or else the folder. A path that ends in a slash matches only a folder. A path that
+     * the caller may not see counts as missing rather than as an error, because the caller may still be allowed to add
+     * files there.
+     */
+    public Optional<DriveFile> find(DrivePath path) throws InterruptedException {
+        return find(path, Set.of(Problem.FILE_NOT_FOUND, Problem.FORBIDDEN));
+    }
+
+    private Optional<DriveFile> find(DrivePath path, Set<Problem> absent) throws InterruptedException {
+        if (!path.isFolder()) {
+            ServerResponse answer = send("HEAD", path, "");
+            if (answer.status() != NOT_FOUND && answer.status() != FORBIDDEN) {  // a folder may have other rights
+                DriveFile stored = file(path.name(), requireSuccess(path, answer));
+                return Optional.of(decryption(path).map(one -> one.file(path, path.name(), stored)).orElse(stored));
+            }
+        }
+        ServerResponse answer = send("GET", path.asFolder(), "?limit=1");
+        if (answer.problem().filter(absent::contains).isPresent()) {
+            return Optional.empty();
+        }
+        requireSuccess(path, answer);
+        return Optional.of(folder(path.name()));
+    }
+
+    /** Finds a file or folder like {@link #find}, and throws a {@link CommandFailure} if there is none. */
+    public DriveFile require(DrivePath path) throws InterruptedException {
+        return find(path, Set.of(Problem.FILE_NOT_FOUND)).orElseThrow(() -> new CommandFailure(ExitCode.FAILED,
+                "there is no " + (path.isFolder() ? "folder " : "file or folder ") + path
+                + "; apidrive ls shows what is there"));
+    }
+
+    /** Passes all files and folders in a folder to {@code entries}; {@code isRecursive} includes its subfolders. */
+    void list(DrivePath folder, boolean isRecursive, Consumer<DriveFile> entries) throws InterruptedException {
+        Optional<Decryption> decryption = decryption(folder);
+        List<DriveFile> stored = new ArrayList<>();
+        listStored(folder, isRecursive, decryption.isPresent() ? stored::add : entries);
+        decryption.ifPresent(one -> one.list(folder, stored, entries));
+    }
+
+    private void listStored(DrivePath folder, boolean isRecursive, Consumer<DriveFile> entries)
+            throws InterruptedException {
+        Optional<String> after = Optional.of("");
+        while (after.isPresent()) {
+            String query = "?limit=1000&after=" + ServerUrl.encoded(after.get()) + (isRecursive ? "&recursive" : "");
+            Document page = requireSuccess(folder, send("GET", folder.asFolder(), query)).document();
+            if (page.get("Entries", List.class).isEmpty()) {
+                throw new CommandFailure(ExitCode.FAILED, server + " did not answer with a listing of " + folder);
+            }
+            ServerResponse.documents(page, "Entries").stream().map(DriveFile::new).forEach(entries);
+            after = page.text("Next");
+        }
+    }
+
+    /** Lists a folder with everything in it, by the same relative paths as {@link LocalFile#list}. */
+    public NavigableMap<String, DriveFile> listAll(DrivePath folder) throws InterruptedException {
+        NavigableMap<String, DriveFile> all = new TreeMap<>(Map.of("", folder("")));
+        list(folder, true, file -> all.put(file.name() + (file.isFolder() ? "/" : ""), file));
+        return all;
+    }
+
+    public void createFolder(DrivePath path) throws InterruptedException {
+        requireSuccess(path, send("PUT", path.asFolder(), ""));
+    }
+
+    /** Renames or moves a file or folder. If there is a file at {@code to}, it gets a new version. */
+    void move(DrivePath from, DrivePath to) throws InterruptedException {
+        requireSuccess(from, transfer("move", from, to));
+    }
+
+    /** Copies a file or folder; a file at {@code to} gets a new version. Does not throw on an error response. */
+    ServerResponse copy(DrivePath from, DrivePath to) throws InterruptedException {
+        return transfer("copy", from, to);
+    }
+
+    /** Copies a file to an unused path in its space. Throws {@link FileChanged} if it changed since the listing. */
+    public void copyIfUnchanged(DrivePath from, DriveFile listed, DrivePath to) throws InterruptedException {
+        requireSuccess(from, send("POST", from, "?copy=" + ServerUrl.encoded(stored(to).path()),
+                listed.ifUnchanged()));
+    }
+
+    void moveToTrash(DrivePath path) throws InterruptedException {
+        requireSuccess(path, send("POST", path, "?trash"));
+    }
+
+    /** Moves a file to the trash; false if it is gone. Throws {@link FileChanged} if it has changed. */
+    public boolean moveToTrashIfUnchanged(DrivePath path, DriveFile listed) throws InterruptedException {
+        return isRemoved(path, send("POST", path, "?trash", listed.ifUnchanged()));
+    }
+
+    /** Deletes an empty folder; returns false if it is gone or not empty. */
+    public boolean deleteIfEmpty(DrivePath folder) throws InterruptedException {
+        return isRemoved(folder, send("DELETE", folder.asFolder(), ""));
+    }
+
+    /**
+     * Lists the trash of a space: passes each entry that the caller may restore to {@code items}. Returns the number
+     * of entries that are left out because their paths cannot be decrypted.
+     */
+    int listTrash(DrivePath top, Consumer<Document> items) throws InterruptedException {
+        int unreadable = 0;
+        Optional<String> after = Optional.of("0");
+        while (after.isPresent()) {
+            Document page = requireSuccess(top,
+                    send("GET", top, "?trash&limit=1000&after=" + after.get())).document();
+            for (Document item : ServerResponse.documents(page, "Entries")) {
+                Optional<Document> plain = decryption(top).map(one -> one.trashItem(item)).orElse(Optional.of(item));
+                plain.ifPresent(items);
+                unreadable += plain.isEmpty() ? 1 : 0;
+            }
+            after = page.text("Next");
+        }
+        return unreadable;
+    }
+
+    /** Moves an item of the trash back to its old path. */
+    void restore(DrivePath top, Document item) throws InterruptedException {
+        requireSuccess(top, send("POST", top, "?restore=" + item.number("Number").orElseThrow()));
+    }
+
+    /** Deletes a file with all its versions, or a folder with everything in it. */
+    void delete(DrivePath path) throws InterruptedException {
+        requireSuccess(path, send("DELETE", path, path.isFolder() ? "?recursive" : ""));
+    }
+
+    /** Writes a file, or only checks rights and quota if {@code query} says so. */
+    CompletableFuture<ServerResponse> put(DrivePath path, String query, BodyPublisher body,
+            Map<String, String> headers) {
+        return http.exchange("PUT", url(path, query), body, headers(headers), MAX_ANSWER_BYTES);
+    }
+
+    /** Writes a file with the bytes of a stored object. */
+    CompletableFuture<ServerResponse> link(DrivePath path, ChunkId root, Map<String, String> headers) {
+        return http.slowExchange("PUT", url(path, "?root=" + root), headers(headers), MAX_ANSWER_BYTES);
+    }
+
+    /** Reads a file's bytes. */
+    CompletableFuture<ServerResponse> read(DrivePath path, Map<String, String> headers, BodyHandler<byte[]> handler) {
+        return http.read(url(path, ""), headers(headers), handler);
+    }
+
+    /** Returns the answer if it is a success. Otherwise throws a {@link CommandFailure} that names the path. */
+    static ServerResponse requireSuccess(DrivePath path, ServerResponse answer) {
+        if (answer.status() == BAD_REQUEST && answer.problem().isEmpty()) {
+            throw new CommandFailure(ExitCode.FAILED, Table.printable(path.toString()) + ": the web server refuses "
+                    + "this path; give the file a name without backslashes and control characters");
+        }
+        if (answer.status() == PRECONDITION_FAILED) {
+            throw new FileChanged(path);
+        }
+        if (!answer.isSuccess()) {
+            throw new CommandFailure(ExitCode.FAILED, path + ": " + answer.describe()
+                    + (answer.isUnauthorized() ? "; to log in, run apidrive login URL" : ""));
+        }
+        return answer;
+    }
+
+    private static boolean isRemoved(DrivePath path, ServerResponse answer) {
+        if (answer.problem().filter(Set.of(Problem.FILE_NOT_FOUND, Problem.FOLDER_NOT_EMPTY)::contains).isPresent()) {
+            return false;
+        }
+        requireSuccess(path, answer);
+        return true;
+    }
+
+    private ServerResponse transfer(String operation, DrivePath from, DrivePath to) throws InterruptedException {
+        String query = "?overwrite&" + operation + "=" + ServerUrl.encoded(stored(to).path());
+        if (space(from).equals(space(to))) {
+            return send("POST", from, query);
+        }
+        if (key(from).isPresent() || key(to).isPresent()) {
+            throw new CommandFailure(ExitCode.FAILED, "the server cannot copy or move files into or out of an "
+                    + "encrypted space; copy them to this computer first");
+        }
+        URI url = url(from, query + "&space=" + ServerUrl.encoded(space(to)));
+        return await(http.slowExchange("POST", url, headers(Map.of()), MAX_ANSWER_BYTES));
+    }
+
+    private ServerResponse send(String method, DrivePath path, String query) throws InterruptedException {
+        return send(method, path, query, Map.of());
+    }
+
+    private ServerResponse send(String method, DrivePath path, String query, Map<String, String> condition)
+            throws InterruptedException {
+        return await(http.exchange(method, url(path, query), BodyPublishers.noBody(), headers(condition),
+                method.equals("HEAD") ? 0 : MAX_ANSWER_BYTES));
+    }
+
+    private ServerResponse await(CompletableFuture<ServerResponse> exchange) throws InterruptedException {
+        try {
+            return exchange.get();
+        } catch (ExecutionException e) {
+            throw new CommandFailure(ExitCode.FAILED, RequestFailure.of(e.getCause()).messageFor(server));
+        }
+    }
+
+    private URI url(DrivePath path, String query) {
+        return server.files(space(path), stored(path), query);
+    }
+
+    /** The path as the server knows it. */
+    private DrivePath stored(DrivePath path) {
+        return key(path).map(key -> new DrivePath(path.space(), key.encryptPath(path.path()))).orElse(path);
+    }
+
+    private Optional<Decryption> decryption(DrivePath path) {
+        return key(path).map(key -> new Decryption(this, key));
+    }
+
+    private Map<String, String> headers(Map<String, String> extra) {
+        Map<String, String> headers = new HashMap<>(extra);
+        headers.put("Accept", Format.JSON_TYPE);
+        secret.ifPresent(text -> headers.put(SecretFile.HEADER, text));
+        return headers;
+    }
+
+    private static DriveFile folder(String name) {
+        return new DriveFile(new Document().with("Name", name).with("Kind", "folder"));
+    }
+
+    /** Describes a file by the answer to a HEAD request. */
+    static DriveFile file(String name, ServerResponse head) {
+        Optional<String> modified = head.headers().firstValue("Last-Modified")
+                .map(date -> ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant().toString());
+        return new DriveFile(new Document().with("Name", name).with("Kind", "file")
+                .with("Size", head.headers().firstValueAsLong("Content-Length").orElse(0))
+                .with("MediaType", head.headers().firstValue("Content-Type").orElse(null))
+                .with("ContentEncoding", head.headers().firstValue("Content-Encoding").orElse(null))
+                .with("ModifiedAt", modified.orElse(null))
+                .with("ETag", head.headers().firstValue("ETag").orElse(null)));
+    }
+}

@@ -1,0 +1,71 @@
+package apidrive.client.files;
+
+import java.io.PrintWriter;
+import java.time.temporal.ChronoUnit;
+import java.util.concurrent.Callable;
+
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Progress;
+import apidrive.client.cli.Table;
+import apidrive.client.http.Http;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code ls}: lists a folder of the drive. */
+@Command(name = "ls", mixinStandardHelpOptions = true, description = {"Lists files and folders of the drive.",
+    "Prints the size, the time of the last change and the name. Folders end in a slash."},
+    footerHeading = "%nExample:%n", footer = "  apidrive ls drive:/photos")
+public final class LsCommand implements Callable<Integer> {
+    private static final String ROW = "%14s  %-20s  %s%n";
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = "PATH", arity = "0..1", defaultValue = "drive:/",
+            description = "A folder or file. Default: ${DEFAULT-VALUE}.")
+    private DrivePath path;
+
+    @Option(names = {"-r", "-R", "--recursive"}, description = "Also list the contents of subfolders.")
+    private boolean isRecursive;
+
+    @Option(names = "--bytes", description = "Print exact sizes in bytes.")
+    private boolean isExact;
+
+    @Option(names = "--json", description = "Print one JSON document per line, with the SHA-256 of each file as "
+            + "its ETag.")
+    private boolean isJson;
+
+    @Mixin
+    private DriveOptions drive;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        PrintWriter out = spec.commandLine().getOut();
+        try (Http http = drive.http()) {
+            DriveFiles files = drive.files(http);
+            DriveFile found = files.require(path);
+            if (found.isFolder()) {
+                files.list(path, isRecursive, file -> print(file, out));
+            } else {
+                print(found, out);
+            }
+        }
+        out.flush();
+        return ExitCode.DONE;
+    }
+
+    private void print(DriveFile file, PrintWriter out) {
+        if (isJson) {
+            out.println(Table.json(file.document()));
+        } else {
+            String size = isExact ? Long.toString(file.size()) : Progress.bytes(file.size());
+            out.printf(ROW, file.isFolder() ? "" : size,
+                    file.modifiedAt().map(time -> time.truncatedTo(ChronoUnit.SECONDS).toString()).orElse(""),
+                    Table.printable(file.name()) + (file.isFolder() ? "/" : ""));
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package apidrive.client.files;
+
+import java.io.PrintWriter;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Progress;
+import apidrive.client.cli.Table;
+import apidrive.client.http.ServerResponse;
+import apidrive.client.login.ServerOptions;
+import apidrive.common.wire.Document;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code spaces}: lists the spaces of an account with their quotas. */
+@Command(name = "spaces", mixinStandardHelpOptions = true,
+    description = "Lists your space and those of your groups, and how full they are.")
+public final class SpacesCommand implements Callable<Integer> {
+    private static final String ROW = "%10s  %10s  %10s  %10s  %s%n";
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--json", description = "Print one JSON document per line, with sizes in bytes.")
+    private boolean isJson;
+
+    @Mixin
+    private ServerOptions options;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Document account = options.authenticated().get(options.server().api("account"));
+        PrintWriter out = spec.commandLine().getOut();
+        if (!isJson) {
+            out.printf(ROW, "FILES", "VERSIONS", "TRASH", "QUOTA", "PATH");
+        }
+        for (Document space : ServerResponse.documents(account, "Spaces")) {
+            if (isJson) {
+                out.println(Table.json(space));
+            } else {
+                out.printf(ROW, size(space, "Files"), size(space, "Versions"), size(space, "Trash"),
+                        size(space, "Quota"), "drive:@" + Table.value(space, "Name") + "/");
+            }
+        }
+        return ExitCode.DONE;
+    }
+
+    private static String size(Document space, String name) {
+        OptionalLong bytes = space.number(name);
+        return bytes.isPresent() ? Progress.bytes(bytes.getAsLong()) : "-";
+    }
+}

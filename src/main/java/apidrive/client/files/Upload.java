@@ -1,0 +1,117 @@
+package apidrive.client.files;
+
+import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+
+import apidrive.client.chunks.ObjectPut;
+import apidrive.client.chunks.UploadSource;
+import apidrive.client.cli.Progress;
+import apidrive.client.cli.UserFolders;
+import apidrive.client.crypto.EncryptedUpload;
+import apidrive.client.crypto.SpaceKey;
+import apidrive.client.http.RequestFailure;
+import apidrive.client.http.RetryPolicy;
+import apidrive.client.http.ServerResponse;
+import apidrive.common.problem.Problem;
+
+/**
+ * Copies a local file to the drive. A small file is sent in one request. If the file is large or that request fails,
+ * it is sent as a resumable upload, and appears on the drive once the upload is complete.
+ */
+public final class Upload {
+    private static final long MAX_SINGLE_REQUEST_BYTES = 16 << 20;
+    private static final String LIFETIME = "P1D";  // an uploaded object expires unless it is linked to a file
+
+    private final DriveFiles files;
+    private final Duration retryTimeout;
+
+    public Upload(DriveFiles files, Duration retryTimeout) {
+        this.files = files;
+        this.retryTimeout = retryTimeout;
+    }
+
+    /**
+     * Uploads a file. Returns false if the {@code existing} file at the target already has the same bytes.
+     *
+     * @param condition headers such as {@code If-Match}; if they are not met, this throws {@link FileChanged}
+     */
+    public boolean run(Path source, DrivePath target, Optional<DriveFile> existing, Map<String, String> condition,
+            Progress progress) throws IOException, InterruptedException {
+        long size = Files.size(source);
+        if (existing.isPresent() && existing.get().hasBytesOf(source)) {
+            progress.advance(size);
+            return false;
+        }
+        Optional<SpaceKey> key = files.key(target);
+        UploadSource bytes = key.isPresent() ? EncryptedUpload.of(key.get(), source, target.path())
+                : new UploadSource.Plain(source);
+        long storedSize = bytes.size();
+        if (size <= MAX_SINGLE_REQUEST_BYTES && tryPut(bytes, target, condition)) {
+            progress.advance(size);
+            return true;
+        }
+        DriveFiles.requireSuccess(target, new RetryPolicy(retryTimeout).send(files.server(), () ->
+                files.put(target, "?check&size=" + storedSize, BodyPublishers.noBody(), condition)));
+        putResumably(source, bytes, target, condition, progress);
+        progress.advance(size - storedSize);  // the total does not count what encryption adds
+        return true;
+    }
+
+    private void putResumably(Path source, UploadSource bytes, DrivePath target, Map<String, String> condition,
+            Progress progress) throws IOException, InterruptedException {
+        boolean isPrivate = files.isPrivate(target);
+        Path journal = UserFolders.resumeFile(isPrivate ? "private upload" : "upload", files.server().toString(),
+                source.toRealPath().toString(), target.toString());
+        Files.createDirectories(journal.getParent());
+        ObjectPut.Options options = new ObjectPut.Options("", Optional.of(LIFETIME), isPrivate);
+        ObjectPut upload = new ObjectPut(files.http(), files.server(), options, retryTimeout);
+        ObjectPut.Done object = upload.put(bytes, journal, progress);
+        Map<String, String> headers = headers(bytes, object.sha256(), condition);
+        object.key().ifPresent(key -> headers.put(ObjectPut.KEY, key));
+        ServerResponse answer = new RetryPolicy(retryTimeout).send(files.server(), () ->
+                files.link(target, object.root(), headers));
+        if (answer.isSuccess() || answer.problem().filter(Problem.DIGEST_MISMATCH::equals).isPresent()) {
+            Files.delete(journal);
+            if (isPrivate) {
+                upload.deleteUpload(object);
+            }
+        }
+        DriveFiles.requireSuccess(target, answer);
+    }
+
+    /** Sends the file in one request; returns false after a failure that is worth a retry. */
+    private boolean tryPut(UploadSource source, DrivePath target, Map<String, String> condition)
+            throws IOException, InterruptedException {
+        Map<String, String> headers = headers(source, source.sha256(), condition);
+        BodyPublisher body = ObjectPut.body(source, 0, source.size());
+        try {
+            ServerResponse answer = files.put(target, "", body, headers).get();
+            if (!answer.isSuccess() && RetryPolicy.isTransient(RequestFailure.of(answer))) {
+                return false;
+            }
+            DriveFiles.requireSuccess(target, answer);
+            return true;
+        } catch (ExecutionException e) {
+            return false;
+        }
+    }
+
+    private static Map<String, String> headers(UploadSource source, String sha256, Map<String, String> condition)
+            throws IOException {
+        Map<String, String> headers = new HashMap<>(condition);
+        byte[] digest = HexFormat.of().parseHex(sha256);
+        headers.put("Repr-Digest", "sha-256=:" + Base64.getEncoder().encodeToString(digest) + ":");
+        source.mediaType().ifPresent(type -> headers.put("Content-Type", type));
+        return headers;
+    }
+}

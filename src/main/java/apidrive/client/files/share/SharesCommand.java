@@ -1,0 +1,75 @@
+package apidrive.client.files.share;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Table;
+import apidrive.client.files.DrivePath;
+import apidrive.client.http.ServerResponse;
+import apidrive.client.http.ServerUrl;
+import apidrive.client.login.ServerOptions;
+import apidrive.common.wire.Document;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code shares}: lists what a user shares, or what others share with the user. */
+@Command(name = "shares", mixinStandardHelpOptions = true, description = {
+    "Lists what you share, or what is shared with you.",
+    "Each line has the id of a share, its path, its link or recipient, its rights and its limits."})
+public final class SharesCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--with-me", description = "List what others share with you and your groups.")
+    private boolean isWithMe;
+
+    @Option(names = "--json", description = "Print one JSON document per line.")
+    private boolean isJson;
+
+    @Mixin
+    private ServerOptions options;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        String route = isWithMe ? "shares/received" : "shares";
+        Optional<String> query = Optional.of("");
+        while (query.isPresent()) {
+            Document page = options.authenticated().get(options.server().api(route + query.get()));
+            for (Document share : ServerResponse.documents(page, "Entries")) {
+                spec.commandLine().getOut().println(isJson ? Table.json(share) : line(share));
+            }
+            query = page.get("Next").map(next -> "?after=" + ServerUrl.encoded(next.toString()));
+        }
+        return ExitCode.DONE;
+    }
+
+    /** The path of a share as its owner and its recipients can type it. */
+    static String path(Document share) {
+        return Table.printable(new DrivePath(share.text("Space"), share.text("Path").orElse("")).toString());
+    }
+
+    private static String line(Document share) {
+        List<?> rights = share.get("Rights", List.class).orElse(List.of());
+        String recipient = share.text("With").map(name -> "with " + name).orElse(Table.value(share, "Kind"));
+        List<String> parts = new ArrayList<>(List.of(Table.value(share, "Id"), path(share),
+                share.text("Url").orElse(recipient),
+                rights.stream().map(String::valueOf).collect(Collectors.joining(","))));
+        share.text("EndsAt").ifPresent(time -> parts.add("ends " + time));
+        share.number("MaxDownloads")
+                .ifPresent(limit -> parts.add(Table.value(share, "Downloads") + " of " + limit + " downloads"));
+        if (share.get("HasPassword", Boolean.class).orElse(false)) {
+            parts.add("password");
+        }
+        if (share.get("IsInTrash", Boolean.class).orElse(false)) {
+            parts.add("in the trash");
+        }
+        return Table.printable(String.join("  ", parts));
+    }
+}

@@ -1,0 +1,35 @@
+package apidrive.client.files.share;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+import apidrive.client.files.DriveOptions;
+import apidrive.client.http.NodeQuery;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code unshare}: removes shares. */
+@Command(name = "unshare", mixinStandardHelpOptions = true,
+    description = "Removes shares and links. The files stay as they are.")
+public final class UnshareCommand implements Callable<Integer> {
+    @Parameters(paramLabel = "ID", arity = "1..*", description = "The ids that apidrive shares prints.")
+    private List<String> ids;
+
+    @Mixin
+    private DriveOptions drive;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        NodeQuery query = drive.authenticated();
+        return drive.forEach(ids, id -> {
+            if (!id.matches("[\\w-]+")) {
+                throw new CommandFailure(ExitCode.FAILED, "'" + id + "' is not an id; apidrive shares lists the ids");
+            }
+            query.delete(drive.server().api("shares/" + id), Map.of());
+        });
+    }
+}

@@ -1,0 +1,2 @@
+/** The commands that create, list and delete shares. */
+package apidrive.client.files.share;

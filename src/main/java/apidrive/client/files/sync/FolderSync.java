@@ -1,0 +1,195 @@
+package apidrive.client.files.sync;
+
+import java.io.IOException;
+import java.util.Locale;
+import java.util.NavigableMap;
+import java.util.Optional;
+
+import apidrive.client.chunks.TransferOptions;
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Progress;
+import apidrive.client.cli.Report;
+import apidrive.client.cli.Table;
+import apidrive.client.files.CopyTasks;
+import apidrive.client.files.LocalFile;
+import apidrive.common.wire.Document;
+
+/**
+ * Makes a target folder equal to a source folder: lists both, copies what differs, and deletes last. Overwrites and
+ * deletes only bytes that an earlier sync saw on both sides.
+ */
+final class FolderSync<S, T> {
+    /** What the user asks for. The folders are as the user wrote them, and serve only for messages. */
+    record Request(String source, String target, boolean isDelete, boolean isDryRun) {
+    }
+
+    private enum Action { NONE, ADD, REPLACE, CONFLICT }
+
+    private final SyncDirection<S, T> direction;
+    private final SyncState state;
+    private final Request request;
+    private final TransferOptions transfer;
+    private final Report report;
+    private final CopyTasks tasks = new CopyTasks();
+
+    FolderSync(SyncDirection<S, T> direction, Request request, TransferOptions transfer, Report report)
+            throws IOException {
+        this.direction = direction;
+        this.state = direction.loadState();
+        this.request = request;
+        this.transfer = transfer;
+        this.report = report;
+    }
+
+    void run() throws IOException, InterruptedException {
+        NavigableMap<String, S> source = direction.listSource();
+        NavigableMap<String, T> target = direction.listTarget();
+        state.retain(source.keySet(), target.keySet());
+        try {
+            copyAll(source, target);
+            target.keySet().removeIf(path -> source.containsKey(path) || ConflictCopy.matches(path));
+            if (request.isDelete() && !target.isEmpty()) {
+                deleteAll(target);
+            }
+        } finally {
+            if (!request.isDryRun()) {
+                state.save();
+            }
+        }
+    }
+
+    private void copyAll(NavigableMap<String, S> source, NavigableMap<String, T> target) throws InterruptedException {
+        WindowsNames windows = new WindowsNames();
+        for (String path : source.keySet()) {
+            windows.check(path).ifPresent(reason ->
+                    transfer.note(Table.printable("warning: Windows cannot store " + path + ": " + reason)));
+            if (!path.isEmpty() && !path.endsWith("/")) {
+                report.attempt(inSource(path), () ->
+                        addFile(path, source.get(path), Optional.ofNullable(target.get(path))));
+            } else {
+                state.put(path, SyncState.FOLDER);
+                if (LocalFile.isEmptyFolder(source, path) && !target.containsKey(path)) {
+                    addFolder(path, source.get(path));
+                }
+            }
+        }
+        tasks.run("sync", transfer, report);
+    }
+
+    private void addFile(String path, S file, Optional<T> existing) throws IOException, InterruptedException {
+        if (!request.isDryRun()) {
+            tasks.add(inSource(path), inTarget(path), direction.size(file),
+                    progress -> copy(path, file, existing, progress));
+            return;
+        }
+        Action action = existing.isEmpty() ? Action.ADD : compare(path, direction.sourceDigest(file), existing.get());
+        if (action != Action.NONE) {
+            reportPlanned(action.name().toLowerCase(Locale.ROOT), path);
+        }
+    }
+
+    private boolean copy(String path, S file, Optional<T> existing, Progress progress)
+            throws IOException, InterruptedException {
+        String digest = direction.sourceDigest(file);
+        Action action = existing.isEmpty() ? Action.ADD : compare(path, digest, existing.get());
+        boolean isCopied = false;
+        if (action == Action.NONE) {
+            progress.advance(direction.size(file));
+        } else {
+            isCopied = direction.copy(path, file, action == Action.REPLACE ? existing : Optional.empty(), progress);
+        }
+        state.put(path, digest);
+        return isCopied;
+    }
+
+    /** Decides about a file that both sides list. Throws a {@link CommandFailure} if only the target changed. */
+    private Action compare(String path, String sourceDigest, T existing) throws IOException, InterruptedException {
+        Optional<String> targetDigest = direction.targetDigest(existing);
+        if (targetDigest.isEmpty()) {
+            return Action.ADD;
+        }
+        if (targetDigest.get().equals(sourceDigest)) {
+            return Action.NONE;
+        }
+        if (state.wasSynced(path, sourceDigest)) {
+            throw changedInTarget();
+        }
+        return state.wasSynced(path, targetDigest.get()) ? Action.REPLACE : Action.CONFLICT;
+    }
+
+    private void addFolder(String path, S folder) {
+        if (request.isDryRun()) {
+            reportPlanned("add", path);
+            return;
+        }
+        tasks.add(inSource(path), inTarget(path), 0, progress -> {
+            direction.createFolder(path, folder);
+            return true;
+        });
+    }
+
+    private void deleteAll(NavigableMap<String, T> extra) throws IOException, InterruptedException {
+        requireNoFailure();
+        NavigableMap<String, S> source = direction.listSource();  // the first listing may be hours old
+        requireNoFailure();
+        if (LocalFile.isEmptyFolder(source, "")) {  // such as a disk that is not mounted
+            throw new CommandFailure(ExitCode.FAILED, "nothing was deleted, because the source is empty; "
+                    + "to empty the target, use rm");
+        }
+        for (String path : extra.descendingKeySet()) {  // a folder comes after its contents
+            if (!source.containsKey(path)) {
+                report.attempt(inTarget(path), () -> delete(path, extra.get(path)));
+            }
+        }
+    }
+
+    private void requireNoFailure() {
+        if (report.hasFailures()) {
+            throw new CommandFailure(ExitCode.INCOMPLETE, "nothing was deleted, because of the errors above");
+        }
+    }
+
+    private void delete(String path, T existing) throws IOException, InterruptedException {
+        if (!direction.isDeletable(path, existing)) {
+            return;
+        }
+        Optional<String> digest = path.endsWith("/") ? Optional.of(SyncState.FOLDER)
+                : direction.targetDigest(existing);
+        if (digest.isEmpty()) {
+            return;
+        }
+        if (!state.wasSynced(path, digest.get())) {
+            throw changedInTarget();
+        }
+        if (request.isDryRun()) {
+            reportPlanned("delete", path);
+        } else if (direction.delete(path, existing)) {
+            state.remove(path);
+            report.addResult(new Document().with("Target", inTarget(path)).with("Deleted", true),
+                    "deleted " + Table.printable(inTarget(path)), ExitCode.DONE);
+        }
+    }
+
+    private static CommandFailure changedInTarget() {
+        return new CommandFailure(ExitCode.INCOMPLETE, "it is new or changed in the target and stays as it is; "
+                + "sync in the other direction, or delete it there");
+    }
+
+    private void reportPlanned(String action, String path) {
+        report.addResult(new Document().with("Target", inTarget(path)).with("Planned", action),
+                "would " + action + " " + Table.printable(inTarget(path)), ExitCode.DONE);
+    }
+
+    private String inSource(String path) {
+        return join(request.source(), path);
+    }
+
+    private String inTarget(String path) {
+        return join(request.target(), path);
+    }
+
+    private static String join(String folder, String path) {
+        return folder + (folder.endsWith("/") ? "" : "/") + path;
+    }
+}

@@ -1,0 +1,92 @@
+package apidrive.client.files.sync;
+
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+
+import apidrive.client.chunks.TransferOptions;
+import apidrive.client.cli.Report;
+import apidrive.client.files.Download;
+import apidrive.client.files.DriveFiles;
+import apidrive.client.files.DriveOptions;
+import apidrive.client.files.DrivePath;
+import apidrive.client.files.RemoteFileReader;
+import apidrive.client.files.Upload;
+import apidrive.client.http.Http;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code sync}: makes a folder on the drive equal to a local one, or the other way round. */
+@Command(name = "sync", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
+    "Copies what is new or different from one folder to another.",
+    "One folder is local, the other is on the drive. Files are compared by their SHA-256. The source never changes. "
+    + "Changes in the target are reported and kept; if a file has changed on both sides, both versions are kept.",
+    "After an interruption, run the same command again."},
+    footer = {
+    "  apidrive sync photos drive:/photos",
+    "  apidrive sync --delete --dry-run drive:/photos photos"})
+public final class SyncCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(index = "0", paramLabel = "SOURCE", description = "The folder whose contents are copied.")
+    private String source;
+
+    @Parameters(index = "1", paramLabel = "TARGET", description = "The folder that gets them; created if missing.")
+    private String target;
+
+    @Option(names = "--delete", description = "If all copies succeed, delete synced files that the source no longer "
+            + "has. Files on the drive go to the trash; local files cannot be restored.")
+    private boolean isDelete;
+
+    @Option(names = {"-n", "--dry-run"}, description = "Print what would change, and change nothing.")
+    private boolean isDryRun;
+
+    @Mixin
+    private DriveOptions drive;
+
+    @Mixin
+    private TransferOptions transfer;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        transfer.validate();
+        if (source.isEmpty() || target.isEmpty()) {  // an unset variable must not mean the current folder
+            throw new ParameterException(spec.commandLine(), "a path is empty; write . for the current folder");
+        }
+        if (DrivePath.isOnDrive(source) == DrivePath.isOnDrive(target)) {
+            throw new ParameterException(spec.commandLine(), "one folder has to be local, and the other on the "
+                    + "drive: write it as drive:/PATH");
+        }
+        Report report = new Report(transfer);
+        FolderSync.Request request = new FolderSync.Request(source, target, isDelete, isDryRun);
+        try (Http http = transfer.http(drive.tokens())) {
+            SyncDirection<?, ?> direction = DrivePath.isOnDrive(target) ? toDrive(http, report)
+                    : fromDrive(http, report);
+            report.attempt(source, () -> new FolderSync<>(direction, request, transfer, report).run());
+        }
+        return report.finish();
+    }
+
+    private SyncToDrive toDrive(Http http, Report report) throws InterruptedException {
+        DriveFiles files = isDryRun ? drive.files(http) : drive.writableFiles(http);
+        drive.noteIfPublic(drive.path(target), files);
+        Upload upload = new Upload(files, transfer.retryTimeout());
+        return new SyncToDrive(Path.of(source), drive.path(target), files, upload, report);
+    }
+
+    private SyncFromDrive fromDrive(Http http, Report report) throws InterruptedException {
+        DriveFiles files = drive.files(http);
+        if (drive.path(source).space().isEmpty() && !files.isPrivate(drive.path(source))) {
+            // After a logout, drive:/ is the public space, whose files must not replace the user's own.
+            throw new ParameterException(spec.commandLine(), "without an account, drive:/ is the public space; "
+                    + "log in, or write drive:@public/ to sync from there");
+        }
+        Download download = new Download(new RemoteFileReader(files, transfer.retryTimeout()));
+        return new SyncFromDrive(drive.path(source), Path.of(target), files, download, report);
+    }
+}

@@ -1,0 +1,51 @@
+package apidrive.client.files.sync;
+
+import java.io.IOException;
+import java.util.NavigableMap;
+import java.util.Optional;
+
+import apidrive.client.cli.Progress;
+
+/**
+ * The steps of a sync that depend on which side is the drive. Paths are relative, as in
+ * {@link apidrive.client.files.LocalFile#list}.
+ *
+ * @param <S> a listed file or folder of the source
+ * @param <T> a listed file or folder of the target
+ */
+interface SyncDirection<S, T> {
+    /** Lists the source; throws if it is not a folder. Reports a failure for each part that it cannot list. */
+    NavigableMap<String, S> listSource() throws IOException, InterruptedException;
+
+    /** Lists the target; empty if it does not exist. Reports a failure for each part that it cannot list. */
+    NavigableMap<String, T> listTarget() throws IOException, InterruptedException;
+
+    long size(S file);
+
+    SyncState loadState() throws IOException;
+
+    /** Returns the SHA-256 of a file of the source. */
+    String sourceDigest(S file) throws IOException, InterruptedException;
+
+    /** Returns the SHA-256 of a file of the target; empty if it is gone or not a regular file. */
+    Optional<String> targetDigest(T existing) throws IOException, InterruptedException;
+
+    /**
+     * Copies a file; returns false if the target has its bytes already. If the target has a file other than
+     * {@code replaceable}, saves it as a {@link ConflictCopy} first. Thread-safe.
+     */
+    boolean copy(String path, S file, Optional<T> replaceable, Progress progress)
+            throws IOException, InterruptedException;
+
+    /** Creates a folder of the source in the target, with its parents. Thread-safe. */
+    void createFolder(String path, S folder) throws IOException, InterruptedException;
+
+    /** Whether a file or folder of the target may be deleted, given that the source does not list its path. */
+    boolean isDeletable(String path, T existing) throws IOException;
+
+    /**
+     * Deletes a file or an empty folder of the target. Returns false if it is gone, or a folder that is not empty.
+     * Throws {@link apidrive.client.files.FileChanged} if the file is no longer as it was listed.
+     */
+    boolean delete(String path, T existing) throws IOException, InterruptedException;
+}

@@ -1,0 +1,155 @@
+package apidrive.client.files.sync;
+
+import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.text.Normalizer;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+import apidrive.client.chunks.FileDigest;
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Progress;
+import apidrive.client.cli.Report;
+import apidrive.client.files.CopyFromDrive;
+import apidrive.client.files.Download;
+import apidrive.client.files.DriveFile;
+import apidrive.client.files.DriveFiles;
+import apidrive.client.files.DrivePath;
+import apidrive.client.files.FileChanged;
+import apidrive.client.files.LocalFile;
+
+/** Syncs a folder of the drive to this computer. Follows no symbolic link below the target. */
+final class SyncFromDrive implements SyncDirection<DriveFile, LocalFile> {
+    private final DrivePath source;
+    private final Path target;
+    private final DriveFiles files;
+    private final Download download;
+    private final Report report;
+    private Map<String, List<String>> sourceSpellings = Map.of();
+
+    SyncFromDrive(DrivePath source, Path target, DriveFiles files, Download download, Report report) {
+        this.source = source;
+        this.target = target;
+        this.files = files;
+        this.download = download;
+        this.report = report;
+    }
+
+    @Override
+    public NavigableMap<String, DriveFile> listSource() throws InterruptedException {
+        files.require(source.asFolder());
+        NavigableMap<String, DriveFile> all = files.listAll(source);
+        sourceSpellings = all.keySet().stream().collect(Collectors.groupingBy(SyncFromDrive::normalize));
+        return all;
+    }
+
+    @Override
+    public NavigableMap<String, LocalFile> listTarget() throws IOException {
+        if (Files.notExists(target, LinkOption.NOFOLLOW_LINKS)) {
+            return new TreeMap<>();
+        }
+        if (!Files.isDirectory(target)) {
+            throw new CommandFailure(ExitCode.FAILED, target + " is not a folder");
+        }
+        return LocalFile.list(target.toRealPath(),
+                (path, reason) -> report.addFailure(path, ExitCode.INCOMPLETE, reason));
+    }
+
+    @Override
+    public long size(DriveFile file) {
+        return file.size();
+    }
+
+    @Override
+    public SyncState loadState() throws IOException {
+        return SyncState.load(target, source, files);
+    }
+
+    @Override
+    public String sourceDigest(DriveFile file) throws IOException, InterruptedException {
+        return file.sha256();
+    }
+
+    @Override
+    public Optional<String> targetDigest(LocalFile existing) throws IOException {
+        return Files.isRegularFile(existing.path(), LinkOption.NOFOLLOW_LINKS)
+                ? Optional.of(FileDigest.of(existing.path())) : Optional.empty();
+    }
+
+    @Override
+    public boolean copy(String path, DriveFile file, Optional<LocalFile> replaceable, Progress progress)
+            throws IOException, InterruptedException {
+        createTarget();
+        Path to = CopyFromDrive.createFolders(target, file);
+        Optional<Path> part = download.fetch(source.child(path), file, to, progress);
+        if (part.isEmpty()) {
+            return false;
+        }
+        if (Files.exists(to, LinkOption.NOFOLLOW_LINKS)
+                && (replaceable.isEmpty() || !replaceable.get().isUnchanged())) {
+            Path copy = Files.move(to, target.resolve(ConflictCopy.pathFor(path)));
+            ConflictCopy.report(report, to, copy);
+        }
+        Files.move(part.get(), to, StandardCopyOption.ATOMIC_MOVE);
+        return true;
+    }
+
+    @Override
+    public void createFolder(String path, DriveFile folder) throws IOException {
+        createTarget();
+        if (!path.isEmpty()) {
+            CopyFromDrive.createFolders(target, folder);
+        }
+    }
+
+    /** Excludes links and devices, and files of the source that the file system lists under another spelling. */
+    @Override
+    public boolean isDeletable(String path, LocalFile existing) throws IOException {
+        for (String spelling : sourceSpellings.getOrDefault(normalize(path), List.of())) {
+            Path wanted = target.resolve(spelling);
+            if (Files.exists(wanted) && Files.isSameFile(wanted, existing.path())) {
+                return false;
+            }
+        }
+        return !existing.attributes().isSymbolicLink() && !existing.attributes().isOther();
+    }
+
+    @Override
+    public boolean delete(String path, LocalFile existing) throws IOException {
+        Path file = existing.path();
+        try {
+            boolean isBehindLink = !file.toRealPath().equals(file);
+            boolean isAsListed = existing.attributes().isDirectory() ? Files.isDirectory(file)
+                    : existing.isUnchanged();
+            if (isBehindLink || !isAsListed) {
+                throw new FileChanged(file);
+            }
+            Files.delete(file);
+            return true;
+        } catch (NoSuchFileException | DirectoryNotEmptyException e) {
+            return false;
+        }
+    }
+
+    private void createTarget() throws IOException {
+        if (!Files.isDirectory(target)) {
+            Files.createDirectories(target);
+        }
+    }
+
+    /** Removes the differences that the file systems of Windows and macOS ignore. */
+    private static String normalize(String path) {
+        return Normalizer.normalize(path, Normalizer.Form.NFC).toUpperCase(Locale.ROOT);
+    }
+}

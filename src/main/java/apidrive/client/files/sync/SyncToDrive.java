@@ -1,0 +1,115 @@
+package apidrive.client.files.sync;
+
+import java.io.IOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+import apidrive.client.chunks.FileDigest;
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Progress;
+import apidrive.client.cli.Report;
+import apidrive.client.files.DriveFile;
+import apidrive.client.files.DriveFiles;
+import apidrive.client.files.DrivePath;
+import apidrive.client.files.FileChanged;
+import apidrive.client.files.LocalFile;
+import apidrive.client.files.Upload;
+
+/** Syncs a local folder to the drive. Conditional requests protect files that changed since the listing. */
+final class SyncToDrive implements SyncDirection<LocalFile, DriveFile> {
+    private static final Map<String, String> IF_ABSENT = Map.of("If-None-Match", "*");
+
+    private final Path source;
+    private final DrivePath target;
+    private final DriveFiles files;
+    private final Upload upload;
+    private final Report report;
+
+    SyncToDrive(Path source, DrivePath target, DriveFiles files, Upload upload, Report report) {
+        this.source = source;
+        this.target = target;
+        this.files = files;
+        this.upload = upload;
+        this.report = report;
+    }
+
+    @Override
+    public NavigableMap<String, LocalFile> listSource() throws IOException {
+        if (!Files.isDirectory(source)) {
+            throw new CommandFailure(ExitCode.FAILED, "there is no folder " + source);
+        }
+        return LocalFile.list(source, (path, reason) -> report.addFailure(path, ExitCode.INCOMPLETE, reason),
+                FileVisitOption.FOLLOW_LINKS);
+    }
+
+    @Override
+    public NavigableMap<String, DriveFile> listTarget() throws InterruptedException {
+        return files.find(target.asFolder()).isPresent() ? files.listAll(target) : new TreeMap<>();
+    }
+
+    @Override
+    public long size(LocalFile file) {
+        return file.attributes().size();
+    }
+
+    @Override
+    public SyncState loadState() throws IOException {
+        return SyncState.load(source, target, files);
+    }
+
+    @Override
+    public String sourceDigest(LocalFile file) throws IOException {
+        return FileDigest.of(file.regularFile());
+    }
+
+    @Override
+    public Optional<String> targetDigest(DriveFile existing) throws IOException, InterruptedException {
+        return Optional.of(existing.sha256());
+    }
+
+    @Override
+    public boolean copy(String path, LocalFile file, Optional<DriveFile> replaceable, Progress progress)
+            throws IOException, InterruptedException {
+        DrivePath to = target.child(path);
+        try {
+            return replace(file, to, replaceable, progress);
+        } catch (FileChanged e) {
+            Optional<DriveFile> current = files.find(to).filter(found -> !found.isFolder());
+            // Equal bytes are not a conflict: this upload may have succeeded although its answer was lost.
+            if (current.isPresent() && !current.get().hasBytesOf(file.regularFile())) {
+                DrivePath copy = target.child(ConflictCopy.pathFor(path));
+                files.copyIfUnchanged(to, current.get(), copy);
+                ConflictCopy.report(report, to, copy);
+            }
+            return replace(file, to, current, progress);
+        }
+    }
+
+    @Override
+    public void createFolder(String path, LocalFile folder) throws InterruptedException {
+        files.createFolder(target.child(path));
+    }
+
+    @Override
+    public boolean isDeletable(String path, DriveFile existing) {
+        return true;
+    }
+
+    @Override
+    public boolean delete(String path, DriveFile existing) throws InterruptedException {
+        return existing.isFolder() ? files.deleteIfEmpty(target.child(path))
+                : files.moveToTrashIfUnchanged(target.child(path), existing);
+    }
+
+    private boolean replace(LocalFile file, DrivePath to, Optional<DriveFile> existing, Progress progress)
+            throws IOException, InterruptedException {
+        Map<String, String> condition = existing.map(DriveFile::ifUnchanged).orElse(IF_ABSENT);
+        return upload.run(file.regularFile(), to, existing, condition, progress);
+    }
+}

@@ -1,0 +1,5 @@
+/**
+ * The command {@code sync}. {@link FolderSync} compares a local folder and a folder on the drive with the
+ * {@link SyncState} of the last run, and a {@link SyncDirection} applies the differences.
+ */
+package apidrive.client.files.sync;

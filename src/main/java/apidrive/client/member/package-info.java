@@ -1,9 +1,0 @@
-/**
- * {@code apidrive member}: lends disk space to a server.
- *
- * <p>The command registers once, and saves a {@link apidrive.client.member.MemberIdentity} in its folder. Then one
- * {@link apidrive.client.member.ServerLink} for each address of the server receives commands, which a
- * {@link apidrive.client.member.PieceFolder} executes. The member decides nothing: the server verifies, repairs and
- * deletes pieces.
- */
-package apidrive.client.member;

@@ -1,0 +1,217 @@
+package apidrive.cluster.membership.exchange;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+import apidrive.cluster.membership.member.Announcement;
+import apidrive.cluster.membership.member.MemberDigests;
+import apidrive.cluster.membership.member.MemberEntry;
+import apidrive.cluster.membership.member.MemberSummary;
+import apidrive.cluster.membership.member.MemberTable;
+import apidrive.cluster.membership.member.NodeIdRange;
+import apidrive.cluster.membership.member.Packer;
+import apidrive.cluster.membership.member.Unpacker;
+import apidrive.cluster.membership.swim.Swim;
+import apidrive.common.wire.NodeId;
+
+/**
+ * The calling side of a member exchange. If the greeting shows that the peer knows far more members, pages through its
+ * list. Otherwise finds the id ranges that differ, sends their rows, and trades the newer entries. The rounds are
+ * limited, so ranges are compared in random order and later exchanges cover the rest.
+ */
+final class MemberListComparison implements MemberExchange.Conversation {
+    /** If either side has more members than this, ranges are split before rows are sent. */
+    private static final int SPLIT_ABOVE = 16_384;
+    /** If the peer has this many times more members, its whole list is fetched in pages. */
+    private static final int PAGING_FACTOR = 2;
+    private static final int PAGING_MARGIN = 64;
+    /** Limits the cost of one exchange in a large network with many changes. */
+    private static final int MAX_ROUNDS = 4;
+    /** Protects against a peer that sends an endless list. */
+    private static final int MAX_PAGES = 8_192;
+
+    private final MemberExchange exchange;
+    private final Swim swim;
+    private final MemberTable table;
+    private final SplittableRandom random;
+    private int requestKind = MemberExchange.GREET;
+    private byte[] request;
+    private Announcement partner;
+    /** Differing ranges that wait for their round. They are split first if {@code splits} is set. */
+    private List<NodeIdRange> differing = List.of();
+    private boolean splits;
+    private int rounds;
+    private List<NodeIdRange> splitting = List.of();
+    private Set<NodeId> sentIds = Set.of();
+    private NodeId pageAfter = NodeId.LOWEST;
+    private int pages;
+
+    MemberListComparison(MemberExchange exchange, Swim swim, MemberTable table) {
+        this.exchange = exchange;
+        this.swim = swim;
+        this.table = table;
+        this.random = new SplittableRandom(swim.nextSeed());
+        this.request = MemberExchange.newRequest(MemberExchange.GREET).putBytes(swim.self().packed())
+                .putCount(table.size()).put64(MemberDigests.root(table.digests())).toBytes();
+    }
+
+    @Override
+    public Optional<byte[]> request() {
+        return Optional.ofNullable(request);
+    }
+
+    @Override
+    public Optional<Announcement> partner() {
+        return Optional.ofNullable(partner);
+    }
+
+    @Override
+    public void receive(byte[] answer, long nanos) {
+        request = null;
+        Unpacker in = MemberExchange.unpacker(answer);
+        switch (requestKind) {
+            case MemberExchange.GREET -> onGreetAnswer(in, nanos);
+            case MemberExchange.SPLIT -> onSplitAnswer(in);
+            case MemberExchange.ROWS -> onRowsAnswer(in, nanos);
+            case MemberExchange.PAGE -> onPageAnswer(in, nanos);
+            default -> nextRound();
+        }
+    }
+
+    private void onGreetAnswer(Unpacker in, long nanos) {
+        partner = exchange.admitPeer(in, nanos);
+        long members = in.getCount();
+        if (in.get8() == 0) {
+            return;
+        }
+        if (members > (long) PAGING_FACTOR * table.size() + PAGING_MARGIN) {
+            requestPage();
+            return;
+        }
+        long[] mine = table.digests();
+        differing = new ArrayList<>();
+        for (int range = 0; range < MemberDigests.RANGES; range++) {
+            if (in.get64() != mine[range]) {
+                differing.add(new NodeIdRange(1, range));
+            }
+        }
+        shuffle(differing);
+        splits = Math.max(members, table.size()) > SPLIT_ABOVE;
+        nextRound();
+    }
+
+    private void nextRound() {
+        if (rounds++ < MAX_ROUNDS && !differing.isEmpty()) {
+            if (splits) {
+                requestSplit();
+            } else {
+                differing = sendRows(1, differing);
+            }
+        }
+    }
+
+    private void requestSplit() {
+        requestKind = MemberExchange.SPLIT;
+        int count = Math.min(MemberExchange.MAX_SPLIT, differing.size());
+        splitting = differing.subList(0, count);
+        differing = differing.subList(count, differing.size());
+        Packer out = MemberExchange.newRequest(requestKind).putCount(splitting.size());
+        splitting.forEach(range -> out.put8(range.prefix()));
+        request = out.toBytes();
+    }
+
+    private void onSplitAnswer(Unpacker in) {
+        List<NodeIdRange> subranges = new ArrayList<>();
+        for (NodeIdRange range : splitting) {
+            long[] mine = MemberDigests.subranges(table.entries(range.after(), range.last(), Integer.MAX_VALUE));
+            for (int subrange = 0; subrange < MemberDigests.RANGES; subrange++) {
+                if (in.get64() != mine[subrange]) {
+                    subranges.add(range.subrange(subrange));
+                }
+            }
+        }
+        shuffle(subranges);
+        sendRows(2, subranges);
+        if (request == null) {
+            nextRound();
+        }
+    }
+
+    /** Prepares a request with the rows of as many ranges as fit; returns the remaining ranges. */
+    private List<NodeIdRange> sendRows(int bytes, List<NodeIdRange> ranges) {
+        requestKind = MemberExchange.ROWS;
+        List<MemberSummary> rows = new ArrayList<>();
+        Packer prefixes = new Packer();
+        int count = 0;
+        for (NodeIdRange range : ranges) {
+            List<MemberEntry> mine = table.entries(range.after(), range.last(), MemberExchange.MAX_ROWS);
+            if (rows.size() + mine.size() > MemberExchange.MAX_ROWS || count == MemberExchange.MAX_ROWS) {
+                break;
+            }
+            mine.forEach(entry -> rows.add(MemberSummary.of(entry)));
+            prefixes.putCount(range.prefix());
+            count++;
+        }
+        sentIds = new HashSet<>();
+        rows.forEach(row -> sentIds.add(row.id()));
+        Packer out = MemberExchange.newRequest(requestKind).putCount(bytes).putCount(count).putRaw(prefixes.toBytes());
+        MemberExchange.pack(rows, out);
+        request = count == 0 ? null : out.toBytes();
+        return ranges.subList(count, ranges.size());
+    }
+
+    private void onRowsAnswer(Unpacker in, long nanos) {
+        List<MemberSummary> differingRows = MemberExchange.rows(in);
+        int count = in.getCount(MemberExchange.MAX_ROWS);
+        List<NodeId> wanted = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            wanted.add(in.getId());
+        }
+        exchange.learn(MemberPageCodec.unpack(in), true, nanos);
+        swim.compare(differingRows, nanos);
+        List<MemberEntry> entries = new ArrayList<>();
+        for (NodeId id : wanted) {
+            table.entry(id).filter(entry -> sentIds.contains(id)).ifPresent(entries::add);
+        }
+        if (!entries.isEmpty()) {
+            requestKind = MemberExchange.GIVE;
+            Packer out = MemberExchange.newRequest(requestKind);
+            MemberPageCodec.pack(MemberPageCodec.fitting(entries), out);
+            request = out.toBytes();
+        } else {
+            nextRound();
+        }
+    }
+
+    private void requestPage() {
+        requestKind = MemberExchange.PAGE;
+        request = MemberExchange.newRequest(requestKind).putId(pageAfter).toBytes();
+    }
+
+    private void onPageAnswer(Unpacker in, long nanos) {
+        NodeId last = in.getId();
+        List<MemberEntry> entries = MemberPageCodec.unpack(in);
+        if (last.compareTo(pageAfter) <= 0) {
+            throw MALFORMED.because("the page does not advance beyond the previous one");
+        }
+        exchange.learn(entries, false, nanos);
+        pageAfter = last;
+        pages++;
+        if (last.high() != -1 && pages < MAX_PAGES) {
+            requestPage();
+        }
+    }
+
+    /** Fisher-Yates shuffle. */
+    private void shuffle(List<NodeIdRange> ranges) {
+        for (int i = ranges.size() - 1; i > 0; i--) {
+            ranges.set(i, ranges.set(random.nextInt(i + 1), ranges.get(i)));
+        }
+    }
+}

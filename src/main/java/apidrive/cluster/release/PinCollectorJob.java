@@ -1,0 +1,144 @@
+package apidrive.cluster.release;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+import apidrive.chunk.PinOwners;
+import apidrive.cluster.repair.PinSender;
+import apidrive.cluster.replication.replica.ClusterView;
+import apidrive.cluster.replication.replica.ReplicaStore;
+import apidrive.cluster.replication.replica.ReplicaStores;
+import apidrive.common.job.Job;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.NodeId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Catches up on missed releases by asking the owner of each local pin whether it has been released. It asks once a
+ * month, at startup, when an owner becomes reachable again, and when a peer reports that an object is deleted. The
+ * pins of an unreachable owner are kept, except in an open network, where any node can store chunks and leave: there
+ * they are released after 60 days. All periods are measured in this node's running time.
+ */
+public final class PinCollectorJob implements Job {
+    public static final Duration INTERVAL = Duration.ofDays(30);
+    static final Duration UNREACHABLE_RETENTION = Duration.ofDays(60);
+    private static final Logger LOG = LoggerFactory.getLogger(PinCollectorJob.class);
+    private static final Duration PAUSE = Duration.ofSeconds(1);  // between pages of a few thousand pins
+    static final Duration IDLE = Duration.ofSeconds(10);
+    private static final int MAX_ATTEMPTS = 3;  // per page; then the owner is skipped, and starts over next round
+
+    private final ClusterView network;
+    private final ReplicaStores peers;
+    private final PinOwners pins;
+    private final PinReleaseJob releaseJob;
+    private final BooleanSupplier hasMissedRelease;
+    /** When each owner was last asked about all of its pins, by the first 8 bytes of its id. */
+    private final Map<Long, Instant> checkedAt = new HashMap<>();
+    private UUID after = PinSender.FIRST;
+    private int failures;  // consecutive failures of the current page
+
+    /**
+     * {@code hasMissedRelease} is called once a round: {@link apidrive.cluster.repair.HealJob#pollMissedRelease}.
+     */
+    public PinCollectorJob(ClusterView network, ReplicaStores peers, PinOwners pins, PinReleaseJob releaseJob,
+            BooleanSupplier hasMissedRelease) {
+        this.network = network;
+        this.peers = peers;
+        this.pins = pins;
+        this.releaseJob = releaseJob;
+        this.hasMissedRelease = hasMissedRelease;
+    }
+
+    @Override
+    public String name() {
+        return "pins";
+    }
+
+    @Override
+    public String description() {
+        return "Asks other servers whether chunks here are still needed for their files and objects";
+    }
+
+    /** Asks one owner about at most {@link ReplicaStore#MAX_IDS} pins. */
+    @Override
+    public Duration step(Instant now) {
+        List<UUID> next = pins.after(after, 1);
+        if (next.isEmpty()) {
+            pins.markReachable(network.reachable().stream().map(NodeId::uuid).toList());
+            after = PinSender.FIRST;
+            if (hasMissedRelease.getAsBoolean()) {
+                checkedAt.clear();
+            }
+            return IDLE;
+        }
+        UUID first = next.get(0);
+        long owner = first.getMostSignificantBits();
+        Optional<NodeId> node = node(owner);
+        if (node.isEmpty()) {
+            checkedAt.remove(owner);
+        }
+        if (!isDue(owner, now) || !canCollect(first, node, now)) {
+            after = PinId.last(first);
+            return Duration.ZERO;
+        }
+        after = collect(first, node, now);
+        return PAUSE;
+    }
+
+    /**
+     * Checks the next page of an owner's pins, and applies its releases; if the owner is gone, releases the whole
+     * page. Returns the cursor for the next step.
+     */
+    private UUID collect(UUID first, Optional<NodeId> node, Instant now) {
+        long owner = first.getMostSignificantBits();
+        List<UUID> page = pins.after(after, ReplicaStore.MAX_IDS + 1).stream()
+                .filter(pin -> pin.getMostSignificantBits() == owner).toList();
+        List<UUID> batch = page.subList(0, Math.min(page.size(), ReplicaStore.MAX_IDS));
+        try {
+            releaseJob.applyReleases(node.isPresent() ? released(node.get(), batch) : batch);
+        } catch (ProblemException e) {
+            LOG.debug("server {} did not say which of its pins are released: {}", node, e.problem().title());
+            failures = (failures + 1) % MAX_ATTEMPTS;
+            return failures == 0 ? PinId.last(first) : after;
+        }
+        failures = 0;
+        if (page.size() > batch.size()) {
+            return batch.get(batch.size() - 1);
+        }
+        checkedAt.put(owner, now);
+        return PinId.last(first);
+    }
+
+    private Collection<UUID> released(NodeId owner, List<UUID> batch) {
+        return owner.equals(network.self()) ? releaseJob.released(batch)
+                : peers.replicaStore(owner).released(batch).stream().filter(Set.copyOf(batch)::contains).toList();
+    }
+
+    private boolean canCollect(UUID pin, Optional<NodeId> owner, Instant now) {
+        return owner.isPresent() || isAbandoned(pin, now);
+    }
+
+    private boolean isDue(long owner, Instant now) {
+        Instant before = checkedAt.get(owner);
+        return before == null || !now.isBefore(before.plus(INTERVAL));
+    }
+
+    private Optional<NodeId> node(long owner) {
+        return Stream.concat(Stream.of(network.self()), network.reachable().stream())
+                .filter(node -> node.high() == owner).findFirst();
+    }
+
+    private boolean isAbandoned(UUID pin, Instant now) {
+        return !now.isBefore(pins.markUnreachable(pin, now).plus(UNREACHABLE_RETENTION)) && !network.isClosed();
+    }
+}

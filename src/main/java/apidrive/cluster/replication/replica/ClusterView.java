@@ -1,0 +1,47 @@
+package apidrive.cluster.replication.replica;
+
+import java.net.URI;
+import java.util.Collection;
+import java.util.Optional;
+
+import apidrive.common.placement.Placement;
+import apidrive.common.wire.NodeId;
+
+/** The network as this node sees it now. Thread-safe. */
+public interface ClusterView {
+    /** This node. */
+    NodeId self();
+
+    /** Returns the placement of chunks; the same object as long as it does not change. */
+    Placement placement();
+
+    /** Whether the node is believed to be up: it is not dead and has not left. True for this node. */
+    boolean isReachable(NodeId node);
+
+    /** Returns the other nodes that are believed to be up, in no particular order. */
+    Collection<NodeId> reachable();
+
+    /** Returns the other nodes that do not answer but may come back, in no order. */
+    Collection<NodeId> unreachable();
+
+    /** Returns the number of nodes that store chunks, including this one and those that do not answer; at least 1. */
+    int size();
+
+    /** Returns the URL of a node; empty if the node is unknown. */
+    Optional<URI> url(NodeId node);
+
+    /** Returns the last known load of a node, from 0 (idle) to 1 (full); 0 if unknown. */
+    double load(NodeId node);
+
+    /** Whether this node stores new chunks: it is neither draining nor read-only. */
+    boolean acceptsChunks();
+
+    /** Whether this node is draining: others must get its chunks before it is switched off. */
+    boolean isDraining();
+
+    /** Whether the network is closed: its nodes share a key and trust each other. */
+    boolean isClosed();
+
+    /** Whether another database with this node's key, such as a restored directory, has taken over from this one. */
+    boolean isReplaced();
+}

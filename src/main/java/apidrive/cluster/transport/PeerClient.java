@@ -1,0 +1,422 @@
+package apidrive.cluster.transport;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+
+import apidrive.common.problem.Problem;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.common.wire.NodeId;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.micrometer.core.instrument.MeterRegistry;
+import org.apache.hc.client5.http.DnsResolver;
+import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.config.TlsConfig;
+import org.apache.hc.client5.http.impl.async.HttpAsyncClients;
+import org.apache.hc.client5.http.impl.async.MinimalHttpAsyncClient;
+import org.apache.hc.client5.http.impl.nio.PoolingAsyncClientConnectionManager;
+import org.apache.hc.client5.http.impl.nio.PoolingAsyncClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.ssl.ClientTlsStrategyBuilder;
+import org.apache.hc.client5.http.ssl.HostnameVerificationPolicy;
+import org.apache.hc.client5.http.ssl.HttpsSupport;
+import org.apache.hc.core5.concurrent.FutureCallback;
+import org.apache.hc.core5.http.HttpHost;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.message.BasicHttpRequest;
+import org.apache.hc.core5.http.nio.AsyncClientEndpoint;
+import org.apache.hc.core5.http.nio.support.BasicRequestProducer;
+import org.apache.hc.core5.http2.HttpVersionPolicy;
+import org.apache.hc.core5.http2.config.H2Config;
+import org.apache.hc.core5.io.CloseMode;
+import org.apache.hc.core5.pool.PoolConcurrencyPolicy;
+import org.apache.hc.core5.reactor.IOReactorConfig;
+import org.apache.hc.core5.util.TimeValue;
+import org.apache.hc.core5.util.Timeout;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Calls peers over pooled HTTP/1.1 connections. Connects only to addresses that {@link PeerAddress} allows, but uses
+ * the URL's host name for the Host header and TLS verification. Follows no redirects, and limits the size and duration
+ * of every answer. Thread-safe.
+ */
+public final class PeerClient implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerClient.class);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration RESOLVE_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration DNS_CACHE_TTL = Duration.ofSeconds(30);
+    private static final Duration WARNING_INTERVAL = Duration.ofMinutes(10);
+    // servers close idle connections after 20 s (Tomcat) or more
+    private static final TimeValue IDLE_TIMEOUT = TimeValue.ofSeconds(10);
+    private static final Duration IDLE_CHECK = Duration.ofSeconds(5);
+    private static final int MAX_HOSTS = 10_000;
+    private static final int RESOLVERS = 4;
+    private static final int MAX_CONNECTIONS = 64;  // to one peer
+    private static final int SOCKET_BUFFER = 65_536;  // a chunk takes only one or two reads
+
+    private final RequestSigner signer;
+    private final PeerAddress addresses;
+    private final PeerMetrics metrics;
+    private final MinimalHttpAsyncClient client;
+    private final PoolingAsyncClientConnectionManager connections;
+    private final ScheduledThreadPoolExecutor timer;
+    private final ThreadPoolExecutor resolvers;
+    private final Cache<String, CompletableFuture<InetAddress[]>> resolved;
+    /** How many milliseconds each peer's clock is ahead of this node's, according to its last refusal. */
+    private final Cache<URI, Long> clockOffsets = Caffeine.newBuilder().maximumSize(MAX_HOSTS)
+            .executor(Runnable::run).build();
+    /** Warnings logged in the last ten minutes; each is logged once in that time. */
+    private final Cache<String, Boolean> warned =
+            Caffeine.newBuilder().maximumSize(MAX_HOSTS).expireAfterWrite(WARNING_INTERVAL)
+            .executor(Runnable::run).build();
+
+    /** Creates a client that trusts the certificates of {@code tls}, usually {@link SSLContext#getDefault()}. */
+    public PeerClient(RequestSigner signer, PeerAddress addresses, SSLContext tls, MeterRegistry metrics) {
+        this.signer = signer;
+        this.addresses = addresses;
+        this.metrics = new PeerMetrics(metrics);
+        this.timer = new ScheduledThreadPoolExecutor(1, task -> daemon(task, "apidrive-peer-timer"));
+        timer.setRemoveOnCancelPolicy(true);
+        this.resolvers = new ThreadPoolExecutor(RESOLVERS, RESOLVERS, IDLE_CHECK.toSeconds(), TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(), task -> daemon(task, "apidrive-peer-resolver"));
+        resolvers.allowCoreThreadTimeOut(true);
+        this.resolved = Caffeine.newBuilder().maximumSize(MAX_HOSTS).expireAfterWrite(DNS_CACHE_TTL)
+                .executor(Runnable::run).build();
+        this.connections = PoolingAsyncClientConnectionManagerBuilder.create().setDnsResolver(new CheckedResolver())
+                .setTlsStrategy(ClientTlsStrategyBuilder.create().setSslContext(tls)
+                        // HttpClient 5.6 does not enable the SSLEngine's own host name check
+                        .setHostVerificationPolicy(HostnameVerificationPolicy.CLIENT)
+                        .setHostnameVerifier(HttpsSupport.getDefaultHostnameVerifier()).buildAsync())
+                .setDefaultTlsConfig(TlsConfig.custom().setVersionPolicy(HttpVersionPolicy.FORCE_HTTP_1)
+                        .setHandshakeTimeout(Timeout.of(CONNECT_TIMEOUT)).build())
+                .setDefaultConnectionConfig(ConnectionConfig.custom()
+                        .setConnectTimeout(Timeout.of(CONNECT_TIMEOUT)).build())
+                .setPoolConcurrencyPolicy(PoolConcurrencyPolicy.LAX).setMaxConnPerRoute(MAX_CONNECTIONS).build();
+        this.client = HttpAsyncClients.createMinimal(H2Config.DEFAULT,
+                Http1Config.custom().setBufferSize(SOCKET_BUFFER).build(),
+                IOReactorConfig.custom().setTcpNoDelay(true).build(), connections);
+        client.start();
+        timer.scheduleWithFixedDelay(() -> connections.closeIdle(IDLE_TIMEOUT), IDLE_CHECK.toNanos(),
+                IDLE_CHECK.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    /** Calls a URL whose node id is unknown, and waits for the answer. Only routes open to non-members accept this. */
+    public byte[] call(URI peer, String path, byte[] body, Duration timeout, int maxBytes) {
+        return await(send(Optional.empty(), peer, path, List.of(ByteBuffer.wrap(body)), timeout, maxBytes));
+    }
+
+    /** Calls a node with {@link #send} and waits for the answer. */
+    public byte[] call(NodeId node, URI peer, String path, List<ByteBuffer> body, Duration timeout, int maxBytes) {
+        return await(send(node, peer, path, body, timeout, maxBytes));
+    }
+
+    /**
+     * Sends a call; the future yields an answer of at most {@code maxBytes} bytes within {@code timeout}. It fails
+     * with the peer's {@link ProblemException} or a {@link PeerFailure}. Cancelling it closes the connection. It
+     * completes on a thread that must not block, so use the {@code …Async} methods for slow continuations.
+     *
+     * @param node the only node that may answer
+     * @param peer its base URL, from {@link PeerAddress#parse}
+     * @param path the path of a {@link PeerRoute}
+     * @param body buffers sent in order; they are not modified, and must not change until the future completes
+     */
+    public CompletableFuture<byte[]> send(NodeId node, URI peer, String path, List<ByteBuffer> body, Duration timeout,
+            int maxBytes) {
+        return send(Optional.of(node), peer, path, body, timeout, maxBytes);
+    }
+
+    private CompletableFuture<byte[]> send(Optional<NodeId> node, URI peer, String path, List<ByteBuffer> body,
+            Duration timeout, int maxBytes) {
+        if (signer.fence().isPresent()) {
+            return CompletableFuture.failedFuture(
+                    new PeerFailure(PeerFailure.Kind.REFUSED, signer.fence().get(), null));
+        }
+        CompletableFuture<byte[]> answer = new CompletableFuture<>();
+        Future<?> timeoutTask;
+        try {
+            timeoutTask = timer.schedule(() -> answer.completeExceptionally(new PeerFailure(PeerFailure.Kind.TIMED_OUT,
+                    "no complete answer from " + peer + " within " + timeout.toMillis() + " ms", null)),
+                    timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.failedFuture(new PeerFailure(PeerFailure.Kind.UNREACHABLE,
+                    "this node is stopping", e));
+        }
+        PeerMetrics.Call measurement = metrics.begin(path, body);
+        answer.whenComplete((bytes, failure) -> {
+            timeoutTask.cancel(false);
+            measurement.finish(bytes, failure);
+        });
+        resolve(PeerAddress.stripBrackets(peer.getHost())).whenComplete((known, failure) -> {
+            if (failure != null) {
+                answer.completeExceptionally(translate(peer, failure));
+            } else if (!answer.isDone()) {
+                exchange(new Request(node, peer, path, body, RequestSigner.digest(body), maxBytes, answer), true);
+            }
+        });
+        return answer;
+    }
+
+    /**
+     * Whether an announced URL may be called. May block on DNS. An unknown name is allowed, because it may resolve
+     * later and its addresses are checked on every call.
+     */
+    public boolean mayCall(URI url) {
+        try {
+            addresses.parse(url.toString());
+            resolve(PeerAddress.stripBrackets(url.getHost())).get();
+            return true;
+        } catch (PeerFailure refused) {
+            return false;
+        } catch (ExecutionException e) {
+            return !(e.getCause() instanceof PeerFailure failure && failure.kind() == PeerFailure.Kind.REFUSED);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    public RequestSigner signer() {
+        return signer;
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+        resolvers.shutdownNow();
+        connections.close(CloseMode.IMMEDIATE);
+        client.close(CloseMode.GRACEFUL);
+    }
+
+    private static byte[] await(CompletableFuture<byte[]> answer) {
+        try {
+            return answer.get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException known ? known : new IllegalStateException(e.getCause());
+        } catch (InterruptedException e) {
+            answer.cancel(true);
+            Thread.currentThread().interrupt();
+            throw new PeerFailure(PeerFailure.Kind.UNREACHABLE, "this thread was interrupted", e);
+        }
+    }
+
+    /** Resolves a host. Concurrent callers share one look-up; results are cached briefly, failures are not. */
+    private CompletableFuture<InetAddress[]> resolve(String host) {
+        CompletableFuture<InetAddress[]> known = resolved.getIfPresent(host);
+        if (known != null) {
+            return known;
+        }
+        CompletableFuture<InetAddress[]> lookup = new CompletableFuture<>();
+        CompletableFuture<InetAddress[]> running = resolved.asMap().putIfAbsent(host, lookup);
+        if (running != null) {
+            return running;
+        }
+        Future<?> timeoutTask = timer.schedule(() ->
+                lookup.completeExceptionally(new PeerFailure(PeerFailure.Kind.UNREACHABLE,
+                "the name " + host + " was not resolved in time", null)), RESOLVE_TIMEOUT.toNanos(),
+                TimeUnit.NANOSECONDS);
+        lookup.whenComplete((found, failure) -> {
+            timeoutTask.cancel(false);
+            if (failure != null) {
+                resolved.asMap().remove(host, lookup);
+            }
+        });
+        resolvers.execute(() -> {
+            try {
+                lookup.complete(addresses.resolve(host));
+            } catch (RuntimeException failure) {
+                lookup.completeExceptionally(failure);
+            }
+        });
+        return lookup;
+    }
+
+    private void exchange(Request request, boolean isFirstAttempt) {
+        URI peer = request.peer();
+        CompletableFuture<byte[]> answer = request.answer();
+        HttpHost host = new HttpHost(peer.getScheme(), PeerAddress.stripBrackets(peer.getHost()), peer.getPort());
+        Future<?> lease = client.lease(host, new ForwardingCallback<>(peer, answer) {
+            @Override
+            public void completed(AsyncClientEndpoint connection) {
+                answer.whenComplete((bytes, failure) -> {
+                    if (failure != null) {
+                        connection.releaseAndDiscard();
+                    }
+                });
+                Map<String, String> fields = signer.sign(request.path(), request.node(),
+                        signer.time() + clockOffsets.get(peer, unknown -> 0L), request.digest());
+                BasicHttpRequest head = new BasicHttpRequest("POST", host, peer.getRawPath() + request.path());
+                fields.forEach(head::addHeader);
+                head.addHeader("Accept", Format.JSON_TYPE);
+                connection.execute(new BasicRequestProducer(head, new BufferProducer(request.body())),
+                        new BoundedAnswer(request.maxBytes()),
+                        answerCallback(request, isFirstAttempt, fields.get(RequestSigner.PROOF), connection));
+            }
+        });
+        answer.whenComplete((bytes, failure) -> {
+            if (failure != null) {
+                lease.cancel(true);
+            }
+        });
+    }
+
+    /** Handles the answer. Releases the connection first, so that the caller's next call can reuse it. */
+    private FutureCallback<BoundedAnswer.Received> answerCallback(Request request, boolean isFirstAttempt,
+            String proof, AsyncClientEndpoint connection) {
+        return new ForwardingCallback<>(request.peer(), request.answer()) {
+            @Override
+            public void completed(BoundedAnswer.Received received) {
+                connection.releaseAndReuse();
+                try {
+                    OptionalLong time = received.isSuccess() ? OptionalLong.empty()
+                            : signer.retryTime(proof, received::field);
+                    if (isFirstAttempt && time.isPresent()) {
+                        clockOffsets.put(request.peer(), time.getAsLong() - signer.time());
+                        exchange(request, false);
+                    } else {
+                        request.answer().complete(verify(request, proof, received));
+                    }
+                } catch (RuntimeException failure) {
+                    request.answer().completeExceptionally(failure);
+                }
+            }
+        };
+    }
+
+    private byte[] verify(Request request, String proof, BoundedAnswer.Received received) {
+        if (!received.isSuccess()) {
+            throw refusal(request, received);
+        }
+        if (!signer.isAuthentic(proof, received.body(), received.field(RequestSigner.PROOF))) {
+            throw new PeerFailure(PeerFailure.Kind.NOT_A_PEER,
+                    request.peer() + " does not prove that it knows the network's key", null);
+        }
+        return received.body();
+    }
+
+    private RuntimeException refusal(Request request, BoundedAnswer.Received received) {
+        try {
+            Document document = Format.JSON.readDocument(received.body());
+            Optional<Problem> problem = document.text("type").flatMap(Problem::ofType);
+            if (problem.isPresent()) {
+                String detail = request.peer() + ": " + document.text("detail").orElse(problem.get().title());
+                return retryAfter(received).map(wait -> problem.get().because(detail, wait))
+                        .orElseGet(() -> problem.get().because(detail));
+            }
+        } catch (ProblemException e) {
+            return notAPeer(request, received, e);
+        }
+        return notAPeer(request, received, null);
+    }
+
+    private PeerFailure notAPeer(Request request, BoundedAnswer.Received received, Exception cause) {
+        int status = received.head().getCode();
+        String message = request.peer() + " answers with status " + status
+                + ", and the answer is not from an API Drive node";
+        boolean isSelf = request.node().filter(signer.id()::equals).isPresent();  // a node calls itself while starting
+        if (!isSelf && warned.asMap().putIfAbsent(message, Boolean.TRUE) == null) {
+            LOG.warn("{}. {}", message, status == 502 || status == 504
+                    ? "A proxy in front of that node cannot reach it."
+                    : "If a proxy is in front of that node, it refuses calls between nodes; "
+                            + "compare it with ops/nginx/apidrive.conf.");
+        }
+        return new PeerFailure(PeerFailure.Kind.NOT_A_PEER, message, cause);
+    }
+
+    private static Optional<Duration> retryAfter(BoundedAnswer.Received received) {
+        String seconds = received.field("Retry-After");
+        return seconds != null && seconds.matches("\\d{1,6}")
+                ? Optional.of(Duration.ofSeconds(Long.parseLong(seconds)))
+                : Optional.empty();
+    }
+
+    /** Translates a failure of the HTTP client into a {@link PeerFailure}; a cancellation is returned unchanged. */
+    private static RuntimeException translate(URI peer, Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof PeerFailure known) {
+                return known;
+            }
+        }
+        if (failure instanceof CancellationException cancelled) {
+            return cancelled;
+        }
+        PeerFailure.Kind kind = failure instanceof SocketTimeoutException ? PeerFailure.Kind.TIMED_OUT
+                : PeerFailure.Kind.UNREACHABLE;
+        return new PeerFailure(kind, peer + ": " + describe(failure), failure);
+    }
+
+    private static String describe(Throwable failure) {
+        if (failure instanceof ConnectException) {
+            return "connection refused";
+        }
+        boolean hasMessage = failure instanceof IOException && failure.getMessage() != null;
+        return hasMessage ? failure.getMessage() : failure.toString();
+    }
+
+    private static Thread daemon(Runnable task, String name) {
+        Thread thread = new Thread(task, name);
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    /** A call; {@code digest} is that of its body. */
+    private record Request(Optional<NodeId> node, URI peer, String path, List<ByteBuffer> body, String digest,
+            int maxBytes, CompletableFuture<byte[]> answer) {
+    }
+
+    /** Forwards failure and cancellation to the answer's future. */
+    private abstract static class ForwardingCallback<T> implements FutureCallback<T> {
+        private final URI peer;
+        private final CompletableFuture<byte[]> answer;
+
+        ForwardingCallback(URI peer, CompletableFuture<byte[]> answer) {
+            this.peer = peer;
+            this.answer = answer;
+        }
+
+        @Override
+        public void failed(Exception failure) {
+            answer.completeExceptionally(translate(peer, failure));
+        }
+
+        @Override
+        public void cancelled() {
+            answer.cancel(false);
+        }
+    }
+
+    /** Makes the HTTP client connect only to addresses that were checked. */
+    private final class CheckedResolver implements DnsResolver {
+        @Override
+        public InetAddress[] resolve(String host) {
+            CompletableFuture<InetAddress[]> known = resolved.getIfPresent(host);
+            InetAddress[] found = known == null || known.isCompletedExceptionally() ? null : known.getNow(null);
+            return found == null ? addresses.resolve(host) : found.clone();
+        }
+
+        @Override
+        public String resolveCanonicalHostname(String host) {
+            return host;
+        }
+    }
+}

@@ -1,0 +1,10 @@
+/**
+ * General-purpose helpers that batch or limit work.
+ *
+ * <p>{@link apidrive.common.batch.GroupCommit} combines concurrent writes into one transaction, on threads of its own.
+ * {@link apidrive.common.batch.ReadBatcher} combines concurrent reads into one statement, on the callers' threads, so
+ * a single read needs no thread switch. {@link apidrive.common.batch.Bulkhead} limits how many calls run at a time,
+ * and {@link apidrive.common.batch.Throttle} limits the bytes per second of background jobs. All queues are bounded:
+ * an overloaded node answers BUSY instead of running out of memory.
+ */
+package apidrive.common.batch;

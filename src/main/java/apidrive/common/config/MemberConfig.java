@@ -1,0 +1,30 @@
+package apidrive.common.config;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import apidrive.common.net.MemberUrl;
+
+/**
+ * The ports to which desktop members connect.
+ *
+ * @param host            the address to listen on
+ * @param urls            the addresses that new members get; empty for the ports of this node
+ * @param publicHost      the host of the node's URL; empty if that URL is not set
+ * @param certificateFile present exactly if {@code keyFile} is
+ */
+public record MemberConfig(String host, Optional<Integer> port, Optional<Integer> tlsPort, List<MemberUrl> urls,
+        Optional<String> publicHost, Optional<Path> certificateFile, Optional<Path> keyFile) {
+    public boolean hasPort() {
+        return port.isPresent() || tlsPort.isPresent();
+    }
+
+    /** Returns the addresses for a new member. {@code requestedHost} is the name by which it has reached the node. */
+    public List<MemberUrl> urlsFor(String requestedHost) {
+        String name = publicHost.orElse(requestedHost);
+        return !urls.isEmpty() ? urls : Stream.concat(tlsPort.stream().map(one -> new MemberUrl(true, name, one)),
+                port.stream().map(one -> new MemberUrl(false, name, one))).toList();
+    }
+}

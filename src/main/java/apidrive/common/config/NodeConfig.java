@@ -1,0 +1,191 @@
+package apidrive.common.config;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The validated settings of a node. {@link Setting} documents their ranges and defaults.
+ *
+ * @param data     the absolute path of the node's folder
+ * @param url      the public URL of this node, without a trailing slash
+ * @param zone     the node's failure domain, such as a rack or a site
+ * @param settings the raw values, and the source of each
+ */
+public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres postgres, Directory directory,
+        Chunks chunks, Objects objects, Protocols protocols, HifadhiConfig hifadhi, Access access, Clients clients,
+        MemberConfig members, Network network, CloudConfig clouds, Settings settings) {
+
+    /** The HTTP server of the {@code serve} command. Port 0 selects a free port. */
+    public record Serve(String host, int port, Optional<Path> accessLog) {
+    }
+
+    /**
+     * The node's database.
+     *
+     * @param jdbc         an external database; empty for JNDI or the embedded PostgreSQL
+     * @param startTimeout how long to wait for the database at startup
+     * @param pool         the number of connections
+     */
+    public record Postgres(Optional<Jdbc> jdbc, Duration startTimeout, int pool) {
+    }
+
+    /**
+     * The local chunk store.
+     *
+     * @param slots      its capacity in chunks
+     * @param lifetime   how long a chunk is kept after it was stored or last retrieved
+     * @param cacheBytes heap for frequently read chunks
+     */
+    public record Chunks(long slots, Duration lifetime, long cacheBytes, Store store, Read read) {
+    }
+
+    /**
+     * How clients are identified and limited.
+     *
+     * @param rateChunks     chunks that an address may store per {@code ratePeriod}; 0 for no limit
+     * @param trustedProxies proxies whose X-Forwarded-For is trusted
+     */
+    public record Clients(long rateChunks, Duration ratePeriod, List<AddressRange> trustedProxies,
+            Transfers transfers) {
+    }
+
+    /**
+     * The limits for slow clients.
+     *
+     * @param minBytesPerSecond applies only while other requests wait
+     * @param maxWait           how long a transfer may wait in the queue
+     */
+    public record Transfers(Duration maxPause, long minBytesPerSecond, Duration maxWait) {
+    }
+
+    /** An external database and its roles. {@code owner} equals {@code runner} if only one role is set. */
+    public record Jdbc(String url, Role runner, Role owner) {
+    }
+
+    /**
+     * The location of the directory: another node's database ({@code jdbc}), another node ({@code node}), or this
+     * node's own database if both are empty.
+     *
+     * @param restoreWindow    how long the bytes of deleted files are kept
+     * @param storeRepairDelay how long a desktop member or cloud may fail before its pieces are rebuilt
+     */
+    public record Directory(Optional<Jdbc> jdbc, Optional<URI> node, Duration restoreWindow,
+            Duration storeRepairDelay) {
+        /** Whether the directory is in this node's own database. */
+        public boolean isLocal() {
+            return jdbc.isEmpty() && node.isEmpty();
+        }
+    }
+
+    /** {@code masterKeyFile} is empty unless the setting names a file. */
+    public record Access(PublicAccess publicAccess, boolean isRegistrationOpen, Optional<Path> masterKeyFile,
+            Optional<Smtp> smtp, Set<String> corsOrigins) {
+    }
+
+    /** A mail server. The URL has a host, a port, and perhaps a user. {@link #toString()} hides the password. */
+    public record Smtp(URI url, String password, String from) {
+        @Override
+        public String toString() {
+            return url.toString();
+        }
+    }
+
+    /** A PostgreSQL role. The password never shows in {@link #toString()}. */
+    public record Role(String name, String password) {
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    /** Limits of chunk writes: concurrent transactions, queued chunks, and the time that a chunk may wait. */
+    public record Store(int writers, int queue, Duration maxWait) {
+    }
+
+    /** Limits of chunk reads: concurrent statements and queued retrievals. */
+    public record Read(int readers, int queue) {
+    }
+
+    /**
+     * Limits of objects.
+     *
+     * @param maxBytes       maximum size of an object in bytes
+     * @param readAhead      chunks that a download prefetches
+     * @param uploads        maximum number of concurrent uploads
+     * @param downloads      maximum number of concurrent downloads
+     * @param uploadLifetime how long a resumable upload is kept after its last request
+     */
+    public record Objects(long maxBytes, int readAhead, int uploads, int downloads, Duration uploadLifetime) {
+    }
+
+    /**
+     * The protocols for clients of other systems.
+     *
+     * @param open      the protocols of every port that is not in {@code ports}
+     * @param ports     dedicated ports, which serve only the given protocols
+     * @param sosStrict whether an SOS id of 40 hexadecimal digits must be the SHA-1 of the bytes
+     * @param s3Domain  the host name of S3 with virtual hosts, in lower case
+     */
+    public record Protocols(Set<ProtocolName> open, Map<Integer, Set<ProtocolName>> ports, boolean sosStrict,
+            Optional<String> s3Domain, Dtfc dtfc) {
+    }
+
+    /**
+     * The dtfc protocol.
+     *
+     * @param https        whether a GET without TLS is redirected to https
+     * @param permanentDeletes whether deleted bytes are refused when a client stores them again
+     * @param transfers    concurrent requests per address; 0 for no limit
+     * @param copies       rules for the number of copies; the first match applies
+     * @param peerFile     lists original dtfc servers to ask for files that no node has
+     * @param couchdb      the CouchDB whose sessions identify users
+     */
+    public record Dtfc(boolean https, boolean permanentDeletes, int transfers, List<CopyRule> copies,
+            Optional<Path> peerFile, Optional<URI> couchdb) {
+    }
+
+    /** The number of copies for files whose name or media type matches {@code glob}; {@code *} is a wildcard. */
+    public record CopyRule(String glob, int copies) {
+    }
+
+    /**
+     * The network of this node.
+     *
+     * @param key           the shared key of a closed network; empty in an open network
+     * @param join          URLs of seed nodes
+     * @param joinFile      a file with more seed URLs
+     * @param weight        this node's relative share of the chunks; 0 for none
+     * @param healDelay     how long a node may be dead before its copies are replaced
+     * @param copies        copies per chunk, unless the client's write concern sets another number
+     * @param ack           copies that must be durable before a write is answered
+     * @param partitionBits base-2 logarithm of the number of partitions
+     * @param repairRate    bytes per second for heal and scrub
+     */
+    public record Network(String name, Optional<Key> key, List<URI> join, Optional<Path> joinFile,
+            boolean allowPrivatePeers, String group, long weight, boolean preferred, Duration gossipPeriod,
+            Duration healDelay, int copies, int ack, int partitionBits, long repairRate) {
+    }
+
+    /** A secret key, which {@link #toString()} hides. */
+    public record Key(byte[] bytes) {
+        @Override
+        public String toString() {
+            return "(secret)";
+        }
+    }
+
+    /** Reads the settings of this process. Throws a {@link ConfigException} that lists all errors. */
+    public static NodeConfig ofProcess() {
+        return of(Settings.ofProcess());
+    }
+
+    /** Parses and validates the settings. Throws a {@link ConfigException} that lists all errors. */
+    public static NodeConfig of(Settings settings) {
+        return new ConfigReader(settings).read();
+    }
+}

@@ -1,0 +1,226 @@
+package apidrive.common.config;
+
+import java.net.URL;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Every setting, in the order of the table in {@code src/site/markdown/settings.md}. Each has three spellings:
+ * {@code APIDRIVE_JDBC_URL} in the environment, {@code jdbc-url} in the properties file and as the command option
+ * {@code --jdbc-url}, and {@code apidrive.jdbc-url} as a system property.
+ */
+public enum Setting {
+    CONFIG("", "Properties file with settings; empty: DATA/apidrive.properties, if it exists"),
+    DATA("~/.apidrive", "The node's own folder, with the embedded PostgreSQL and its passwords"),
+    HOST("127.0.0.1", "Address that `serve` listens on; 0.0.0.0 for all addresses of the machine"),
+    PORT("8080", "Port that `serve` listens on, 1 to 65535; 0 for any free one"),
+    ACCESS_LOG("", "File in which `serve` logs each request, without ids and query strings; if the name contains "
+            + "yyyy_mm_dd, it is rotated daily and kept for 31 days; empty: none"),
+    URL("", "URL at which others reach this node, http or https; empty: http://localhost:PORT"),
+    ZONE("default", "Where this node is, such as a rack or a site: 1 to 64 letters, digits, . _ -; copies of a "
+            + "chunk are spread over zones"),
+    JDBC_URL("", "jdbc:postgresql://… of an external database; empty: JNDI jdbc/apidrive, else an embedded "
+            + "PostgreSQL"),
+    JDBC_USER("apidrive", "Role that the node runs as"),
+    JDBC_PASSWORD_FILE("", "File with the password of JDBC_USER"),
+    JDBC_OWNER("", "Role that owns the tables and migrates them; empty: the role that the node runs as"),
+    JDBC_OWNER_PASSWORD_FILE("", "File with the password of JDBC_OWNER"),
+    DIRECTORY_NODE("", "URL of the node that hosts the directory (files and folders) in a closed network; empty: the "
+            + "one named by the token in JOIN, or else this node"),
+    DIRECTORY_JDBC_URL("", "jdbc:postgresql://… of the directory node's database, in a closed network; empty: this "
+            + "node's own database"),
+    DIRECTORY_JDBC_USER("apidrive", "Role that the directory node runs as"),
+    DIRECTORY_JDBC_PASSWORD_FILE("", "File with the password of DIRECTORY_JDBC_USER"),
+    RESTORE_WINDOW("P2D", "How long the bytes of deleted files are kept, so that a backup up to this age can be "
+            + "restored, PT0S to P366D; shorter when less than 5 % of the slots are free"),
+    STORE_REPAIR_DELAY("PT12H", "How long a desktop member or cloud may be unreachable before its pieces are rebuilt "
+            + "in other stores, PT1S to P30D"),
+    DATABASE_WAIT("PT30S", "How long `serve` waits for the database when it starts, ISO 8601 duration; in Tomcat "
+            + "and Jetty the node waits without limit"),
+    POOL("12", "Database connections, 4 to 200"),
+    SLOTS("327680", "Capacity in chunks of at most 64 KiB, 0 to 10^12; the default is 20 GiB"),
+    LIFETIME("P30D", "How long an individually stored chunk is kept after it was stored or last "
+            + "retrieved, PT1M to P3650D"),
+    CACHE_BYTES("64MiB", "Heap for chunks that are read often, 0 to 1 TiB; bytes, or with KiB, MiB, GiB"),
+    STORE_WRITERS("3", "Transactions that store chunks at the same time, 1 to 16, at most POOL − 2"),
+    STORE_QUEUE("1024", "Chunks that may wait to be stored, 64 to 65536; further requests get 503"),
+    STORE_WAIT("PT10S", "How long a chunk may wait to be stored before the answer is 503, PT0.1S to PT5M"),
+    READERS("", "Concurrent statements that read chunks, 1 to 64; each serves up to 16 retrievals; empty: one per "
+            + "processor, at least 2"),
+    READ_QUEUE("256", "Retrievals that may wait for the database, 1 to 65536; further requests get 503"),
+    OBJECT_BYTES("1024GiB", "Maximum size of a file or object, 64KiB to 1 PiB"),
+    READ_AHEAD("16", "Chunks that a download fetches in advance, 2 to 256"),
+    UPLOADS("32", "Concurrent uploads of files and objects, 1 to 10000; each uses a server thread and up to 3 MiB of "
+            + "heap; further requests wait"),
+    DOWNLOADS("64", "Concurrent downloads of files and objects, 1 to 10000; each uses a server thread; further "
+            + "requests wait"),
+    UPLOAD_LIFETIME("P1D", "How long a resumable upload is kept after its last request, PT1S to P366D"),
+    PROTOCOLS("dav,s3,sos,dtfc,hifadhi,cloudstrype",
+            "Protocols of other systems on all ports except those in PORT_PROTOCOLS, "
+            + "comma-separated: dav, s3, sos (or sos-upload, sos-download, sos-blob), dtfc, hifadhi, cloudstrype (or "
+            + "cloudstrype-auth, cloudstrype-files); or none"),
+    PORT_PROTOCOLS("", "Ports dedicated to a protocol, such as 9991=sos-upload,9992=sos-download,3001=sos-blob; list "
+            + "a port twice for two protocols; `serve` listens on them, Tomcat and Jetty need connectors for them"),
+    S3_DOMAIN("", "Host name for S3 with virtual hosts, such as s3.example.org: this name and "
+            + "all names below it serve only S3"),
+    SOS_STRICT("true", "Whether an SOS id of 40 hexadecimal digits must be the SHA-1 of the bytes"),
+    DTFC_HTTPS("false", "Whether the dtfc protocol redirects a GET to https; health checks, dtfc servers and "
+            + "requests from this machine are exempt"),
+    DTFC_PERMANENT_DELETES("false", "Whether bytes that a dtfc client deleted are refused when a dtfc client stores "
+            + "them again"),
+    DTFC_TRANSFERS("32", "Concurrent dtfc requests per address (IPv6: per /64), up to 10000, 0 for no limit; further "
+            + "requests get 429"),
+    DTFC_COPIES("", "Rules for the number of copies of dtfc files, such as video/*=2,*.log=1: the first rule that "
+            + "matches the name or type applies; other files use COPIES"),
+    DTFC_PEER_FILE("", "File with URLs of original dtfc servers, one per line, reloaded when it changes; if a dtfc "
+            + "client requests a file that no node has, it is fetched from the first server that has it"),
+    DTFC_COUCHDB("", "URL of a CouchDB; for clients with a session there (AuthSession cookie), DTFC_TRANSFERS "
+            + "applies per user instead of per address; empty: none"),
+    HIFADHI_INSTANCE_NAME("", "Name of this node as a Hifadhi instance: 1 to 128 characters, without @ and slashes; "
+            + "empty: UNNAMED, or the name of the node that has the files"),
+    HIFADHI_SHARD_KEY("", "Key that Hifadhi clients and instances send in the header SHARD-KEY, in ASCII; empty: "
+            + "Hifadhi clients cannot store files"),
+    HIFADHI_PASSWORD("", "A second key for Hifadhi clients, which cannot register instances; empty: none"),
+    HIFADHI_GOSSIP_INSTANCE("", "Hifadhi instance to register with, as host or host:port; prefix it with https:// to "
+            + "rule out http; empty: none"),
+    HIFADHI_CACHE_LIMIT("40", "GiB reserved for caching files from other Hifadhi instances, 0 to 1000000; at most a "
+            + "quarter of the capacity is used"),
+    HIFADHI_HOME_PAGE("false", "Whether / shows Hifadhi's landing page; the web page of the drive is then at "
+            + "/index.html"),
+    MEMBER_TLS_PORT("", "Port to which desktop members connect with TLS, usually 8766; empty: none"),
+    MEMBER_PORT("", "Port to which Cloudstrype's array client connects without TLS, usually 8765; empty: none"),
+    MEMBER_HOST("0.0.0.0", "Address that MEMBER_TLS_PORT and MEMBER_PORT listen on"),
+    MEMBER_URLS("", "Addresses that new desktop members connect to, comma-separated: one such as "
+            + "ssl://a.example.org:8766 for each WAR that uses the database of the directory; empty: the ports "
+            + "of this node"),
+    MEMBER_CERTIFICATE_FILE("", "PEM file with the certificate chain that Cloudstrype's array client gets on "
+            + "MEMBER_TLS_PORT; empty: a self-signed certificate"),
+    MEMBER_KEY_FILE("", "PEM file with the unencrypted PKCS #8 key of MEMBER_CERTIFICATE_FILE"),
+    PUBLIC_ACCESS("write", "What clients may do without signing in, in all protocols: write (add and read public "
+            + "files), read, or none; shared links always work"),
+    CORS_ORIGINS("", "Origins whose pages may write, such as https://app.example.org, comma-separated, "
+            + "or * for all; any origin may read public files"),
+    REGISTRATION("false", "Whether people can create their own accounts, without an invitation"),
+    MASTER_KEY_FILE("", "File with the key that encrypts stored secrets and signs JWTs, created if it is missing; "
+            + "empty: the network's key, or else DATA/master.key"),
+    SMTP_URL("", "Mail server for reset links and welcome e-mails: smtps://USER@HOST:465, or "
+            + "smtp://USER@HOST:587, which needs STARTTLS except on localhost; USER@ is optional; empty: no e-mail"),
+    SMTP_PASSWORD_FILE("", "File with the password of the user in SMTP_URL"),
+    SMTP_FROM("", "Sender address of outgoing e-mails"),
+    ALLOW_PRIVATE_CLOUDS("false", "Whether users may add clouds with loopback and private addresses, or without TLS; "
+            + "they can then make this node send requests to its own network"),
+    DROPBOX_CLIENT_ID("", "Client id of your app at Dropbox; empty: Dropbox is not offered"),
+    DROPBOX_CLIENT_SECRET("", "Client secret of that app"),
+    DROPBOX_URLS("", "Other addresses than the usual ones, comma-separated: authorize=URL, token=URL, api=URL, "
+            + "content=URL"),
+    ONEDRIVE_CLIENT_ID("", "Client id of your app at OneDrive; empty: OneDrive is not offered"),
+    ONEDRIVE_CLIENT_SECRET("", "Client secret of that app"),
+    ONEDRIVE_URLS("", "Other addresses of OneDrive, written like DROPBOX_URLS"),
+    ONEDRIVE_SCOPE("", "OAuth scope that users grant; empty: offline_access User.Read Files.ReadWrite.AppFolder"),
+    GOOGLE_CLIENT_ID("", "Client id of your app at Google Drive; empty: Google Drive is not offered"),
+    GOOGLE_CLIENT_SECRET("", "Client secret of that app"),
+    GOOGLE_URLS("", "Other addresses of Google Drive, written like DROPBOX_URLS"),
+    BOX_CLIENT_ID("", "Client id of your app at Box; empty: Box is not offered"),
+    BOX_CLIENT_SECRET("", "Client secret of that app"),
+    BOX_URLS("", "Other addresses of Box, written like DROPBOX_URLS"),
+    RATE_CHUNKS("1000000", "Chunks that one address (IPv6: one /64) may store in a period, 0 for no limit"),
+    RATE_PERIOD("P1D", "Period of RATE_CHUNKS, PT1S to P366D"),
+    TRUSTED_PROXIES("", "Addresses or CIDR ranges of proxies, comma-separated; only their X-Forwarded-For is trusted"),
+    TRANSFER_PAUSE("PT10M", "How long a client may pause in an upload or download, PT1S to P1D; "
+            + "the timeouts of Tomcat, Jetty and a proxy must be longer"),
+    TRANSFER_RATE("8192", "Bytes per second below which a transfer is ended "
+            + "if other transfers are waiting"),
+    TRANSFER_WAIT("PT1M", "How long an upload or download waits for its turn "
+            + "before it gets 503, PT0S to PT1H"),
+    NETWORK("default", "Name of the network: 1 to 64 letters, digits, . _ -; nodes of other networks "
+            + "are refused"),
+    NETWORK_KEY_FILE("", "File with the key that all nodes of a closed network share, 16 to 4096 bytes; empty: the "
+            + "network is open"),
+    JOIN("", "Nodes of the network to join, comma-separated: URLs, or a token that `apidrive join-token` prints on "
+            + "one of them; empty: others join this node"),
+    JOIN_FILE("", "File with more URLs for JOIN, one per line, or an SOS configuration file; reloaded when it "
+            + "changes"),
+    ALLOW_PRIVATE_PEERS("", "Whether other nodes may have loopback, link-local and private addresses; empty: only "
+            + "in a closed network"),
+    GROUP("default", "Group under which this node is listed: 1 to 64 letters, digits, . _ -"),
+    WEIGHT("", "Share of the network's chunks that this node gets, relative to the weights of other nodes, 0 for "
+            + "none, up to 10^12; empty: SLOTS"),
+    PREFERRED("false", "Whether clients should ask this node before others"),
+    GOSSIP_PERIOD("PT2S", "How often this node probes a peer, PT0.05S to PT1M; the same on all nodes"),
+    HEAL_DELAY("PT10M", "How long a node may be unreachable before others replace its copies, PT1S to P7D"),
+    COPIES("3", "Copies of a chunk in the network, if the client does not ask for another number, 1 to 8"),
+    ACK("2", "Copies that must be on disk before a write is answered, 1 to 8 or all; fewer if the network has "
+            + "fewer nodes"),
+    PARTITIONS("1024", "Number of partitions of the id space, which are assigned to nodes: a power of two from 16 "
+            + "to 1048576; the same on all nodes"),
+    REPAIR_RATE("32MiB",
+            "Bytes per second that repair may read and copy, 64KiB to 64GiB; reduced when client latency rises");
+
+    private static final String ENVIRONMENT_PREFIX = "APIDRIVE_";
+    private static final String PROPERTY_PREFIX = "apidrive.";
+
+    private final String defaultValue;
+    private final String meaning;
+
+    Setting(String defaultValue, String meaning) {
+        this.defaultValue = defaultValue;
+        this.meaning = meaning;
+    }
+
+    /** The name in a properties file and, after {@code --}, on the command line. */
+    public String key() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public String environmentKey() {
+        return ENVIRONMENT_PREFIX + name();
+    }
+
+    public String systemProperty() {
+        return PROPERTY_PREFIX + key();
+    }
+
+    public String defaultValue() {
+        return defaultValue;
+    }
+
+    /** Unit, range and effect in one sentence. */
+    public String meaning() {
+        return meaning;
+    }
+
+    /** Whether the value must not be shown. */
+    public boolean isSecret() {
+        return this == HIFADHI_SHARD_KEY || this == HIFADHI_PASSWORD || name().endsWith("_CLIENT_SECRET");
+    }
+
+    static boolean isEnvironmentKey(String key) {
+        return key.startsWith(ENVIRONMENT_PREFIX);
+    }
+
+    static boolean isSystemProperty(String key) {
+        return key.startsWith(PROPERTY_PREFIX);
+    }
+
+    static Optional<Setting> ofEnvironmentKey(String key) {
+        return matching(key, Setting::environmentKey);
+    }
+
+    static Optional<Setting> ofSystemProperty(String key) {
+        return matching(key, Setting::systemProperty);
+    }
+
+    static Optional<Setting> ofKey(String key) {
+        return matching(key, Setting::key);
+    }
+
+    private static Optional<Setting> matching(String key, Function<Setting, String> spelling) {
+        for (Setting setting : values()) {
+            if (spelling.apply(setting).equals(key)) {
+                return Optional.of(setting);
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,163 @@
+package apidrive.common.config;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+
+/** The text of every setting and where it came from. Unknown keys and unreadable files are collected as errors. */
+public final class Settings {
+    /** The source of a value, highest precedence first. */
+    public enum Origin { OPTION, ENVIRONMENT, FILE, DEFAULT }
+
+    /** One setting's text, never null, trimmed. */
+    public record Value(String text, Origin origin) {
+    }
+
+    private static final String FILE_IN_DATA = "apidrive.properties";
+    private static final int HIFADHI_CACHE_PERCENT = 40;  // of the heap
+    private static final Map<String, Setting> HIFADHI_VARIABLES = Map.of("SHARD_KEY", Setting.HIFADHI_SHARD_KEY,
+            "INSTANCE_NAME", Setting.HIFADHI_INSTANCE_NAME, "GOSSIP_INSTANCE", Setting.HIFADHI_GOSSIP_INSTANCE,
+            "CACHE_LIMIT", Setting.HIFADHI_CACHE_LIMIT, "PASSWORD", Setting.HIFADHI_PASSWORD,
+            "HOST_PORT", Setting.PORT);
+    private static final List<List<Setting>> CLOUDSTRYPE_VARIABLES = List.of(
+            List.of(Setting.DROPBOX_CLIENT_ID, Setting.DROPBOX_CLIENT_SECRET),
+            List.of(Setting.ONEDRIVE_CLIENT_ID, Setting.ONEDRIVE_CLIENT_SECRET),
+            List.of(Setting.GOOGLE_CLIENT_ID, Setting.GOOGLE_CLIENT_SECRET),
+            List.of(Setting.BOX_CLIENT_ID, Setting.BOX_CLIENT_SECRET));
+
+    private final Map<Setting, Value> values = new EnumMap<>(Setting.class);
+    private final List<String> errors = new ArrayList<>();
+
+    private Settings() {
+        for (Setting setting : Setting.values()) {
+            values.put(setting, new Value(setting.defaultValue(), Origin.DEFAULT));
+        }
+    }
+
+    /** Reads the system properties and environment of this process, and the properties file that they name. */
+    public static Settings ofProcess() {
+        return of(System.getProperties(), System.getenv());
+    }
+
+    /** Reads the given system properties and environment, and the properties file that they name. */
+    public static Settings of(Properties systemProperties, Map<String, String> environment) {
+        Settings settings = new Settings();
+        settings.readHifadhiVariables(environment);
+        settings.readCloudstrypeVariables(environment);
+        environment.forEach(settings::readVariable);
+        systemProperties.stringPropertyNames()
+                .forEach(name -> settings.readProperty(name, systemProperties.getProperty(name)));
+        settings.readFile();
+        return settings;
+    }
+
+    public Value value(Setting setting) {
+        return values.get(setting);
+    }
+
+    public String text(Setting setting) {
+        return values.get(setting).text();
+    }
+
+    /** Returns the text of a setting without its secrets. */
+    public String redactedText(Setting setting) {
+        return setting.isSecret() && !text(setting).isEmpty() ? "(secret)" : JoinToken.redact(text(setting));
+    }
+
+    /** Returns messages for the operator about unknown keys and unreadable files. */
+    List<String> errors() {
+        return errors;
+    }
+
+    private static int count(Map<String, String> environment, String name) {
+        String text = environment.getOrDefault(name, "");
+        return text.matches("\\d{1,4}") ? Integer.parseInt(text) : 1;
+    }
+
+    /** Other programs also use names such as PASSWORD, so Hifadhi's variables count only together with SHARD_KEY. */
+    private void readHifadhiVariables(Map<String, String> environment) {
+        if (!environment.getOrDefault("SHARD_KEY", "").isBlank()) {
+            put(Setting.HIFADHI_HOME_PAGE, "true", Origin.DEFAULT);
+            put(Setting.CACHE_BYTES, Long.toString(Runtime.getRuntime().maxMemory() / 100 * HIFADHI_CACHE_PERCENT),
+                    Origin.DEFAULT);
+            int requests = count(environment, "WORKERS") * count(environment, "THREADS");
+            for (Setting limit : List.of(Setting.UPLOADS, Setting.DOWNLOADS)) {
+                // Hifadhi queues excess requests longer than a node does, so only ever raise the limit.
+                if (requests > Integer.parseInt(text(limit))) {
+                    put(limit, Integer.toString(requests), Origin.ENVIRONMENT);
+                }
+            }
+            HIFADHI_VARIABLES.forEach((name, setting) -> Optional.ofNullable(environment.get(name))
+                    .ifPresent(text -> put(setting, text, Origin.ENVIRONMENT)));
+        }
+    }
+
+    /** Cloudstrype's variables have no prefix. Other programs may set one of them, so they count only in pairs. */
+    private void readCloudstrypeVariables(Map<String, String> environment) {
+        for (List<Setting> pair : CLOUDSTRYPE_VARIABLES) {
+            if (pair.stream().map(Setting::name).allMatch(environment::containsKey)) {
+                pair.forEach(setting -> put(setting, environment.get(setting.name()), Origin.ENVIRONMENT));
+            }
+        }
+    }
+
+    private void readVariable(String key, String text) {
+        if (Setting.isEnvironmentKey(key)) {
+            Setting.ofEnvironmentKey(key).ifPresentOrElse(
+                    setting -> put(setting, text, Origin.ENVIRONMENT),
+                    () -> errors.add(key + " in the environment is not a setting of API Drive"));
+        }
+    }
+
+    private void readProperty(String key, String text) {
+        if (Setting.isSystemProperty(key)) {
+            Setting.ofSystemProperty(key).ifPresentOrElse(
+                    setting -> put(setting, text, Origin.OPTION),
+                    () -> errors.add("system property " + key + " is not a setting of API Drive"));
+        }
+    }
+
+    private void readFile() {
+        boolean named = !text(Setting.CONFIG).isEmpty();
+        Path file = named ? path(text(Setting.CONFIG)) : path(text(Setting.DATA)).resolve(FILE_IN_DATA);
+        if (!named && !Files.exists(file)) {
+            return;
+        }
+        Properties properties = new Properties();
+        try (Reader reader = Files.newBufferedReader(file)) {
+            properties.load(reader);
+        } catch (IOException | IllegalArgumentException e) {
+            errors.add("cannot read the properties file " + file + ": " + e);
+            return;
+        }
+        for (String key : properties.stringPropertyNames()) {
+            Setting.ofKey(key).ifPresentOrElse(
+                    setting -> putIfUnset(setting, properties.getProperty(key)),
+                    () -> errors.add(key + " in " + file + " is not a setting of API Drive"));
+        }
+    }
+
+    private void putIfUnset(Setting setting, String text) {
+        if (values.get(setting).origin() == Origin.DEFAULT) {
+            put(setting, text, Origin.FILE);
+        }
+    }
+
+    private void put(Setting setting, String text, Origin origin) {
+        values.put(setting, new Value(text.trim(), origin));
+    }
+
+    /** The path that {@code text} names; a leading {@code ~/} stands for the user's home. */
+    static Path path(String text) {
+        return text.equals("~") || text.startsWith("~/")
+                ? Path.of(System.getProperty("user.home") + text.substring(1))
+                : Path.of(text);
+    }
+}

@@ -1,0 +1,53 @@
+package apidrive.common.job;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/**
+ * Runs work on a separate thread in case it hangs, and waits for it with a timeout. Concurrent callers share one run,
+ * so there is at most one such thread.
+ */
+public final class SharedRun<T> {
+    private final String name;
+    private final Supplier<T> work;
+    private final Duration timeout;
+    private CompletableFuture<T> running = CompletableFuture.completedFuture(null);
+
+    /** {@code name} is the name of the thread. */
+    public SharedRun(String name, Supplier<T> work, Duration timeout) {
+        this.name = name;
+        this.work = work;
+        this.timeout = timeout;
+    }
+
+    /** Returns the result of the current run, or of a new one; empty on timeout. Rethrows failures of the work. */
+    public Optional<T> await() {
+        try {
+            return Optional.of(running().get(timeout.toMillis(), TimeUnit.MILLISECONDS));
+        } catch (TimeoutException e) {
+            return Optional.empty();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException failure ? failure : new CompletionException(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+
+    private synchronized CompletableFuture<T> running() {
+        if (running.isDone()) {
+            running = CompletableFuture.supplyAsync(work, run -> {
+                Thread thread = new Thread(run, name);
+                thread.setDaemon(true);
+                thread.start();
+            });
+        }
+        return running;
+    }
+}

@@ -1,0 +1,31 @@
+package apidrive.common.net;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Where a desktop member connects to a node: {@code ssl://HOST:PORT}, or {@code tcp://HOST:PORT} without TLS. */
+public record MemberUrl(boolean isTls, String host, int port) {
+    private static final Pattern URL =
+            Pattern.compile("(?i)(tcp|ssl)://([a-z0-9._-]+|\\[[0-9a-f:.]+])(?::([1-9]\\d{0,4}))?/?");
+    private static final int DEFAULT_TCP_PORT = 8765;  // Cloudstrype's ports
+    private static final int DEFAULT_TLS_PORT = 8766;
+    private static final int MAX_PORT = 65_535;
+
+    /** Empty if the text is not such a URL. */
+    public static Optional<MemberUrl> parse(String text) {
+        Matcher url = URL.matcher(text);
+        if (!url.matches() || !Hosts.isCanonical(url.group(2))) {
+            return Optional.empty();
+        }
+        boolean isTls = url.group(1).equalsIgnoreCase("ssl");
+        int defaultPort = isTls ? DEFAULT_TLS_PORT : DEFAULT_TCP_PORT;
+        int port = url.group(3) == null ? defaultPort : Integer.parseInt(url.group(3));
+        return port > MAX_PORT ? Optional.empty() : Optional.of(new MemberUrl(isTls, url.group(2), port));
+    }
+
+    @Override
+    public String toString() {
+        return (isTls ? "ssl://" : "tcp://") + host + ":" + port;
+    }
+}

@@ -1,0 +1,45 @@
+package apidrive.common.problem;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** One occurrence of a {@link Problem}, with its details. */
+public final class ProblemException extends RuntimeException {
+    private final Problem problem;
+    private final Duration retryAfter;
+    private final Map<String, String> headers = new LinkedHashMap<>();
+
+    ProblemException(Problem problem, String detail, Duration retryAfter, Throwable cause) {
+        super(detail, cause);
+        this.problem = problem;
+        this.retryAfter = retryAfter;
+    }
+
+    public Problem problem() {
+        return problem;
+    }
+
+    /** The explanation for the client. */
+    public String detail() {
+        return getMessage();
+    }
+
+    /** Adds a header to the response. Returns this. */
+    public ProblemException with(String header, String value) {
+        headers.put(header, value);
+        return this;
+    }
+
+    /** Headers of the response, in the order added. */
+    public Map<String, String> headers() {
+        return Collections.unmodifiableMap(headers);
+    }
+
+    /** How long to wait before trying again; empty if a retry will not help. */
+    public Optional<Duration> retryAfter() {
+        return Optional.ofNullable(retryAfter);
+    }
+}

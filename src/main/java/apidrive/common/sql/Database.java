@@ -1,0 +1,129 @@
+package apidrive.common.sql;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import javax.sql.DataSource;
+
+/** Runs work on a connection. Holds the connection only during that work, not for a whole request. Thread-safe. */
+public final class Database {
+    private static final int ATTEMPTS = 3;  // the loser of a deadlock usually succeeds on its second attempt
+
+    /** Work that uses a connection. It runs again from the start if its transaction is retried. */
+    @FunctionalInterface
+    public interface Work<T> {
+        T on(Connection connection) throws SQLException;
+    }
+
+    /**
+     * Disables sequential scans. Also disables JIT: an unavoidable scan now gets a huge cost estimate, which would
+     * trigger compilation on every run.
+     */
+    private static final String BY_INDEX =
+            "SELECT set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true)";
+    private static final String SNAPSHOT = "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY";
+
+    private final DataSource source;
+
+    public Database(DataSource source) {
+        this.source = source;
+    }
+
+    /** Runs a transaction at READ COMMITTED. Commits if {@code work} returns, and rolls back if it throws. */
+    public <T> T inTransaction(Work<T> work) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return attempt(work);
+            } catch (SqlFailure failure) {
+                if (!failure.isWorthRetrying() || attempt == ATTEMPTS) {
+                    throw failure;
+                }
+            }
+        }
+    }
+
+    /**
+     * Runs a transaction in which the planner avoids sequential scans. Use it for tables that stay empty for a long
+     * time and then fill within seconds. A plan that was cached while such a table was empty would scan it for each
+     * lookup, until the statistics are updated a minute or more later.
+     */
+    public <T> T inTransactionByIndex(Work<T> work) {
+        return inTransaction(BY_INDEX, work);
+    }
+
+    /** Reads like {@link #inTransactionByIndex}, but all statements see the database as it was at one moment. */
+    public <T> T inSnapshot(Work<T> work) {
+        return inTransaction(SNAPSHOT + "; " + BY_INDEX, work);
+    }
+
+    private <T> T inTransaction(String settings, Work<T> work) {
+        return inTransaction(connection -> {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute(settings);
+            }
+            return work.on(connection);
+        });
+    }
+
+    /** Runs each statement of {@code work} in its own transaction. */
+    public <T> T autocommit(Work<T> work) {
+        try (Connection connection = connect()) {
+            return work.on(connection);
+        } catch (SQLException e) {
+            throw new SqlFailure(e);
+        }
+    }
+
+    private Connection connect() {
+        try {
+            return source.getConnection();
+        } catch (SQLException e) {
+            throw SqlFailure.noConnection(e);
+        }
+    }
+
+    private <T> T attempt(Work<T> work) {
+        try (Connection connection = connect()) {
+            connection.setAutoCommit(false);
+            boolean done = false;
+            try {
+                T result = work.on(connection);
+                connection.commit();
+                done = true;
+                return result;
+            } finally {
+                if (!done) {
+                    rollBack(connection);
+                }
+                restoreAutoCommit(connection);
+            }
+        } catch (SQLException e) {
+            throw new SqlFailure(e);
+        }
+    }
+
+    /** Rolls back, or discards the connection if that fails, so that the caller sees the original failure. */
+    private static void rollBack(Connection connection) {
+        try {
+            connection.rollback();
+        } catch (SQLException e) {
+            discard(connection);
+        }
+    }
+
+    private static void restoreAutoCommit(Connection connection) {
+        try {
+            connection.setAutoCommit(true);
+        } catch (SQLException e) {
+            discard(connection);
+        }
+    }
+
+    private static void discard(Connection connection) {
+        try {
+            connection.abort(Runnable::run);
+        } catch (SQLException e) {
+            throw new IllegalStateException("a broken connection could not be closed", e);
+        }
+    }
+}

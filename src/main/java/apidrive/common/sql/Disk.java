@@ -1,0 +1,46 @@
+package apidrive.common.sql;
+
+import java.util.Locale;
+import java.util.Optional;
+
+/** The disk on which PostgreSQL stores the database of a node. Thread-safe. */
+public interface Disk {
+    /** How much room the disk has for uploads. */
+    enum State {
+        OK, LOW, FULL, UNKNOWN;
+
+        public boolean isLowOrFull() {
+            return this == LOW || this == FULL;
+        }
+
+        public String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    State state();
+
+    /** Returns the bytes that uploads may still use; empty if the node cannot measure the free space. */
+    Optional<Long> room();
+
+    /** Whether uploads may enlarge the files of the database. */
+    boolean mayGrow();
+
+    /** Whether there is room for work that needs space only briefly, such as moving rows out of an expired table. */
+    boolean hasWorkingSpace();
+
+    /** Makes the space of deleted rows in {@code table} available to {@link #tryReuse}. May take minutes. */
+    void vacuum(String table);
+
+    /** Claims space that the last {@link #vacuum} found in its table; returns false if too little is left. */
+    boolean tryReuse(long bytes);
+
+    /**
+     * Records that rows of this size were inserted or deleted. On a full disk, this may wait for a checkpoint, so that
+     * the write-ahead log does not grow.
+     */
+    void recordChange(long bytes);
+
+    /** Records that PostgreSQL refused a write because the disk is full. */
+    void recordFull();
+}

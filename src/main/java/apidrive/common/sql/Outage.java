@@ -1,0 +1,31 @@
+package apidrive.common.sql;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs a database outage at most once a minute, because every request and job fails while it lasts. */
+public final class Outage {
+    private static final Logger LOG = LoggerFactory.getLogger(Outage.class);
+    private static final long PAUSE = TimeUnit.MINUTES.toNanos(1);
+    private static final AtomicLong LAST = new AtomicLong(System.nanoTime() - PAUSE);
+
+    private Outage() {
+    }
+
+    /**
+     * Logs an outage ({@link SqlFailure#isUnavailable}). Returns false for any other failure, which the caller must
+     * log.
+     */
+    public static boolean logIfOutage(Throwable thrown) {
+        boolean isUnavailable = SqlFailure.isUnavailable(thrown);
+        long last = LAST.get();
+        long now = System.nanoTime();
+        if (isUnavailable && now - last >= PAUSE && LAST.compareAndSet(last, now)) {
+            LOG.warn("The database cannot be used, and requests are answered 503: {}", thrown.getMessage());
+        }
+        return isUnavailable;
+    }
+}

@@ -1,0 +1,70 @@
+package apidrive.common.sql;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Runs single statements. Parameters are bound by position; an {@link Instant} is bound as {@code timestamptz}. */
+public final class Sql {
+    /** Converts the current row of a result. */
+    @FunctionalInterface
+    public interface Reader<T> {
+        T read(ResultSet row) throws SQLException;
+    }
+
+    /** Processes the current row of a result. */
+    @FunctionalInterface
+    public interface Visitor {
+        void visit(ResultSet row) throws SQLException;
+    }
+
+    private Sql() {
+    }
+
+    /** Runs the statement; returns how many rows it changed. */
+    public static int run(Connection connection, String sql, Object... values) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            bind(statement, values);
+            statement.execute();
+            return statement.getUpdateCount();
+        }
+    }
+
+    /** Hands each row to {@code visitor}. */
+    public static void each(Connection connection, String sql, Visitor visitor, Object... values) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            bind(statement, values);
+            try (ResultSet rows = statement.executeQuery()) {
+                while (rows.next()) {
+                    visitor.visit(rows);
+                }
+            }
+        }
+    }
+
+    /** Returns all rows, converted by {@code reader}. */
+    public static <T> List<T> rows(Connection connection, String sql, Reader<T> reader, Object... values)
+            throws SQLException {
+        List<T> read = new ArrayList<>();
+        each(connection, sql, row -> read.add(reader.read(row)), values);
+        return read;
+    }
+
+    /** Returns the first row, converted by {@code reader}; empty if there is none. */
+    public static <T> Optional<T> first(Connection connection, String sql, Reader<T> reader, Object... values)
+            throws SQLException {
+        return rows(connection, sql, reader, values).stream().findFirst();
+    }
+
+    /** Binds all parameters of a statement. */
+    public static void bind(PreparedStatement statement, Object... values) throws SQLException {
+        for (int i = 0; i < values.length; i++) {
+            statement.setObject(i + 1, values[i] instanceof Instant instant ? Instants.utc(instant) : values[i]);
+        }
+    }
+}

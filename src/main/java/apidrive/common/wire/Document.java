@@ -1,0 +1,81 @@
+package apidrive.common.wire;
+
+import java.util.Base64;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BiConsumer;
+
+/**
+ * An ordered set of named members, the structure of every body. A value is null, a String, Boolean, Integer, Long,
+ * Double, byte[], {@link ChunkId}, {@link java.time.Instant}, a Document or a List of these.
+ */
+public final class Document {
+    private final Map<String, Object> members = new LinkedHashMap<>();
+
+    /** Adds a member and returns this document. A null value is written as null, not omitted. */
+    public Document with(String name, Object value) {
+        members.put(name, value);
+        return this;
+    }
+
+    /** The members in order. */
+    public Map<String, Object> members() {
+        return Collections.unmodifiableMap(members);
+    }
+
+    /** The value of the first member with this name, ignoring case; empty if it is missing or null. */
+    public Optional<Object> get(String name) {
+        return members.entrySet().stream().filter(member -> member.getKey().equalsIgnoreCase(name))
+                .map(Map.Entry::getValue).filter(Objects::nonNull).findFirst();
+    }
+
+    /** The member's value; empty if it is missing or has another type. */
+    public <T> Optional<T> get(String name, Class<T> type) {
+        return get(name).filter(type::isInstance).map(type::cast);
+    }
+
+    /** The member's value; empty if it is missing or not a string. */
+    public Optional<String> text(String name) {
+        return get(name, String.class);
+    }
+
+    /** The member's value; empty if it is missing or not an integer. */
+    public OptionalLong number(String name) {
+        Object value = get(name).orElse(null);
+        return value instanceof Integer || value instanceof Long ? OptionalLong.of(((Number) value).longValue())
+                : OptionalLong.empty();
+    }
+
+    /** The member's bytes; empty unless it is binary or a base64 string. */
+    public Optional<byte[]> bytes(String name) {
+        Object value = get(name).orElse(null);
+        if (value instanceof String text) {
+            try {
+                return Optional.of(Base64.getDecoder().decode(text));
+            } catch (IllegalArgumentException e) {
+                return Optional.empty();
+            }
+        }
+        return value instanceof byte[] bytes ? Optional.of(bytes) : Optional.empty();
+    }
+
+    /** The member as an id; empty unless it is an id, a GUID string or 16 bytes in .NET order. */
+    public Optional<ChunkId> id(String name) {
+        Object value = get(name).orElse(null);
+        if (value instanceof String text) {
+            return ChunkId.parse(text);
+        }
+        if (value instanceof byte[] bytes && bytes.length == ChunkId.BYTES) {
+            return Optional.of(ChunkId.ofDotNet(bytes));
+        }
+        return value instanceof ChunkId id ? Optional.of(id) : Optional.empty();
+    }
+
+    void forEach(BiConsumer<String, Object> action) {
+        members.forEach(action);
+    }
+}

@@ -1,0 +1,100 @@
+package apidrive.common.wire;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The two body formats. Reading needs the whole body in memory; invalid input always throws MALFORMED. */
+public enum Format {
+    JSON {
+        @Override
+        public DriveRequest readRequest(byte[] body) {
+            return JsonBody.readRequest(body);
+        }
+
+        @Override
+        public List<Document> readDocuments(byte[] body) {
+            return JsonDocuments.read(body);
+        }
+
+        @Override
+        public ByteBuffer encode(Object body) {
+            return ByteBuffer.wrap(JsonBody.write(body));
+        }
+    },
+    BSON {
+        @Override
+        public DriveRequest readRequest(byte[] body) {
+            return BsonBody.readRequest(body);
+        }
+
+        @Override
+        public List<Document> readDocuments(byte[] body) {
+            return BsonDocuments.read(body);
+        }
+
+        @Override
+        public ByteBuffer encode(Object body) {
+            return BsonBody.encode(body);
+        }
+    };
+
+    /** Media types as they appear in headers, without parameters. */
+    public static final String JSON_TYPE = "application/json";
+    /** An alias for JSON that clients of the original API Drive send. */
+    public static final String TEXT_JSON_TYPE = "text/json";
+    public static final String BSON_TYPE = "application/bson";
+
+    /** The format of a Content-Type or one range of an Accept header; empty unless it is JSON or BSON. */
+    public static Optional<Format> ofMediaType(String mediaType) {
+        String type = mediaType.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
+        return switch (type) {
+            case JSON_TYPE, TEXT_JSON_TYPE -> Optional.of(JSON);
+            case BSON_TYPE -> Optional.of(BSON);
+            default -> Optional.empty();
+        };
+    }
+
+    /** Reads what a client sends to {@code store} or {@code retrieve}; throws MALFORMED. */
+    public abstract DriveRequest readRequest(byte[] body);
+
+    /**
+     * Reads one document or a list of them. Integers become Long, and values of unsupported types are skipped. In
+     * JSON, bytes and GUIDs remain strings, so read them with {@link Document#bytes} and {@link Document#id}. Throws
+     * MALFORMED.
+     */
+    public abstract List<Document> readDocuments(byte[] body);
+
+    /** Reads a body of exactly one document; throws MALFORMED otherwise. */
+    public Document readDocument(byte[] body) {
+        List<Document> documents = readDocuments(body);
+        if (documents.size() != 1) {
+            throw MALFORMED.because("the body holds " + documents.size() + " documents, not one");
+        }
+        return documents.get(0);
+    }
+
+    /**
+     * Encodes a {@link Document} or a list of them: an array in JSON, concatenated in BSON. The result is the buffer's
+     * backing array from 0 to its limit, which saves copying a chunk.
+     */
+    public abstract ByteBuffer encode(Object body);
+
+    /** Encodes a document or a list of them into a new array. */
+    public byte[] write(Object body) {
+        ByteBuffer encoded = encode(body);
+        return Arrays.copyOf(encoded.array(), encoded.limit());
+    }
+
+    /** Encodes a document or a list of them to a stream, which stays open. */
+    public void write(Object body, OutputStream out) throws IOException {
+        ByteBuffer encoded = encode(body);
+        out.write(encoded.array(), 0, encoded.limit());
+    }
+}

@@ -1,0 +1,122 @@
+package apidrive.directory.account;
+
+import static apidrive.common.problem.Problem.LOCKED_OUT;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import apidrive.common.batch.Bulkhead;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.directory.secret.Secret;
+
+/**
+ * Limits how fast clients can guess passwords. It counts failures in the database, so all WARs on it agree, and
+ * refuses further attempts for 15 minutes if there were too many failures within 15 minutes. Thread-safe.
+ */
+public final class LoginThrottle {
+    private static final int PER_ADDRESS_AND_TARGET = 5;
+    private static final int PER_ADDRESS = 50;  // an attacker tries one password with many accounts
+    private static final int PER_TARGET = 100;  // an attacker has many addresses
+    private static final Duration LOCKOUT = Duration.ofMinutes(15);
+    private static final int MONITORS = 64;
+    private static final int MAX_WAITING = 32;  // concurrent attempts; each holds a container thread
+
+    private static final String LOCKED = """
+            SELECT failed_at FROM apidrive.sign_in_failure WHERE counter = ? AND failures >= ? AND failed_at > ?""";
+    private static final String COUNT = """
+            INSERT INTO apidrive.sign_in_failure AS known (counter, failures, failed_at) VALUES (?, 1, ?)
+                ON CONFLICT (counter) DO UPDATE
+               SET failures = CASE WHEN known.failed_at > ? THEN known.failures + 1 ELSE 1 END,
+                   failed_at = CASE WHEN known.failed_at > ? AND known.failures + 1 < ? THEN known.failed_at
+                                    ELSE excluded.failed_at END""";
+    private static final String RESET = "DELETE FROM apidrive.sign_in_failure WHERE counter = ?";
+    private static final String DELETE_OLD = "DELETE FROM apidrive.sign_in_failure WHERE failed_at <= ?";
+
+    private record Counter(String name, int limit) {
+        /** Names are hashed, because people sometimes type their password into the user name field. */
+        byte[] key() {
+            return Secret.sha256(name);
+        }
+    }
+
+    private final Database database;
+    private final InstantSource clock;
+    private final Bulkhead waiting =
+            new Bulkhead(MAX_WAITING, 0, "too many clients are signing in at the moment", Duration.ofSeconds(1));
+    private final Object[] monitors = Stream.generate(Object::new).limit(MONITORS).toArray();
+
+    public LoginThrottle(Database database, InstantSource clock) {
+        this.database = database;
+        this.clock = clock;
+    }
+
+    /**
+     * Runs {@code check}, and counts a failure if its result is empty. Attempts from one address run one after
+     * another, so concurrent requests get no additional guesses. Throws LOCKED_OUT and BUSY.
+     *
+     * @param target what the password protects, such as {@code account ada}
+     */
+    public <T> Optional<T> attempt(String target, String client, Supplier<Optional<T>> check) {
+        Bulkhead.Permit permit = waiting.acquire();
+        try (permit) {
+            return attemptSerially(target, client, check);
+        }
+    }
+
+    private <T> Optional<T> attemptSerially(String target, String client, Supplier<Optional<T>> check) {
+        Counter both = new Counter(client + " " + target, PER_ADDRESS_AND_TARGET);
+        List<Counter> counters = List.of(both, new Counter(client, PER_ADDRESS), new Counter(target, PER_TARGET));
+        synchronized (monitor(client)) {
+            counters.forEach(this::requireBelowLimit);
+            Optional<T> result = check.get();
+            if (result.isPresent()) {
+                database.autocommit(connection -> Sql.run(connection, RESET, (Object) both.key()));
+            } else {
+                counters.forEach(this::add);
+            }
+            return result;
+        }
+    }
+
+    /** Counts an event, such as a wrong token, against an address. Throws LOCKED_OUT after five of them. */
+    public void count(String event, String client) {
+        Counter counter = new Counter(client + " " + event, PER_ADDRESS_AND_TARGET);
+        synchronized (monitor(client)) {
+            requireBelowLimit(counter);
+            add(counter);
+        }
+    }
+
+    /** Deletes expired counters. */
+    public void deleteOld(Instant now) {
+        database.autocommit(connection -> Sql.run(connection, DELETE_OLD, now.minus(LOCKOUT)));
+    }
+
+    private Object monitor(String client) {
+        return monitors[Math.floorMod(client.hashCode(), MONITORS)];
+    }
+
+    private void add(Counter counter) {
+        Instant now = clock.instant();
+        database.autocommit(connection -> Sql.run(connection, COUNT, counter.key(), now, now.minus(LOCKOUT),
+                now.minus(LOCKOUT), counter.limit()));
+    }
+
+    private void requireBelowLimit(Counter counter) {
+        Instant now = clock.instant();
+        Optional<Instant> failedAt = database.autocommit(connection -> Sql.first(connection, LOCKED,
+                row -> Instants.instant(row, 1), counter.key(), counter.limit(), now.minus(LOCKOUT)));
+        if (failedAt.isPresent()) {
+            Duration left = Duration.between(now, failedAt.get().plus(LOCKOUT));
+            throw LOCKED_OUT.because("there were too many attempts; try again in " + (left.toMinutes() + 1) + " min",
+                    left.plusSeconds(1));
+        }
+    }
+}

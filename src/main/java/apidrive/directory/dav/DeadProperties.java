@@ -1,0 +1,81 @@
+package apidrive.directory.dav;
+
+import static apidrive.common.problem.Problem.TOO_LARGE;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Set;
+
+import apidrive.common.sql.Sql;
+import apidrive.directory.Directory;
+import apidrive.directory.FilePath;
+import apidrive.directory.FileRows;
+import apidrive.directory.PathLookup;
+import apidrive.directory.PathLookup.Found;
+import apidrive.directory.Precondition;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+
+/**
+ * The properties that WebDAV clients set on a file or folder, and that the server only stores (RFC 4918 §4). They
+ * are XML elements by name, and belong to all versions of a file. Thread-safe.
+ */
+public final class DeadProperties {
+    private static final int MAX_BYTES = 16 * 1024;  // of one entry; they are not part of the quota
+
+    private static final String LOCK_ENTRY = """
+            SELECT entry FROM apidrive.entry WHERE space = ? AND entry = ? FOR NO KEY UPDATE""";
+    private static final String PATCH = """
+            INSERT INTO apidrive.dead_properties AS saved (space, entry, properties) VALUES (?, ?, ?::jsonb)
+            ON CONFLICT (space, entry) DO UPDATE SET properties = (saved.properties - ?::text[]) || excluded.properties
+            RETURNING octet_length(properties::text)""";
+    private static final String DELETE = "DELETE FROM apidrive.dead_properties WHERE space = ? AND entry = ?";
+    /** Walks down the copy, and finds the original of each entry by its key. */
+    private static final String COPY = """
+            WITH RECURSIVE pair (space, entry, copy_space, copy) AS (
+                SELECT ?::integer, ?::bigint, ?::integer, ?::bigint
+                 UNION ALL
+                SELECT pair.space, (SELECT entry FROM apidrive.entry
+                                     WHERE space = pair.space AND parent = pair.entry AND key = child.key),
+                       child.space, child.entry
+                  FROM pair JOIN apidrive.entry AS child ON child.space = copy_space AND child.parent = copy)
+            INSERT INTO apidrive.dead_properties (space, entry, properties)
+            SELECT copy_space, copy, properties FROM pair JOIN apidrive.dead_properties USING (space, entry)
+            ON CONFLICT DO NOTHING""";
+
+    private final Directory directory;
+
+    public DeadProperties(Directory directory) {
+        this.directory = directory;
+    }
+
+    /**
+     * Removes and then sets properties, all or none. Throws FILE_NOT_FOUND, FORBIDDEN, FILE_LOCKED, TOO_LARGE, and
+     * what the condition throws.
+     */
+    public void patch(FilePath path, Caller caller, Precondition condition, Set<String> removed,
+            Map<String, String> set) {
+        directory.change(path, false, caller, change -> {
+            Connection connection = change.connection();
+            Found found = PathLookup.require(connection, path, caller);
+            found.require(Right.CHANGE);
+            Sql.run(connection, LOCK_ENTRY, found.space(), found.last());
+            condition.require(Resources.version(connection, found));
+            change.requireUnlocked(found.space(), path);
+            int bytes = Sql.first(connection, PATCH, row -> row.getInt(1), found.space(), found.last(),
+                    FileRows.json(set), connection.createArrayOf("text", removed.toArray())).orElseThrow();
+            if (bytes > MAX_BYTES) {
+                throw TOO_LARGE.because("the properties of a file or folder have at most " + MAX_BYTES + " bytes");
+            }
+            change.log(found.space(), "annotate", path.toString());
+            return null;
+        });
+    }
+
+    /** Gives a copy, and everything in it, the properties of the original. Checks no rights. */
+    static void copy(Connection connection, Found original, Found copy) throws SQLException {
+        Sql.run(connection, DELETE, copy.space(), copy.last());
+        Sql.run(connection, COPY, original.space(), original.last(), copy.space(), copy.last());
+    }
+}

@@ -1,0 +1,130 @@
+package apidrive.directory.dav;
+
+import static apidrive.common.problem.Problem.FILE_LOCKED;
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.PRECONDITION_FAILED;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.common.sql.Sql;
+import apidrive.directory.Change;
+import apidrive.directory.Directory;
+import apidrive.directory.FilePath;
+import apidrive.directory.Lock;
+import apidrive.directory.LockRows;
+import apidrive.directory.PathLookup;
+import apidrive.directory.PathLookup.Found;
+import apidrive.directory.Precondition;
+import apidrive.directory.VersionDraft;
+import apidrive.directory.WrittenVersion;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+
+/**
+ * Creates, refreshes and releases WebDAV locks. Each method is one transaction, and throws FILE_NOT_FOUND and
+ * FORBIDDEN. A new lock waits for the running changes of its space, so no other client's change commits after it.
+ * Thread-safe.
+ */
+public final class Locks {
+    private static final int MAX_OF_CREATOR = 1_000;  // in one space, where each write scans the locks
+    private static final int MAX_SHARED = 32;  // a listing repeats a folder's locks for each file
+
+    private static final String DELETE_ENDED = "DELETE FROM apidrive.lock WHERE space = ? AND ends_at <= now()";
+    private static final String INSERT = """
+            INSERT INTO apidrive.lock (space, token, path, is_recursive, is_exclusive, creator, owner, ends_at)
+            SELECT ?, ?, ?, ?, ?, ?, ?, now() + ? * interval '1 second'
+             WHERE (SELECT count(*) FROM apidrive.lock WHERE space = ? AND creator = ?) < ?""";
+    private static final String REFRESH = """
+            UPDATE apidrive.lock SET ends_at = now() + ? * interval '1 second' WHERE space = ? AND token = ?""";
+
+    private final Directory directory;
+
+    public Locks(Directory directory) {
+        this.directory = directory;
+    }
+
+    /** Locks a file or folder. Throws FILE_LOCKED, and what the condition throws. */
+    public void create(Lock lock, Caller caller, Precondition condition) {
+        directory.change(lock.path(), true, caller, change -> {
+            Found found = requireChange(change, lock.path(), caller);
+            condition.require(Resources.version(change.connection(), found));
+            insert(change.connection(), found.space(), lock);
+            return null;
+        });
+    }
+
+    /** Creates a file and locks it. Throws FILE_LOCKED, also if another client has just created the file. */
+    public WrittenVersion createWithFile(Lock lock, Caller caller, VersionDraft draft) {
+        return directory.change(lock.path(), true, caller, change -> {
+            WrittenVersion written = Directory.put(change, lock.path(), Precondition.NONE, draft);
+            if (!written.isNew()) {
+                throw FILE_LOCKED.because("another client has just created the file; try again");
+            }
+            insert(change.connection(), requireChange(change, lock.path(), caller).space(), lock);
+            return written;
+        });
+    }
+
+    /** Restarts the timeout of the caller's lock that covers a path. Throws PRECONDITION_FAILED if there is none. */
+    public Lock refresh(FilePath path, Caller caller, Duration timeout) {
+        return directory.change(path, false, caller, change -> {
+            int space = PathLookup.require(change.connection(), path, caller).space();
+            Lock lock = LockRows.covering(change.connection(), space, path).stream()
+                    .filter(one -> one.isHeldBy(caller)).findFirst()
+                    .orElseThrow(() -> PRECONDITION_FAILED.because("the header If names none of your locks here"))
+                    .withTimeout(timeout);
+            requireChange(change, lock.path(), caller);
+            Sql.run(change.connection(), REFRESH, lock.timeout().toSeconds(), space, lock.token());
+            return lock;
+        });
+    }
+
+    /**
+     * Releases a lock. The caller must be its creator, or have the right to change the whole space.
+     *
+     * @return false if no lock with this token covers the path
+     */
+    public boolean release(FilePath path, Caller caller, UUID token) {
+        return directory.change(path, false, caller, change -> {
+            Connection connection = change.connection();
+            int space = PathLookup.require(connection, path, caller).space();
+            List<Lock> locks = LockRows.covering(connection, space, path).stream()
+                    .filter(lock -> lock.token().equals(token)).toList();
+            if (locks.stream().anyMatch(lock -> !lock.creator().equals(Lock.creator(caller))) && !PathLookup
+                    .find(connection, FilePath.parse(path.space(), ""), caller).rights().has(Right.CHANGE)) {
+                throw FORBIDDEN.because("the lock belongs to another account");
+            }
+            LockRows.delete(connection, space, locks);
+            return !locks.isEmpty();
+        });
+    }
+
+    /** The creator of a public folder cannot lock it, because it may contain the files of others. */
+    private static Found requireChange(Change change, FilePath path, Caller caller) throws SQLException {
+        Found found = PathLookup.require(change.connection(), path, caller);
+        (path.isFolder() ? found.inherited() : found.rights()).require(path, Right.CHANGE);
+        return found;
+    }
+
+    private static void insert(Connection connection, int space, Lock lock) throws SQLException {
+        Sql.run(connection, DELETE_ENDED, space);
+        List<Lock> others = LockRows.around(connection, space, lock.path());
+        Optional<Lock> conflict = others.stream().filter(lock::conflictsWith).findFirst();
+        if (conflict.isPresent()) {
+            throw LockRows.locked(conflict.get());
+        }
+        if (others.stream().filter(lock::overlaps).count() >= MAX_SHARED) {
+            throw FILE_LOCKED.because("the lock would overlap " + MAX_SHARED + " other shared locks");
+        }
+        if (Sql.run(connection, INSERT, space, lock.token(), lock.path().toString(), lock.isRecursive(),
+                lock.isExclusive(), lock.creator(), lock.owner().orElse(null), lock.timeout().toSeconds(), space,
+                lock.creator(), MAX_OF_CREATOR) == 0) {
+            throw FORBIDDEN.because("you have " + MAX_OF_CREATOR + " locks in this space; close some files");
+        }
+    }
+}

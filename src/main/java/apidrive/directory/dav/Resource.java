@@ -1,0 +1,24 @@
+package apidrive.directory.dav;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import apidrive.directory.FilePath;
+import apidrive.directory.FileVersion;
+import apidrive.directory.Lock;
+
+/**
+ * A file or folder as WebDAV shows it.
+ *
+ * @param version    the current version of a file; empty for a folder
+ * @param properties its {@link DeadProperties}
+ * @param locks      the locks that cover it
+ */
+public record Resource(FilePath path, Instant createdAt, Optional<FileVersion> version,
+        Map<String, String> properties, List<Lock> locks) {
+    public Instant modifiedAt() {
+        return version.map(FileVersion::modifiedAt).orElse(createdAt);
+    }
+}

@@ -1,0 +1,145 @@
+package apidrive.directory.dav;
+
+import static apidrive.common.problem.Problem.FORBIDDEN;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+
+import apidrive.common.sql.Sql;
+import apidrive.common.tree.Label;
+import apidrive.directory.Change;
+import apidrive.directory.Directory;
+import apidrive.directory.EntryRows;
+import apidrive.directory.FileLookup;
+import apidrive.directory.FilePath;
+import apidrive.directory.FileVersion;
+import apidrive.directory.LockRows;
+import apidrive.directory.PathLookup;
+import apidrive.directory.PathLookup.Found;
+import apidrive.directory.Precondition;
+import apidrive.directory.Trash;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+
+/**
+ * One COPY or MOVE by the rules of WebDAV (RFC 4918 §9.8, §9.9): it includes the dead properties, and can replace a
+ * folder. A file that is replaced by a file gets a new version, and so keeps its history, shares and locks. Anything
+ * else that is replaced goes to the trash.
+ *
+ * <p>Each method is one transaction, and throws like {@link Directory#move}.
+ *
+ * @param to          the new path; a folder if {@code from} is one
+ * @param replaced    the file or folder that has the new name now; if empty, the name must be free
+ * @param condition   the condition on {@code from}
+ * @param toCondition the condition on {@code replaced}
+ */
+public record Transfer(Directory directory, Caller caller, FilePath from, FilePath to, Optional<FilePath> replaced,
+        Precondition condition, Precondition toCondition) {
+    private static final String RESTORE_TYPE = """
+            UPDATE apidrive.version SET media_type = ?
+             WHERE space = ? AND entry = ? AND version > ? AND media_type = ?""";
+
+    /** Throws FORBIDDEN if one path contains the other. */
+    public Transfer {
+        if (from.contains(to) || replaced.filter(path -> path.contains(from)).isPresent()) {
+            throw FORBIDDEN.because("the source and the destination are the same, or one contains the other");
+        }
+    }
+
+    /** Whether a file is to get a new version. */
+    public boolean isNewVersion() {
+        return !to.isFolder() && replaced.filter(to::equals).isPresent();
+    }
+
+    /** Moves within a space. */
+    public void move() {
+        replace(change -> {
+            if (isNewVersion()) {
+                moveOntoFile(change);
+            } else {
+                Directory.move(change, from, to, condition, false);
+            }
+        });
+    }
+
+    /** Copies within a space. */
+    public void copy() {
+        replace(change -> {
+            Directory.copy(change, from, Optional.empty(), to, condition, isNewVersion());
+            copyProperties(change);
+        });
+    }
+
+    /** Copies a folder without what it contains, to any space. */
+    public void copyFolderOnly() {
+        replace(change -> {
+            change.requireFree(change.destinationFolder(to), to);
+            Found created = change.folder(to);
+            EntryRows.setExplicit(change.connection(), created.space(), created.last(), true);
+            change.log(created.space(), "create", to.toString());
+            copyProperties(change);
+        });
+    }
+
+    /** Checks the source and frees the destination, before the bytes are copied to another space. */
+    public void prepareOtherSpace(boolean isMove) {
+        replace(change -> {
+            Found source = FileLookup.requireRead(change.connection(), from, caller);
+            condition.require(Resources.version(change.connection(), source));
+            if (isMove) {
+                source.rights().require(from, Right.CHANGE, Right.DELETE);
+                LockRows.requireRemovable(change.connection(), source.space(), from, caller);
+            }
+            if (!isNewVersion()) {
+                change.destinationFolder(to).require(Right.ADD);
+            }
+        });
+    }
+
+    /** Copies the properties, after the bytes have been copied to another space. */
+    public void finishOtherSpace() {
+        directory.change(to, false, caller, change -> {
+            // By now the path may belong to another client's file.
+            if (PathLookup.require(change.connection(), to, caller).rights().has(Right.CHANGE)) {
+                copyProperties(change);
+            }
+            return null;
+        });
+    }
+
+    private void replace(Step step) {
+        directory.change(to, from.isFolder() || replaced.isPresent(), caller, change -> {
+            if (isNewVersion()) {
+                Connection connection = change.connection();
+                toCondition.require(Resources.version(connection, PathLookup.require(connection, to, caller)));
+            } else if (replaced.isPresent()) {
+                Trash.add(change, replaced.get(), toCondition);
+            }
+            step.run(change);
+            return null;
+        });
+    }
+
+    /** The file keeps its media type if the source has none, as is usual for a temporary file. */
+    private void moveOntoFile(Change change) throws SQLException {
+        Found file = PathLookup.require(change.connection(), to, caller);
+        FileVersion old = FileLookup.current(change.connection(), file);
+        copyProperties(change);
+        Directory.move(change, from, to, condition, true);
+        Sql.run(change.connection(), RESTORE_TYPE, old.object().label().mediaType(), file.space(), file.last(),
+                old.number(), Label.OCTETS);
+    }
+
+    private void copyProperties(Change change) throws SQLException {
+        Connection connection = change.connection();
+        DeadProperties.copy(connection, FileLookup.requireRead(connection, from, caller),
+                PathLookup.require(connection, to, caller));
+    }
+
+    /** The part of a transaction that runs once the destination is ready. */
+    @FunctionalInterface
+    private interface Step {
+        void run(Change change) throws SQLException;
+    }
+}

@@ -1,0 +1,166 @@
+package apidrive.directory.legacy;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.directory.Change;
+import apidrive.directory.Directory;
+import apidrive.directory.FilePath;
+import apidrive.directory.PathLookup;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+
+/**
+ * Changes the tags and attributes of files and folders, which {@link Catalog} reads. Each space has its own list of
+ * tags; the rights to its top folder apply to that list. Each method is one transaction, and throws FILE_NOT_FOUND,
+ * FORBIDDEN and MALFORMED. Thread-safe.
+ */
+public final class Annotations {
+    // A listing includes the tags and attributes of all its entries, so both must stay small.
+    private static final int MAX_ATTRIBUTE_BYTES = 2_048;
+    private static final int MAX_TAGS_OF_ENTRY = 32;
+    private static final int MAX_TAGS_OF_SPACE = 10_000;
+    private static final Pattern TAG = Pattern.compile("(?!\\.\\.?$)[^/\\p{Cc}\\p{Cs}]{1,32}");
+
+    private static final String LOCK = """
+            SELECT COALESCE(attributes::text, '{}') FROM apidrive.entry
+             WHERE space = ? AND entry = ? FOR NO KEY UPDATE""";
+    private static final String SET_ATTRIBUTES = """
+            UPDATE apidrive.entry SET attributes = ?::json WHERE space = ? AND entry = ?""";
+    private static final String DETACH = "DELETE FROM apidrive.entry_tag WHERE space = ? AND entry = ? RETURNING tag";
+    private static final String ATTACH = """
+            INSERT INTO apidrive.entry_tag (space, entry, tag) SELECT ?, ?, unnest(?::text[])""";
+    private static final String TAGS = "SELECT tag FROM apidrive.tag WHERE space = ? ORDER BY tag";
+    private static final String COUNT = "SELECT count(*) FROM apidrive.tag WHERE space = ?";
+    private static final String CREATE = """
+            INSERT INTO apidrive.tag (space, tag) SELECT ?, unnest(?::text[]) ON CONFLICT DO NOTHING""";
+    private static final String RENAME = "UPDATE apidrive.tag SET tag = ? WHERE space = ? AND tag = ?";
+    private static final String DELETE = "DELETE FROM apidrive.tag WHERE space = ? AND tag = ?";
+
+    /** Changes the tags and attributes of an entry in place. Runs again if the transaction is retried. */
+    @FunctionalInterface
+    public interface Edit {
+        void apply(Set<String> tags, Map<String, Object> attributes);
+    }
+
+    private final Directory directory;
+    private final Database database;
+
+    public Annotations(Directory directory, Database database) {
+        this.directory = directory;
+        this.database = database;
+    }
+
+    /** Changes a file or folder, and adds new tags to the list of its space. Concurrent edits run one at a time. */
+    public void edit(FilePath path, Caller caller, Edit edit) {
+        directory.change(path, false, caller, change -> {
+            Connection connection = change.connection();
+            PathLookup.Found found = PathLookup.require(connection, path, caller);
+            found.require(Right.CHANGE);
+            byte[] saved = Sql.first(connection, LOCK, row -> row.getString(1), found.space(), found.last())
+                    .orElseThrow(() -> PathLookup.notFound(path)).getBytes(UTF_8);
+            Map<String, Object> attributes = new LinkedHashMap<>(Format.JSON.readDocument(saved).members());
+            // Tags are created in sorted order, which avoids deadlocks.
+            Set<String> tags = new TreeSet<>(
+                    Sql.rows(connection, DETACH, row -> row.getString(1), found.space(), found.last()));
+            edit.apply(tags, attributes);
+            if (tags.size() > MAX_TAGS_OF_ENTRY) {
+                throw MALFORMED.because("a file or folder has at most " + MAX_TAGS_OF_ENTRY + " tags");
+            }
+            create(connection, found.space(), tags);
+            Sql.run(connection, ATTACH, found.space(), found.last(), connection.createArrayOf("text", tags.toArray()));
+            Sql.run(connection, SET_ATTRIBUTES, json(attributes), found.space(), found.last());
+            change.log(found.space(), "annotate", path.toString());
+            return null;
+        });
+    }
+
+    /** Returns the tags of a space, sorted. */
+    public List<String> tags(String space, Caller caller) {
+        return database.inSnapshot(connection ->
+                tags(connection, PathLookup.require(connection, FilePath.parse(space, ""), caller).space()));
+    }
+
+    /** Adds a tag to a space's list, unless it is already there. */
+    public void createTag(String space, String tag, Caller caller) {
+        directory.change(FilePath.parse(space, ""), false, caller, change -> {
+            int spaceId = requireChange(change, space, caller);
+            create(change.connection(), spaceId, Set.of(tag));
+            change.log(spaceId, "tag", "→ " + tag);
+            return null;
+        });
+    }
+
+    /** Renames a tag in the space's list and on all entries that have it. */
+    public void renameTag(String space, String from, String to, Caller caller) {
+        requireName(to);
+        directory.change(FilePath.parse(space, ""), true, caller, change -> {
+            int spaceId = requireChange(change, space, caller);
+            if (!from.equals(to) && tags(change.connection(), spaceId).contains(to)) {
+                throw MALFORMED.because("the tag '" + to + "' exists already");
+            }
+            Sql.run(change.connection(), RENAME, to, spaceId, from);
+            change.log(spaceId, "tag", from + " → " + to);
+            return null;
+        });
+    }
+
+    /** Removes a tag from the space's list and from all entries that have it. */
+    public void deleteTag(String space, String tag, Caller caller) {
+        directory.change(FilePath.parse(space, ""), true, caller, change -> {
+            int spaceId = requireChange(change, space, caller);
+            Sql.run(change.connection(), DELETE, spaceId, tag);
+            change.log(spaceId, "tag", tag + " →");
+            return null;
+        });
+    }
+
+    /** Checks that the caller may change everything in a space; returns the number of the space. */
+    private static int requireChange(Change change, String space, Caller caller) throws SQLException {
+        PathLookup.Found top = PathLookup.require(change.connection(), FilePath.parse(space, ""), caller);
+        top.require(Right.CHANGE);
+        return top.space();
+    }
+
+    private static List<String> tags(Connection connection, int space) throws SQLException {
+        return Sql.rows(connection, TAGS, row -> row.getString(1), space);
+    }
+
+    private static void create(Connection connection, int space, Set<String> tags) throws SQLException {
+        tags.forEach(Annotations::requireName);
+        int added = Sql.run(connection, CREATE, space, connection.createArrayOf("text", tags.toArray()));
+        if (added > 0
+                && Sql.first(connection, COUNT, row -> row.getLong(1), space).orElseThrow() > MAX_TAGS_OF_SPACE) {
+            throw MALFORMED.because("a space has at most " + MAX_TAGS_OF_SPACE + " tags");
+        }
+    }
+
+    private static void requireName(String tag) {
+        if (!TAG.matcher(tag).matches()) {
+            throw MALFORMED.because("a tag has 1 to 32 characters, no slash or control character, and is not . or ..");
+        }
+    }
+
+    private static String json(Map<String, Object> attributes) {
+        Document document = new Document();
+        attributes.forEach(document::with);
+        byte[] json = Format.JSON.write(document);
+        if (json.length > MAX_ATTRIBUTE_BYTES) {
+            throw MALFORMED.because("the attributes have at most " + MAX_ATTRIBUTE_BYTES + " bytes as JSON");
+        }
+        return attributes.isEmpty() ? null : new String(json, UTF_8);
+    }
+}

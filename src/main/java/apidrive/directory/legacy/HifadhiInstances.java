@@ -1,0 +1,67 @@
+package apidrive.directory.legacy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Instant;
+import java.util.List;
+
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+
+/**
+ * The other instances of the Hifadhi shard. They are persisted because original Hifadhi servers do not register again
+ * when their gossip instance restarts. Thread-safe.
+ */
+public final class HifadhiInstances {
+    private static final String ALL = """
+            SELECT name, address, figures, healthy_at = checked_at, checked_at
+              FROM apidrive.hifadhi_instance ORDER BY name""";
+    private static final String SAVE = """
+            INSERT INTO apidrive.hifadhi_instance (name, address, figures) VALUES (?, ?, ?::json)
+                ON CONFLICT (name) DO UPDATE SET address = excluded.address, figures = excluded.figures""";
+    private static final String SET_HEALTH = """
+            UPDATE apidrive.hifadhi_instance
+               SET checked_at = now(), healthy_at = CASE WHEN ? THEN now() ELSE healthy_at END WHERE name = ?""";
+    private static final String DELETE_DEAD = """
+            DELETE FROM apidrive.hifadhi_instance WHERE checked_at - healthy_at > interval '30 days'""";
+
+    /**
+     * An instance that has its own storage.
+     *
+     * @param address host, and optionally scheme, port and path
+     * @param figures the statistics that the instance sent when it registered
+     */
+    public record Instance(String name, String address, Document figures, boolean isHealthy, Instant checkedAt) {
+    }
+
+    private final Database database;
+
+    public HifadhiInstances(Database database) {
+        this.database = database;
+    }
+
+    /** Returns all instances, sorted by name. */
+    public List<Instance> all() {
+        return database.autocommit(connection -> Sql.rows(connection, ALL, row -> new Instance(row.getString(1),
+                row.getString(2), Format.JSON.readDocument(row.getString(3).getBytes(UTF_8)), row.getBoolean(4),
+                Instants.instant(row, 5))));
+    }
+
+    /** Adds or updates an instance. A new one is healthy until a check fails. */
+    public void save(String name, String address, Document figures) {
+        database.autocommit(connection ->
+                Sql.run(connection, SAVE, name, address, new String(Format.JSON.write(figures), UTF_8)));
+    }
+
+    public void setHealth(String name, boolean isHealthy) {
+        database.autocommit(connection -> Sql.run(connection, SET_HEALTH, isHealthy, name));
+    }
+
+    /** Deletes the instances that have not been healthy for 30 days. */
+    public void deleteDead() {
+        database.autocommit(connection -> Sql.run(connection, DELETE_DEAD));
+    }
+}

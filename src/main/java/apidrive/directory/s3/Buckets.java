@@ -1,0 +1,81 @@
+package apidrive.directory.s3;
+
+import static apidrive.common.problem.Problem.FOLDER_NOT_EMPTY;
+
+import java.util.List;
+import java.util.Optional;
+
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.directory.Bucket;
+import apidrive.directory.Directory;
+import apidrive.directory.Entry;
+import apidrive.directory.FilePath;
+import apidrive.directory.PathLookup;
+import apidrive.directory.Trash;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+
+/** Creates, lists and deletes S3 buckets. Methods throw BUCKET_NOT_FOUND and FORBIDDEN. Thread-safe. */
+public final class Buckets {
+
+    private static final String ALL = """
+            SELECT left(key, -1), created_at FROM apidrive.entry
+             WHERE space = ? AND parent = ? AND version IS NULL ORDER BY key""";
+    private static final String SET_VERSIONING =
+            "UPDATE apidrive.entry SET versioning = ? WHERE space = ? AND entry = ?";
+
+    private final Directory directory;
+    private final Database database;
+
+    public Buckets(Directory directory, Database database) {
+        this.directory = directory;
+        this.database = database;
+    }
+
+    /** Returns the folders at the top of a space. */
+    public List<Entry> list(String space, Caller caller) {
+        return database.inSnapshot(connection -> {
+            PathLookup.Found top = PathLookup.require(connection, FilePath.parse(space, ""), caller);
+            return Sql.rows(connection, ALL, row -> new Entry(row.getString(1), Instants.instant(row, 2),
+                    Optional.empty()), top.space(), top.last());
+        });
+    }
+
+    public Bucket get(String space, String name, Caller caller) {
+        return database.inSnapshot(connection -> Bucket.require(connection, space, name, caller, Right.SEE));
+    }
+
+    /** Creates a bucket, unless it exists. */
+    public void create(String space, String name, Caller caller) {
+        directory.createFolder(Bucket.path(space, name), caller);
+    }
+
+    /** Enables or suspends versioning, after all running changes of the space have ended. */
+    public void setVersioning(String space, String name, Caller caller, boolean isEnabled) {
+        FilePath path = Bucket.path(space, name);
+        Bucket.Versioning versioning = isEnabled ? Bucket.Versioning.ENABLED : Bucket.Versioning.SUSPENDED;
+        directory.change(path, true, caller, change -> {
+            Bucket bucket = Bucket.require(change.connection(), space, name, caller, Right.CHANGE);
+            Sql.run(change.connection(), SET_VERSIONING, versioning.name(), bucket.space(), bucket.entry());
+            change.log(bucket.space(), "configure", path.toString());
+            return null;
+        });
+    }
+
+    /** Deletes a bucket. Throws FOLDER_NOT_EMPTY if it has an object, a version or a delete marker. */
+    public void delete(String space, String name, Caller caller) {
+        FilePath path = Bucket.path(space, name);
+        directory.change(path, true, caller, change -> {
+            Bucket bucket = Bucket.require(change.connection(), space, name, caller, Right.DELETE);
+            if (!new KeyWalk(change.connection(), bucket, new KeyQuery("", "", "", 1)).withDeleted().isEmpty()) {
+                throw FOLDER_NOT_EMPTY.because("the bucket still has objects, versions or delete markers");
+            }
+            Trash.add(change, change.target(path), change.now());  // TrashCleanupJob also deletes empty subfolders
+            MultipartRows.expire(change, bucket.space(), name);
+            change.log(bucket.space(), "delete", path.toString());
+            return null;
+        });
+    }
+}

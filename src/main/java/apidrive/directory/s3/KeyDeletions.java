@@ -1,0 +1,145 @@
+package apidrive.directory.s3;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+import apidrive.common.sql.Sql;
+import apidrive.directory.Bucket;
+import apidrive.directory.Change;
+import apidrive.directory.Directory;
+import apidrive.directory.LockRows;
+import apidrive.directory.PathLookup;
+import apidrive.directory.PathLookup.Found;
+import apidrive.directory.Trash;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+
+/**
+ * Deletes S3 objects and their versions. A deletion locks the space exclusively, because it also deletes the folders
+ * that existed only for the key. Thread-safe.
+ */
+public final class KeyDeletions {
+
+    private static final String INSERT = """
+            INSERT INTO apidrive.deleted_key (space, bucket, key, number, entry, marker, deleted_at)
+            SELECT given.*, (SELECT COALESCE(max(number), 0) + 1 FROM apidrive.deleted_key
+                              WHERE (space, bucket, key) = (given.space, given.bucket, given.key)),
+                   ?::bigint, ?::uuid, ?
+              FROM (VALUES (?::integer, ?::bigint, ?::text)) AS given (space, bucket, key)""";
+    /**
+     * Keeps a folder that a client has created, shared or annotated, or that was once a bucket with versioning. Keeps
+     * all folders of a key if one of them has a WebDAV lock.
+     */
+    private static final String DELETE_UNUSED_FOLDER = """
+            DELETE FROM apidrive.entry AS folder
+             WHERE space = ? AND entry = ? AND NOT is_explicit AND attributes IS NULL AND versioning IS NULL
+               AND NOT EXISTS (SELECT FROM apidrive.entry WHERE space = folder.space AND parent = folder.entry)
+               AND NOT EXISTS (SELECT FROM apidrive.right WHERE space = folder.space AND entry = folder.entry)
+               AND NOT EXISTS (SELECT FROM apidrive.dead_properties
+                                WHERE space = folder.space AND entry = folder.entry)
+               AND NOT EXISTS (SELECT FROM apidrive.lock
+                                WHERE space = folder.space AND starts_with(?, path) AND ends_at > now())
+               AND NOT EXISTS (SELECT FROM apidrive.entry_tag WHERE space = folder.space AND entry = folder.entry)""";
+
+    /**
+     * A key or version to delete.
+     *
+     * @param condition gets the version, if it exists and is no delete marker, and throws to prevent the deletion
+     */
+    public record Deletion(ObjectKey key, Optional<String> versionId, Consumer<KeyVersion> condition) {
+    }
+
+    private final Directory directory;
+
+    public KeyDeletions(Directory directory) {
+        this.directory = directory;
+    }
+
+    /**
+     * Deletes one or more keys of a space in one transaction; a missing key or version is no error. Throws
+     * BUCKET_NOT_FOUND and the errors of {@link Directory}.
+     *
+     * @return for each deletion, the id of the delete marker that it added or removed
+     */
+    public List<Optional<String>> delete(List<Deletion> deletions, Caller caller) {
+        return directory.change(deletions.get(0).key().path(), true, caller, change -> {
+            List<Optional<String>> markers = new ArrayList<>();
+            for (Deletion deletion : deletions) {
+                markers.add(delete(change, deletion));
+            }
+            return markers;
+        });
+    }
+
+    private static Optional<String> delete(Change change, Deletion deletion) throws SQLException {
+        ObjectKey key = deletion.key();
+        Found found = PathLookup.find(change.connection(), key.path(), change.caller());
+        KeyHistory history = KeyHistory.of(change.connection(), key, found, Right.DELETE);
+        LockRows.requireRemovable(change.connection(), found.space(), found.path(), change.caller());
+        Optional<KeyHistory.Item> item = history.find(deletion.versionId());
+        Optional<KeyVersion> version = item.map(KeyHistory.Item::version);
+        version.filter(one -> !one.isDeleteMarker()).ifPresent(deletion.condition());
+        Optional<String> marker = version.filter(KeyVersion::isDeleteMarker).map(KeyVersion::id);
+        if (deletion.versionId().isEmpty() && history.bucket().versioning() != Bucket.Versioning.NEVER) {
+            marker = Optional.of(addMarker(change, key, history));
+        } else if (item.isEmpty()) {
+            return Optional.empty();
+        } else if (deletion.versionId().isEmpty() && found.exists()) {
+            change.delete(found.space(), found.last());
+        } else {
+            deleteVersion(change, key, history, item.get());
+        }
+        deleteUnusedFolders(change.connection(), found);
+        change.log(found.space(), "delete", found.path().toString());
+        return marker;
+    }
+
+    /** Moves the key's file to the trash, and adds a delete marker; returns the marker's id. */
+    private static String addMarker(Change change, ObjectKey key, KeyHistory history) throws SQLException {
+        key.requireLength();
+        UUID id = history.bucket().newVersionId();
+        if (id == null) {
+            history.deleteNullVersion(change);
+        }
+        Optional<KeyHistory.Item> latest =
+                history.find(Optional.empty()).filter(item -> !item.version().isDeleteMarker());
+        if (latest.flatMap(KeyHistory.Item::stored).isPresent()) {
+            Trash.add(change, change.target(key.path()), Trash.NO_END);
+            insert(change, history, history.entry(), null);
+        } else if (latest.isPresent()) {
+            history.delete(change, latest.get());  // a folder has no version to keep
+        }
+        insert(change, history, null, id);
+        return KeyVersion.id(id);
+    }
+
+    private static void insert(Change change, KeyHistory history, Long file, UUID marker) throws SQLException {
+        Sql.run(change.connection(), INSERT, file, marker, change.now(), history.bucket().space(),
+                history.bucket().entry(), history.key());
+    }
+
+    /** Deletes a version or marker. If the next version becomes the latest and is in the trash, restores its file. */
+    private static void deleteVersion(Change change, ObjectKey key, KeyHistory history, KeyHistory.Item item)
+            throws SQLException {
+        history.delete(change, item);
+        Optional<KeyHistory.Item> next = history.after("", 1).stream().filter(KeyHistory.Item::isInTrash).findFirst();
+        if (item.version().isLatest() && next.isPresent()) {
+            Trash.restore(change, next.get().entry(), key.path());
+        }
+    }
+
+    private static void deleteUnusedFolders(Connection connection, Found file) throws SQLException {
+        List<Long> belowBucket = file.entries().subList(2, file.entries().size() - (file.exists() ? 1 : 0));
+        for (int i = belowBucket.size() - 1; i >= 0; i--) {
+            if (Sql.run(connection, DELETE_UNUSED_FOLDER, file.space(), belowBucket.get(i),
+                    file.path().toString()) == 0) {
+                return;
+            }
+        }
+    }
+}

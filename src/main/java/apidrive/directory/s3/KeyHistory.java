@@ -1,0 +1,140 @@
+package apidrive.directory.s3;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.directory.Bucket;
+import apidrive.directory.Change;
+import apidrive.directory.EntryRows;
+import apidrive.directory.FilePath;
+import apidrive.directory.FileRows;
+import apidrive.directory.FileVersion;
+import apidrive.directory.PathLookup;
+import apidrive.directory.PathLookup.Found;
+import apidrive.directory.Trash;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+
+/**
+ * The versions and delete markers of one S3 key, the newest first: the versions of its file, then its rows of
+ * {@code deleted_key}, each a marker or a file in the trash. The calling method owns the transaction.
+ *
+ * @param entry the key's file; if it has none, the folder with this path; otherwise {@link #NO_ENTRY}
+ */
+record KeyHistory(Connection connection, Bucket bucket, String key, long entry) {
+
+    static final long NO_ENTRY = 0;
+    /** Excludes rows of {@code deleted_key AS deleted} whose file a client has just deleted from the trash. */
+    static final String IS_KEPT = """
+            (entry IS NULL OR (SELECT ends_at = '%s' FROM apidrive.trash
+                                WHERE space = deleted.space AND entry = deleted.entry))""".formatted(Trash.NO_END);
+    /** The columns that {@link #item} reads, after the six that each query provides. */
+    private static final String DETAILS = """
+            LEFT JOIN LATERAL (
+                SELECT s3_tags::text, s3_checksum::text, %s
+                  FROM apidrive.version JOIN apidrive.content USING (space, content)
+                 WHERE space = item.space AND entry = item.entry AND version = item.version LIMIT 1) AS details ON true
+            """.formatted(FileRows.COLUMNS);
+    private static final String CURRENT = """
+            SELECT 0, entry, item.version, s3_id, true, item.modified_at, details.*
+              FROM apidrive.entry AS item JOIN apidrive.version USING (space, entry, version) %s
+             WHERE space = ? AND entry = ?""".formatted(DETAILS);
+    private static final String HISTORY = """
+            WITH place AS (
+                SELECT space, NULL::integer AS number, entry, NULL::uuid AS marker, modified_at AS at
+                  FROM apidrive.entry WHERE space = ? AND entry = ? AND (version IS NOT NULL OR is_explicit)
+                 UNION ALL
+                SELECT space, number, entry, marker, deleted_at FROM apidrive.deleted_key AS deleted
+                 WHERE space = ? AND bucket = ? AND key = ? AND %s),
+            history AS (
+                SELECT space, number, entry, version, COALESCE(s3_id, marker) AS id, COALESCE(modified_at, at) AS at,
+                       row_number() OVER (ORDER BY number DESC NULLS FIRST, version DESC) AS rank
+                  FROM place LEFT JOIN LATERAL (SELECT version, s3_id, modified_at FROM apidrive.version
+                                                 WHERE space = place.space AND entry = place.entry OFFSET 0) v ON true)
+            SELECT number, entry, item.version, id, rank = 1, at, details.*
+              FROM (SELECT * FROM history WHERE %s ORDER BY rank LIMIT ?) AS item %s
+             ORDER BY rank""";
+    private static final String HAS_ID = "COALESCE(id::text, 'null') = ?";
+    private static final String WITH_ID = HISTORY.formatted(IS_KEPT, HAS_ID, DETAILS);
+    private static final String AFTER_ID = HISTORY.formatted(IS_KEPT,
+            "rank > (SELECT COALESCE(max(rank), 0) FROM history WHERE " + HAS_ID + ")", DETAILS);
+    private static final String DELETE_MARKER =
+            "DELETE FROM apidrive.deleted_key WHERE space = ? AND bucket = ? AND key = ? AND number = ?";
+
+    /** A version and its rows. {@code deletedKey} is the number of its row in {@code deleted_key}, or 0. */
+    record Item(KeyVersion version, int deletedKey, long entry, Optional<FileVersion> stored) {
+
+        boolean isInTrash() {
+            return deletedKey != 0 && stored.isPresent();
+        }
+    }
+
+    /** Finds a key, which need not exist, and checks a right to it. Throws BUCKET_NOT_FOUND and FORBIDDEN. */
+    static KeyHistory of(Connection connection, ObjectKey key, Caller caller, Right right) throws SQLException {
+        return of(connection, key, PathLookup.find(connection, key.path(), caller), right);
+    }
+
+    /** Returns the history of a key whose path has been looked up. Throws BUCKET_NOT_FOUND and FORBIDDEN. */
+    static KeyHistory of(Connection connection, ObjectKey key, Found found, Right right) throws SQLException {
+        boolean isFolder = key.key().endsWith("/") && found.entries().size() == found.path().keys().size();
+        return new KeyHistory(connection, Bucket.require(connection, found, right), key.key(),
+                found.exists() || isFolder ? found.last() : NO_ENTRY);
+    }
+
+    /** Returns the version with this id; without an id, the latest one, which may be a delete marker. */
+    Optional<Item> find(Optional<String> id) throws SQLException {
+        if (id.isPresent()) {
+            return items(WITH_ID, id.get(), 1).stream().findFirst();
+        }
+        Optional<Item> current = Sql.first(connection, CURRENT, this::item, bucket.space(), entry);
+        return current.isPresent() ? current
+                : after("", 1).stream().filter(item -> item.version().isLatest()).findFirst();
+    }
+
+    /** Returns the versions that are older than one with this id; if there is no such id, begins at the newest. */
+    List<Item> after(String id, int limit) throws SQLException {
+        return items(AFTER_ID, id, limit);
+    }
+
+    /** Deletes a version or delete marker permanently. */
+    void delete(Change change, Item item) throws SQLException {
+        if (item.version().isDeleteMarker()) {
+            Sql.run(connection, DELETE_MARKER, bucket.space(), bucket.entry(), key, item.deletedKey());
+        } else if (item.stored().isPresent()) {
+            change.deleteVersion(bucket.space(), item.entry(), item.stored().get().number());
+        } else {
+            EntryRows.setExplicit(connection, bucket.space(), item.entry(), false);
+        }
+    }
+
+    /** Deletes the version with the id {@code null}, if there is one, before another one gets this id. */
+    void deleteNullVersion(Change change) throws SQLException {
+        for (Item item : items(WITH_ID, KeyVersion.NULL_ID, 1)) {
+            delete(change, item);
+        }
+    }
+
+    private List<Item> items(String query, String id, int limit) throws SQLException {
+        FilePath.requireCharacters(id);
+        return Sql.rows(connection, query, this::item, bucket.space(), entry, bucket.space(), bucket.entry(), key, id,
+                limit);
+    }
+
+    private Item item(ResultSet row) throws SQLException {
+        Optional<FileVersion> stored = row.getObject(3) == null ? Optional.empty()
+                : Optional.of(FileRows.version(row, 9, key.substring(key.lastIndexOf('/') + 1)));
+        KeyAttributes attributes = stored.isEmpty() ? KeyAttributes.NONE
+                : new KeyAttributes(FileRows.metadata(row.getString(7)), FileRows.metadata(row.getString(8)));
+        boolean isMarker = row.getLong(2) == NO_ENTRY;
+        boolean isLatest = row.getBoolean(5) && (isMarker || row.getInt(1) == 0);  // never a file in the trash
+        KeyVersion version = new KeyVersion(bucket, KeyVersion.id(row.getObject(4, UUID.class)), isLatest, isMarker,
+                Instants.instant(row, 6), stored, attributes);
+        return new Item(version, row.getInt(1), row.getLong(2), stored);
+    }
+}

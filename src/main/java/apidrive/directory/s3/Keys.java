@@ -1,0 +1,170 @@
+package apidrive.directory.s3;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.common.tree.Label;
+import apidrive.common.tree.StoredObject;
+import apidrive.directory.Bucket;
+import apidrive.directory.Change;
+import apidrive.directory.Directory;
+import apidrive.directory.EntryRows;
+import apidrive.directory.FileLookup;
+import apidrive.directory.FilePath;
+import apidrive.directory.FileRows;
+import apidrive.directory.FileVersion;
+import apidrive.directory.LockRows;
+import apidrive.directory.PathLookup;
+import apidrive.directory.PathLookup.Found;
+import apidrive.directory.Precondition;
+import apidrive.directory.Spaces;
+import apidrive.directory.VersionDraft;
+import apidrive.directory.WrittenVersion;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+
+/**
+ * Reads and writes files as S3 objects. Each method is one transaction, and throws BUCKET_NOT_FOUND and the errors of
+ * {@link Directory}. An empty version id means the latest version. Thread-safe.
+ */
+public final class Keys {
+
+    private static final String SET_ATTRIBUTES = """
+            UPDATE apidrive.version SET s3_id = ?::uuid, s3_tags = ?::jsonb, s3_checksum = ?::jsonb
+             WHERE space = ? AND entry = ? AND version = ?""";
+    private static final String SET_TAGS =
+            "UPDATE apidrive.version SET s3_tags = ?::jsonb WHERE space = ? AND entry = ? AND version = ?";
+
+    /**
+     * The source of a copy, and the values that replace those of the source.
+     *
+     * @param check gets the source, and throws if it does not exist or must not be copied
+     */
+    public record Copy(ObjectKey source, Optional<String> versionId, Consumer<Optional<KeyVersion>> check,
+            Optional<Label> label, Optional<Map<String, String>> metadata, Optional<Map<String, String>> tags) {
+    }
+
+    /** The version that was copied, and its copy. */
+    public record Copied(KeyVersion source, KeyVersion copy) {
+    }
+
+    private final Directory directory;
+    private final Database database;
+
+    public Keys(Directory directory, Database database) {
+        this.directory = directory;
+        this.database = database;
+    }
+
+    /** Returns a version that the caller may read, or a delete marker. */
+    public Optional<KeyVersion> find(ObjectKey key, Optional<String> versionId, Caller caller) {
+        return database.inSnapshot(connection ->
+                KeyHistory.of(connection, key, caller, Right.READ).find(versionId).map(KeyHistory.Item::version));
+    }
+
+    /** Runs the checks of {@link #put} before the client sends the bytes; returns how many bytes may fit. */
+    public long requirePut(ObjectKey key, Caller caller, Precondition condition) {
+        key.requireLength();
+        return database.inSnapshot(connection -> {
+            Found found = PathLookup.find(connection, key.path(), caller);
+            Bucket bucket = Bucket.require(connection, found, found.exists() ? Right.CHANGE : Right.ADD);
+            Optional<FileVersion> current =
+                    found.exists() ? Optional.of(FileLookup.current(connection, found)) : Optional.empty();
+            condition.require(current);
+            LockRows.requireWritable(connection, found.space(), found.exists() ? found.path() : found.path().parent(),
+                    caller);
+            long freed = bucket.versioning() == Bucket.Versioning.ENABLED ? 0
+                    : current.map(file -> file.object().size()).orElse(0L);
+            return Math.min(Spaces.remainingQuota(connection, key.space()), Long.MAX_VALUE - freed) + freed;
+        });
+    }
+
+    /** Writes an object, and creates the folders that are missing below the bucket. */
+    public KeyVersion put(ObjectKey key, Caller caller, VersionDraft draft, KeyAttributes attributes,
+            Precondition condition) {
+        return directory.change(key.path(), false, caller, change -> {
+            Found folder = folder(change, key);
+            change.addContent(folder.space(), draft);
+            return write(change, folder, key, draft, attributes, condition);
+        });
+    }
+
+    /** Copies a version within its space. The copy shares the stored bytes. {@code condition} is on the target. */
+    public Copied copy(Copy copy, ObjectKey to, Caller caller, Precondition condition) {
+        return directory.change(to.path(), false, caller, change -> {
+            Optional<KeyHistory.Item> found =
+                    KeyHistory.of(change.connection(), copy.source(), caller, Right.READ).find(copy.versionId());
+            copy.check().accept(found.map(KeyHistory.Item::version));
+            VersionDraft original = VersionDraft.of(requireFile(copy.source(), found));
+            KeyVersion source = found.orElseThrow().version();
+            StoredObject object = original.object();
+            VersionDraft draft = new VersionDraft(original.content(), new StoredObject(object.root(), object.size(),
+                    object.digests(), copy.label().orElse(object.label())), original.encrypted(),
+                    copy.metadata().orElse(original.metadata()));
+            KeyAttributes attributes =
+                    new KeyAttributes(copy.tags().orElse(source.attributes().tags()), source.attributes().checksum());
+            return new Copied(source, write(change, to, draft, attributes, condition));
+        });
+    }
+
+    /** Replaces the tags of a version. */
+    public void setTags(ObjectKey key, String versionId, Caller caller, Map<String, String> tags) {
+        directory.change(key.path(), false, caller, change -> {
+            KeyHistory history = KeyHistory.of(change.connection(), key, caller, Right.CHANGE);
+            Optional<KeyHistory.Item> found = history.find(Optional.of(versionId));
+            int number = requireFile(key, found).number();
+            int space = history.bucket().space();
+            Sql.run(change.connection(), SET_TAGS, FileRows.json(tags), space, found.orElseThrow().entry(), number);
+            change.log(space, "annotate", key.path().toString());
+            return null;
+        });
+    }
+
+    /** Writes a version whose content is already in the directory, as a part of a change. */
+    static KeyVersion write(Change change, ObjectKey key, VersionDraft draft, KeyAttributes attributes,
+            Precondition condition) throws SQLException {
+        return write(change, folder(change, key), key, draft, attributes, condition);
+    }
+
+    private static KeyVersion write(Change change, Found folder, ObjectKey key, VersionDraft draft,
+            KeyAttributes attributes, Precondition condition) throws SQLException {
+        Connection connection = change.connection();
+        FilePath path = key.path();
+        Bucket bucket = Bucket.require(connection, folder, Right.SEE);
+        WrittenVersion written = change.write(folder, path.key(), draft, condition);
+        long entry = EntryRows.find(connection, folder.space(), folder.last(), path.key()).orElseThrow();
+        UUID id = bucket.newVersionId();
+        if (id == null && (!written.isNew() || bucket.versioning() == Bucket.Versioning.SUSPENDED)) {
+            new KeyHistory(connection, bucket, key.key(), entry).deleteNullVersion(change);
+        }
+        if (path.key().isEmpty()) {
+            EntryRows.setExplicit(connection, folder.space(), folder.last(), false);
+        }
+        Sql.run(connection, SET_ATTRIBUTES, id, FileRows.json(attributes.tags()), FileRows.json(attributes.checksum()),
+                folder.space(), entry, written.version().number());
+        change.log(folder.space(), "write", path.toString());
+        return new KeyVersion(bucket, KeyVersion.id(id), true, false, change.now(), Optional.of(written.version()),
+                attributes);
+    }
+
+    /** Returns the folder of a key. Creates missing folders, but not the bucket. */
+    private static Found folder(Change change, ObjectKey key) throws SQLException {
+        key.requireLength();
+        Found found = PathLookup.find(change.connection(), key.path().parent(), change.caller());
+        if (found.isVisible()) {
+            return found;
+        }
+        Bucket.require(change.connection(), found, Right.ADD);
+        return change.folder(found.path());
+    }
+
+    private static FileVersion requireFile(ObjectKey key, Optional<KeyHistory.Item> item) {
+        return item.flatMap(KeyHistory.Item::stored).orElseThrow(() -> PathLookup.notFound(key.path()));
+    }
+}

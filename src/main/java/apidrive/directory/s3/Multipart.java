@@ -1,0 +1,66 @@
+package apidrive.directory.s3;
+
+import static apidrive.common.problem.Problem.UPLOAD_NOT_FOUND;
+
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.common.problem.ProblemException;
+import apidrive.common.tree.Label;
+import apidrive.object.ObjectHasher;
+import apidrive.object.PartList;
+
+/**
+ * A multipart upload of S3.
+ *
+ * @param space  number of its space
+ * @param result empty while the upload is unfinished
+ */
+public record Multipart(int space, UUID id, ObjectKey key, Settings settings, Optional<Result> result) {
+    /**
+     * The properties of the object, which the client sends when it starts the upload.
+     *
+     * @param isFullChecksum whether the object's checksum covers its bytes; otherwise the checksums of its parts
+     */
+    public record Settings(Label label, Map<String, String> metadata, Map<String, String> tags,
+            Optional<String> checksumAlgorithm, boolean isFullChecksum) {
+    }
+
+    /** A stored part, with its MD5 in hexadecimal digits and its checksums by the names of their algorithms. */
+    public record Part(int number, UUID pin, PartList.Part object, String md5, Map<String, String> checksum,
+            Instant storedAt) {
+        public long size() {
+            return object.size();
+        }
+    }
+
+    /** The version that an upload has written. It may have been replaced or deleted since. */
+    public record Result(String entityTag, String versionId, Map<String, String> checksum) {
+    }
+
+    /** An unfinished upload in a list; {@code size} counts the bytes of its parts. */
+    public record Summary(UUID id, ObjectKey key, long size, Instant createdAt, Instant endsAt) {
+    }
+
+    /** Returns the ETag, without quotes, of an object whose parts have these hexadecimal MD5s. */
+    public static String entityTag(List<String> md5s) {
+        byte[] joined = HexFormat.of().parseHex(String.join("", md5s));
+        return HexFormat.of().formatHex(ObjectHasher.newDigest("MD5").digest(joined)) + "-" + md5s.size();
+    }
+
+    /** Returns this upload; throws UPLOAD_NOT_FOUND if it is complete. */
+    public Multipart requireUnfinished() {
+        if (result.isPresent()) {
+            throw notFound();
+        }
+        return this;
+    }
+
+    public static ProblemException notFound() {
+        return UPLOAD_NOT_FOUND.because("the upload is unknown, complete, cancelled or expired");
+    }
+}

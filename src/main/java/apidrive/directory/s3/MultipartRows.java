@@ -1,0 +1,121 @@
+package apidrive.directory.s3;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.common.tree.Label;
+import apidrive.directory.Change;
+import apidrive.directory.FileRows;
+
+/** Reads and changes rows of {@code multipart_upload}. The calling method owns the transaction. */
+public final class MultipartRows {
+    /** How long an upload stays after its last change. */
+    static final Duration LIFETIME = Duration.ofDays(1);
+
+    private static final String INSERT = """
+            INSERT INTO apidrive.multipart_upload (space, upload, bucket, key, media_type, headers, metadata, tags,
+                                                   checksum_algorithm, is_full_checksum, created_at, ends_at)
+            VALUES (?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?::jsonb, ?, ?, ?, ?)""";
+    private static final String FIND = """
+            SELECT name, bucket, key, media_type, headers::text, metadata::text, tags::text, checksum_algorithm,
+                   is_full_checksum, entity_tag, version_id, checksum::text
+              FROM apidrive.multipart_upload JOIN apidrive.space USING (space)
+             WHERE space = ? AND upload = ? AND ends_at > ?""";
+    private static final String RENEW =
+            "UPDATE apidrive.multipart_upload SET ends_at = ? WHERE space = ? AND upload = ? AND ends_at > ?";
+    private static final String EXPIRE =
+            "UPDATE apidrive.multipart_upload SET ends_at = ? WHERE space = ? AND bucket = ?";
+    private static final String SET_RESULT = """
+            UPDATE apidrive.multipart_upload SET entity_tag = ?, version_id = ?, checksum = ?::jsonb
+             WHERE space = ? AND upload = ?""";
+    private static final String COUNT =
+            "SELECT count(*) FROM apidrive.multipart_upload WHERE space = ? AND entity_tag IS NULL";
+    private static final String UNFINISHED = """
+            SELECT upload, name, bucket, key,
+                   (SELECT sum(size) FROM apidrive.part WHERE space = listed.space AND upload = listed.upload),
+                   listed.created_at, ends_at
+              FROM apidrive.multipart_upload AS listed JOIN apidrive.space USING (space)
+             WHERE space = ? AND entity_tag IS NULL AND ends_at > ? ORDER BY listed.created_at""";
+    private static final String OF_SPACE = """
+            SELECT space, upload, ends_at FROM apidrive.multipart_upload JOIN apidrive.space USING (space)
+             WHERE name = ?""";
+    private static final String DELETE = "DELETE FROM apidrive.multipart_upload WHERE space = ? AND upload = ?";
+
+    private MultipartRows() {
+    }
+
+    static void insert(Change change, Multipart upload) throws SQLException {
+        Multipart.Settings settings = upload.settings();
+        Sql.run(change.connection(), INSERT, upload.space(), upload.id(), upload.key().bucket(), upload.key().key(),
+                settings.label().mediaType(), FileRows.json(settings.label().headers()),
+                FileRows.json(settings.metadata()), FileRows.json(settings.tags()),
+                settings.checksumAlgorithm().orElse(null), settings.isFullChecksum(), change.now(),
+                change.now().plus(LIFETIME));
+    }
+
+    /** Returns an upload that has not expired. Throws UPLOAD_NOT_FOUND. */
+    static Multipart get(Connection connection, int space, UUID id, Instant now) throws SQLException {
+        return Sql.first(connection, FIND, row -> upload(row, space, id), space, id, now)
+                .orElseThrow(Multipart::notFound);
+    }
+
+    /** Locks an upload until the transaction ends, and postpones its expiry. Throws UPLOAD_NOT_FOUND. */
+    static Multipart lock(Change change, int space, UUID id) throws SQLException {
+        if (Sql.run(change.connection(), RENEW, change.now().plus(LIFETIME), space, id, change.now()) == 0) {
+            throw Multipart.notFound();
+        }
+        return get(change.connection(), space, id, change.now());
+    }
+
+    /** Ends the uploads of a bucket now; {@link MultipartCleanupJob} then deletes them. */
+    static void expire(Change change, int space, String bucket) throws SQLException {
+        Sql.run(change.connection(), EXPIRE, change.now(), space, bucket);
+    }
+
+    static void setResult(Connection connection, Multipart upload, Multipart.Result result) throws SQLException {
+        Sql.run(connection, SET_RESULT, result.entityTag(), result.versionId(), FileRows.json(result.checksum()),
+                upload.space(), upload.id());
+    }
+
+    static long countUnfinished(Connection connection, int space) throws SQLException {
+        return Sql.first(connection, COUNT, row -> row.getLong(1), space).orElseThrow();
+    }
+
+    static List<Multipart.Summary> unfinished(Connection connection, int space, Instant now) throws SQLException {
+        return Sql.rows(connection, UNFINISHED, row -> new Multipart.Summary(row.getObject(1, UUID.class),
+                new ObjectKey(row.getString(2), row.getString(3), row.getString(4)), row.getLong(5),
+                Instants.instant(row, 6), Instants.instant(row, 7)), space, now);
+    }
+
+    /** Deletes a locked upload with the parts that it still has; returns the bytes that this frees. */
+    static long delete(Connection connection, int space, UUID id, Instant releaseAt) throws SQLException {
+        long freed = PartRows.deleteAll(connection, space, id, releaseAt);
+        Sql.run(connection, DELETE, space, id);
+        return freed;
+    }
+
+    /** Deletes the uploads of an exclusively locked space. Their pins are released when they would have expired. */
+    public static void deleteAll(Connection connection, String space) throws SQLException {
+        Sql.each(connection, OF_SPACE,
+                row -> delete(connection, row.getInt(1), row.getObject(2, UUID.class), Instants.instant(row, 3)),
+                space);
+    }
+
+    private static Multipart upload(ResultSet row, int space, UUID id) throws SQLException {
+        Label label = new Label(row.getString(4), Optional.empty(), FileRows.metadata(row.getString(5)));
+        Multipart.Settings settings = new Multipart.Settings(label, FileRows.metadata(row.getString(6)),
+                FileRows.metadata(row.getString(7)), Optional.ofNullable(row.getString(8)), row.getBoolean(9));
+        Optional<Multipart.Result> result = row.getString(10) == null ? Optional.empty() : Optional.of(
+                new Multipart.Result(row.getString(10), row.getString(11), FileRows.metadata(row.getString(12))));
+        return new Multipart(space, id, new ObjectKey(row.getString(1), row.getString(2), row.getString(3)), settings,
+                result);
+    }
+}

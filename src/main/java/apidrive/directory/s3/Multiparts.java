@@ -1,0 +1,169 @@
+package apidrive.directory.s3;
+
+import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.chunk.postgres.PostgresReleases;
+import apidrive.common.sql.Database;
+import apidrive.directory.Bucket;
+import apidrive.directory.Change;
+import apidrive.directory.Directory;
+import apidrive.directory.FilePath;
+import apidrive.directory.FileVersion;
+import apidrive.directory.PathLookup;
+import apidrive.directory.Precondition;
+import apidrive.directory.PrivateContent;
+import apidrive.directory.Spaces;
+import apidrive.directory.VersionDraft;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+import apidrive.object.PartList;
+
+/**
+ * The multipart uploads of private spaces. Each change is one transaction that locks the upload's row, so each part
+ * either becomes a part of the file or is released, never both. The caller needs the rights to add and delete in the
+ * whole space. Methods throw UPLOAD_NOT_FOUND, and the errors of {@link Keys}. Thread-safe.
+ */
+public final class Multiparts {
+    /** Unfinished uploads in a space. Limits the memory that their list needs. */
+    private static final int MAX_UNFINISHED = 10_000;
+
+    /** An upload and its parts in order, read at one moment. A complete upload has no parts. */
+    public record WithParts(Multipart upload, List<Multipart.Part> parts) {
+    }
+
+    private final Directory directory;
+    private final Database database;
+
+    public Multiparts(Directory directory, Database database) {
+        this.directory = directory;
+        this.database = database;
+    }
+
+    /** Starts an upload. Throws QUOTA_EXCEEDED if the space has too many unfinished ones. */
+    public Multipart start(ObjectKey key, Caller caller, Multipart.Settings settings) {
+        key.requireLength();
+        return directory.change(key.path(), false, caller, change -> {
+            Bucket.require(change.connection(), key.space(), key.bucket(), caller, Right.ADD);
+            int space = requireSpace(change.connection(), key.space(), caller);
+            if (MultipartRows.countUnfinished(change.connection(), space) >= MAX_UNFINISHED) {
+                throw QUOTA_EXCEEDED.because("a space has at most " + MAX_UNFINISHED + " unfinished uploads");
+            }
+            Multipart upload = new Multipart(space, UUID.randomUUID(), key, settings, Optional.empty());
+            MultipartRows.insert(change, upload);
+            return upload;
+        });
+    }
+
+    /** Returns an upload of this key, which may be complete. */
+    public Multipart get(ObjectKey key, UUID id, Caller caller) {
+        return database.inSnapshot(connection -> get(connection, key, id, caller));
+    }
+
+    /** Returns an upload of this key, which may be complete, with its parts. */
+    public WithParts getWithParts(ObjectKey key, UUID id, Caller caller) {
+        return database.inSnapshot(connection -> {
+            Multipart upload = get(connection, key, id, caller);
+            return new WithParts(upload, PartRows.ofUpload(connection, upload));
+        });
+    }
+
+    /** Returns the unfinished uploads of a space, the oldest first. */
+    public List<Multipart.Summary> unfinished(String space, Caller caller) {
+        return database.inSnapshot(connection ->
+                MultipartRows.unfinished(connection, requireSpace(connection, space, caller), directory.now()));
+    }
+
+    /** Returns the parts of an object in order; none if it does not exist or was not uploaded in parts. */
+    public List<Multipart.Part> partsOfObject(ObjectKey key, Optional<String> versionId, Caller caller) {
+        return database.inSnapshot(connection -> {
+            KeyHistory history = KeyHistory.of(connection, key, caller, Right.READ);
+            Optional<FileVersion> file = history.find(versionId).flatMap(KeyHistory.Item::stored);
+            return file.isEmpty() ? List.of()
+                    : PartRows.ofContent(connection, history.bucket().space(), file.get().content());
+        });
+    }
+
+    /** Returns how many bytes the quota allows for a part, including those of the part that it replaces. */
+    public long room(Multipart upload, int number) {
+        return database.inSnapshot(connection -> {
+            long room = Spaces.remainingQuota(connection, upload.key().space());
+            return room == Long.MAX_VALUE ? room : room + PartRows.size(connection, upload, number);
+        });
+    }
+
+    /** Adds stored bytes as a part, which replaces an earlier part with this number. */
+    public Multipart.Part putPart(Multipart upload, Caller caller, int number, VersionDraft bytes,
+            Map<String, String> checksum) {
+        PrivateContent content = bytes.encrypted().orElseThrow();
+        PartList.Part object = new PartList.Part(bytes.object().root(), bytes.object().size(), content.encoding());
+        return directory.change(upload.key().path(), false, caller, change -> {
+            Multipart.Part part =
+                    new Multipart.Part(number, bytes.content(), object, content.md5(), checksum, change.now());
+            PartRows.put(change, lock(change, upload.key().space(), upload.id()).requireUnfinished(), part);
+            return part;
+        });
+    }
+
+    /**
+     * Writes the object from the chosen parts, and deletes the other parts.
+     *
+     * @param list the stored list of the chosen parts; its pin is released if the upload has changed meanwhile
+     * @return the result of the upload, possibly from another request; empty if a chosen part has been replaced
+     */
+    public Optional<Multipart.Result> complete(WithParts chosen, Caller caller, VersionDraft list,
+            Map<String, String> checksum, Precondition condition) {
+        ObjectKey key = chosen.upload().key();
+        return directory.change(key.path(), false, caller, change -> {
+            Connection connection = change.connection();
+            Multipart upload = lock(change, key.space(), chosen.upload().id());
+            if (!PartRows.pins(PartRows.ofUpload(connection, upload)).containsAll(PartRows.pins(chosen.parts()))) {
+                PostgresReleases.schedule(connection, List.of(list.content()), change.now());
+                return upload.result();
+            }
+            change.addContent(upload.space(), list);
+            PartRows.moveToContent(change, upload, chosen.parts(), list.content());
+            KeyVersion written =
+                    Keys.write(change, key, list, new KeyAttributes(upload.settings().tags(), checksum), condition);
+            Multipart.Result result =
+                    new Multipart.Result(written.file().orElseThrow().entityTagOfS3(), written.id(), checksum);
+            MultipartRows.setResult(connection, upload, result);
+            return Optional.of(result);
+        });
+    }
+
+    /** Deletes an unfinished upload with its parts. */
+    public void abort(String space, UUID id, Caller caller) {
+        directory.change(FilePath.parse(space, ""), false, caller, change -> {
+            Multipart upload = lock(change, space, id).requireUnfinished();
+            change.addBytes(-MultipartRows.delete(change.connection(), upload.space(), id, change.releaseAt()));
+            return null;
+        });
+    }
+
+    private Multipart get(Connection connection, ObjectKey key, UUID id, Caller caller) throws SQLException {
+        int space = requireSpace(connection, key.space(), caller);
+        Multipart upload = MultipartRows.get(connection, space, id, directory.now());
+        if (!upload.key().equals(key)) {
+            throw Multipart.notFound();
+        }
+        return upload;
+    }
+
+    private static Multipart lock(Change change, String space, UUID id) throws SQLException {
+        return MultipartRows.lock(change, requireSpace(change.connection(), space, change.caller()), id);
+    }
+
+    /** Checks the caller's rights, and returns the number of the space. */
+    private static int requireSpace(Connection connection, String name, Caller caller) throws SQLException {
+        PathLookup.Found top = PathLookup.find(connection, FilePath.parse(name, ""), caller);
+        top.inherited().require(top.path(), Right.ADD, Right.DELETE);
+        return top.space();
+    }
+}

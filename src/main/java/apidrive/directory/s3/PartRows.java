@@ -1,0 +1,107 @@
+package apidrive.directory.s3;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+import apidrive.chunk.postgres.PostgresReleases;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.Digest;
+import apidrive.directory.Change;
+import apidrive.directory.FileRows;
+import apidrive.object.ContentEncoding;
+import apidrive.object.ContentKey;
+import apidrive.object.PartList;
+
+/** Reads and changes rows of {@code part}. The calling method owns the transaction, and locks the upload to write. */
+final class PartRows {
+    private static final String SELECT = """
+            SELECT number, pin, root, size, aes_key, deflated, encode(md5, 'hex'), checksum::text, stored_at
+              FROM apidrive.part WHERE space = ? AND %s = ? ORDER BY number""";
+    private static final String OF_UPLOAD = SELECT.formatted("upload");
+    private static final String OF_CONTENT = SELECT.formatted("content");
+    private static final String SIZE = "SELECT size FROM apidrive.part WHERE space = ? AND upload = ? AND number = ?";
+    private static final String INSERT = """
+            INSERT INTO apidrive.part
+                   (space, upload, number, root, size, aes_key, deflated, md5, checksum, stored_at, pin)
+            SELECT ?, ?, ?, ?, ?, ?, ?, decode(?, 'hex'), ?::jsonb, ?, given.pin FROM (SELECT ?::uuid) AS given (pin)
+             WHERE NOT EXISTS (SELECT FROM apidrive.content WHERE content = given.pin)
+               AND NOT EXISTS (SELECT FROM apidrive.part WHERE pin = given.pin)""";
+    private static final String MOVE =
+            "UPDATE apidrive.part SET upload = NULL, content = ? WHERE space = ? AND pin = ANY (?)";
+    private static final String DELETE_ONE =
+            "DELETE FROM apidrive.part WHERE space = ? AND upload = ? AND number = ? RETURNING pin, size";
+    private static final String DELETE_ALL =
+            "DELETE FROM apidrive.part WHERE space = ? AND upload = ? RETURNING pin, size";
+
+    private PartRows() {
+    }
+
+    static List<Multipart.Part> ofUpload(Connection connection, Multipart upload) throws SQLException {
+        return Sql.rows(connection, OF_UPLOAD, PartRows::part, upload.space(), upload.id());
+    }
+
+    static List<Multipart.Part> ofContent(Connection connection, int space, UUID content) throws SQLException {
+        return Sql.rows(connection, OF_CONTENT, PartRows::part, space, content);
+    }
+
+    /** Returns the size of a part; zero if the upload does not have it. */
+    static long size(Connection connection, Multipart upload, int number) throws SQLException {
+        return Sql.first(connection, SIZE, row -> row.getLong(1), upload.space(), upload.id(), number).orElse(0L);
+    }
+
+    /** Adds a part, and deletes an earlier one with its number. Throws BUSY if its pin is already in use. */
+    static void put(Change change, Multipart upload, Multipart.Part part) throws SQLException {
+        Connection connection = change.connection();
+        long freed = delete(connection, change.releaseAt(), DELETE_ONE, upload.space(), upload.id(), part.number());
+        PartList.Part object = part.object();
+        int rows = Sql.run(connection, INSERT, upload.space(), upload.id(), part.number(), object.root().bytes(),
+                object.size(), object.encoding().key().bytes(), object.encoding().isCompressed(), part.md5(),
+                FileRows.json(part.checksum()), part.storedAt(), part.pin());
+        if (rows == 0) {
+            throw FileRows.pinInUse();
+        }
+        change.addBytes(part.size() - freed);
+    }
+
+    /** Moves parts to a content, which counts their bytes from now on. Deletes the other parts of the upload. */
+    static void moveToContent(Change change, Multipart upload, List<Multipart.Part> parts, UUID content)
+            throws SQLException {
+        Connection connection = change.connection();
+        Sql.run(connection, MOVE, content, upload.space(), connection.createArrayOf("uuid", pins(parts).toArray()));
+        change.addBytes(-parts.stream().mapToLong(Multipart.Part::size).sum());
+        change.addBytes(-deleteAll(connection, upload.space(), upload.id(), change.releaseAt()));
+    }
+
+    /** Deletes the parts of an upload, and schedules the release of their pins. Returns their total size. */
+    static long deleteAll(Connection connection, int space, UUID upload, Instant releaseAt) throws SQLException {
+        return delete(connection, releaseAt, DELETE_ALL, space, upload);
+    }
+
+    static Set<UUID> pins(List<Multipart.Part> parts) {
+        return parts.stream().map(Multipart.Part::pin).collect(Collectors.toSet());
+    }
+
+    private static long delete(Connection connection, Instant releaseAt, String sql, Object... values)
+            throws SQLException {
+        Map<UUID, Long> sizes = new HashMap<>();
+        Sql.each(connection, sql, row -> sizes.put(row.getObject(1, UUID.class), row.getLong(2)), values);
+        PostgresReleases.schedule(connection, sizes.keySet(), releaseAt);
+        return sizes.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    private static Multipart.Part part(ResultSet row) throws SQLException {
+        PartList.Part object = new PartList.Part(Digest.ofBytes(row.getBytes(3)), row.getLong(4),
+                new ContentEncoding(new ContentKey(row.getBytes(5)), row.getBoolean(6)));
+        return new Multipart.Part(row.getInt(1), row.getObject(2, UUID.class), object, row.getString(7),
+                FileRows.metadata(row.getString(8)), Instants.instant(row, 9));
+    }
+}

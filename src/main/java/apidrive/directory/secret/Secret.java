@@ -1,0 +1,51 @@
+package apidrive.directory.secret;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.HexFormat;
+
+/** Creates, hashes and compares secrets: 256 random bits, written as 43 URL-safe characters (RFC 4648 §5). */
+public final class Secret {
+    private static final int BYTES = 32;
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private Secret() {
+    }
+
+    public static String random() {
+        byte[] bytes = new byte[BYTES];
+        RANDOM.nextBytes(bytes);
+        return text(bytes);
+    }
+
+    /** Returns the SHA-256 of the text. A fast hash is safe for secrets, because 256 random bits cannot be guessed. */
+    public static byte[] sha256(String text) {
+        try {
+            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Java lacks SHA-256", e);
+        }
+    }
+
+    /** Returns the SHA-256 of the text in lower-case hexadecimal digits. */
+    public static String hash(String text) {
+        return HexFormat.of().formatHex(sha256(text));
+    }
+
+    /** Derives a secret for one {@code purpose}. The result does not reveal {@code secret}. */
+    public static String derive(String secret, String purpose) {
+        return text(sha256(purpose + ":" + secret));
+    }
+
+    /** Compares two secrets in constant time. */
+    public static boolean areEqual(String one, String other) {
+        return MessageDigest.isEqual(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String text(byte[] bytes) {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+    }
+}

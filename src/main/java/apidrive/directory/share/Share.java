@@ -1,0 +1,66 @@
+package apidrive.directory.share;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.common.sql.Instants;
+import apidrive.directory.EntryId;
+import apidrive.directory.FilePath;
+import apidrive.directory.right.Rights;
+
+/**
+ * Access that a person has granted to a file, or to a folder and everything in it.
+ *
+ * @param path      the current path; for an entry in the trash, its path before deletion
+ * @param subject   one of {@link apidrive.directory.right.Subjects}
+ * @param with      name of the account or group, or the address; empty for a link and for everybody
+ * @param creator   empty if an administrator's token created the share
+ * @param createdBy display name of the creator
+ */
+public record Share(UUID id, FilePath path, boolean isInTrash, String subject, Optional<String> with, Rights rights,
+        Optional<Instant> endsAt, Optional<UUID> creator, String createdBy, Instant createdAt, Optional<Link> link,
+        EntryId entry) {
+    /** The query that {@link #of} reads, without its WHERE clause. */
+    public static final String SELECT = """
+            SELECT id, space.name, path, top = 'trash/', subject,
+                   COALESCE(receiver.name, substring(subject FROM '^address (.*?)(?:/32)?$')),
+                   may_see, may_read, may_add, may_change, may_delete, ends_at, creator,
+                   COALESCE(author.display_name, 'An administrator'), share.created_at,
+                   secret, password, max_downloads, downloads, share.space, share.entry
+              FROM apidrive.share JOIN apidrive.right USING (space, entry, subject) JOIN apidrive.space USING (space)
+              LEFT JOIN apidrive.account AS author ON author.account = creator
+              LEFT JOIN apidrive.account AS receiver
+                ON receiver.account = substring(subject FROM '^account (.*)')::uuid
+             CROSS JOIN LATERAL (
+                  WITH RECURSIVE up (parent, key, path) AS (
+                      SELECT share.entry, '' COLLATE "C", '' COLLATE "C"
+                       UNION ALL
+                      SELECT entry.parent, COALESCE(trash.path, entry.key), up.key || up.path
+                        FROM up JOIN apidrive.entry ON entry.space = share.space AND entry.entry = up.parent
+                        LEFT JOIN apidrive.trash ON trash.space = entry.space AND trash.entry = entry.entry)
+                  SELECT key AS top, path FROM up WHERE parent IS NULL) AS place
+            """;
+
+    /** The additional fields of a link. Its secret is encrypted with the master key. */
+    public record Link(String encryptedSecret, Optional<String> passwordHash, Optional<Integer> maxDownloads,
+            long downloads) {
+    }
+
+    /** One of {@code link}, {@code account} (also for a group), {@code address} and {@code everybody}. */
+    public String kind() {
+        return subject.split(" ")[0];
+    }
+
+    public static Share of(ResultSet row) throws SQLException {
+        Optional<Link> link = row.getString(16) == null ? Optional.empty()
+                : Optional.of(new Link(row.getString(16), Optional.ofNullable(row.getString(17)),
+                        Optional.ofNullable(row.getObject(18, Integer.class)), row.getLong(19)));
+        return new Share(row.getObject(1, UUID.class), FilePath.parse(row.getString(2), row.getString(3)),
+                row.getBoolean(4), row.getString(5), Optional.ofNullable(row.getString(6)), Rights.of(row, 7),
+                Instants.nullable(row, 12), Optional.ofNullable(row.getObject(13, UUID.class)), row.getString(14),
+                Instants.instant(row, 15), link, new EntryId(row.getInt(20), row.getLong(21)));
+    }
+}

@@ -1,0 +1,228 @@
+package apidrive.directory.share;
+
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.NOT_FOUND;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.directory.Change;
+import apidrive.directory.ChangeTable;
+import apidrive.directory.Directory;
+import apidrive.directory.FilePath;
+import apidrive.directory.PathLookup;
+import apidrive.directory.PathLookup.Found;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+import apidrive.directory.right.Rights;
+import apidrive.directory.right.Subjects;
+import apidrive.directory.secret.Argon2Hash;
+import apidrive.directory.secret.MasterKey;
+import apidrive.directory.secret.Secret;
+
+/**
+ * Creates, lists and deletes shares. Only the owner of a space, the members of its group and administrators can share;
+ * recipients cannot share further. Thread-safe.
+ */
+public final class Shares {
+    /** The number of shares per page. */
+    public static final int PAGE = 1_000;
+
+    /** Locks the account, so that removing it from a group cannot miss the new share. */
+    private static final String LOCK_CREATOR = """
+            SELECT is_administrator AND NOT is_disabled FROM apidrive.account WHERE account = ? FOR SHARE""";
+    private static final String OWNER = "SELECT account FROM apidrive.space WHERE name = ? AND account IS NOT NULL";
+    private static final String DELETE_RIGHT = """
+            DELETE FROM apidrive.right WHERE space = ? AND entry = ? AND subject = ?""";
+    private static final String INSERT = """
+            WITH granted AS (
+                INSERT INTO apidrive.right
+                       (space, entry, subject, is_recursive, may_see, may_read, may_add, may_change, may_delete,
+                        ends_at)
+                VALUES (?, ?, ?, true, ?, ?, ?, ?, ?, ?) RETURNING space, entry, subject)
+            INSERT INTO apidrive.share
+                   (space, entry, subject, id, creator, created_at, secret, password, max_downloads)
+            SELECT space, entry, subject, ?, ?::uuid, now(), ?, ?, ?::integer FROM granted""";
+    private static final String BY_ID = Share.SELECT + "WHERE id = ?";
+    private static final String ALL = Share.SELECT + "WHERE id > ? ORDER BY id LIMIT ?";
+    private static final String GIVEN = Share.SELECT + """
+            WHERE id > ? AND (creator = ?::uuid OR creator IS NULL AND ? OR share.space = ANY (ARRAY(
+                      SELECT space FROM apidrive.membership JOIN apidrive.space ON account = group_id
+                       WHERE member = ?::uuid
+                       UNION ALL SELECT space FROM apidrive.space WHERE account = ?::uuid)))
+            ORDER BY id LIMIT ?""";
+    private static final String RECEIVED = Share.SELECT + """
+            WHERE id > ? AND subject = ANY (?) AND top = '/' AND (ends_at IS NULL OR ends_at > now())
+            ORDER BY id LIMIT ?""";
+    private static final String DELETE = """
+            DELETE FROM apidrive.right AS granted USING apidrive.share
+             WHERE (granted.space, granted.entry, granted.subject) = (share.space, share.entry, share.subject)
+            """;
+    private static final String DELETE_ONE = DELETE + "AND id = ? RETURNING share.space";
+    private static final String DELETE_ALL_OF = DELETE + "AND (creator = ? OR share.subject = ?)";
+    private static final String DELETE_ANONYMOUS = DELETE + "AND creator = ? AND share.subject !~ '^(account|link) '";
+    private static final String DELETE_UNAUTHORIZED = DELETE + """
+            AND creator = ? AND NOT (SELECT is_administrator FROM apidrive.account WHERE account = creator)
+            AND (SELECT account FROM apidrive.space WHERE space.space = share.space)
+                <> ALL (creator || ARRAY(SELECT group_id FROM apidrive.membership WHERE member = creator))""";
+
+    /** What a share allows, and until when. */
+    public record Grant(FilePath path, Rights rights, Optional<Instant> endsAt) {
+    }
+
+    private final Directory directory;
+    private final Database database;
+    private final MasterKey key;
+
+    public Shares(Directory directory, Database database, MasterKey key) {
+        this.directory = directory;
+        this.database = database;
+        this.key = key;
+    }
+
+    /**
+     * Grants rights to a {@linkplain Subjects subject}, replacing its existing share of this file or folder. Throws
+     * FILE_NOT_FOUND, FORBIDDEN and MALFORMED.
+     */
+    public Share create(Grant grant, String subject, Caller caller) {
+        return create(grant, subject, Optional.empty(), caller);
+    }
+
+    /** Creates a link with a new secret. Throws FILE_NOT_FOUND, FORBIDDEN and MALFORMED. */
+    public Share createLink(Grant grant, Optional<String> password, Optional<Integer> maxDownloads, Caller caller) {
+        String secret = Secret.random();
+        Share.Link link = new Share.Link(key.encrypt(secret), password.map(Argon2Hash::of), maxDownloads, 0);
+        return create(grant, Subjects.link(secret), Optional.of(link), caller);
+    }
+
+    /** Creates a link for a protocol that has its own form of secrets. For errors see {@link #createLink}. */
+    public void createLinkWithSecret(Grant grant, String secret, Caller caller) {
+        Share.Link link = new Share.Link(key.encrypt(secret), Optional.empty(), Optional.empty(), 0);
+        create(grant, Subjects.link(secret), Optional.of(link), caller);
+    }
+
+    /**
+     * Returns the secret of a link to its creator; empty if the master key has changed. Other members of a group do
+     * not get it, because they would still know it after leaving the group.
+     */
+    public Optional<String> secret(Share share, Caller caller) {
+        return share.link().filter(link -> share.creator().equals(caller.account()))
+                .flatMap(link -> key.decrypt(link.encryptedSecret()));
+    }
+
+    /** Returns a page of the shares of all spaces, sorted by id. Checks no rights. */
+    public List<Share> all(UUID after) {
+        return database.inTransactionByIndex(connection -> Sql.rows(connection, ALL, Share::of, after, PAGE));
+    }
+
+    /** Returns a page of the shares in the caller's spaces and of those that it created, sorted by id. */
+    public List<Share> given(Caller caller, UUID after) {
+        UUID account = caller.account().orElse(null);
+        return database.inTransactionByIndex(connection -> Sql.rows(connection, GIVEN, Share::of, after, account,
+                caller.isAdministrator(), account, account, PAGE));
+    }
+
+    /** Returns a page of the valid shares granted to the caller's account and groups, sorted by id. */
+    public List<Share> received(Caller caller, UUID after) {
+        return database.inTransactionByIndex(connection -> Sql.rows(connection, RECEIVED, Share::of, after,
+                connection.createArrayOf("text", caller.accountAndGroups(connection).toArray()), PAGE));
+    }
+
+    /** Deletes a share. Throws NOT_FOUND if it does not exist, or if the caller may not share in its space. */
+    public void delete(UUID id, Caller caller) {
+        database.inTransactionByIndex(connection -> {
+            Optional<Share> share = Sql.first(connection, BY_ID, Share::of, id);
+            if (share.isEmpty() || !mayShare(connection, owner(connection, share.get().path()), caller)) {
+                throw NOT_FOUND.because("you have no share " + id);
+            }
+            for (int space : Sql.rows(connection, DELETE_ONE, row -> row.getInt(1), id)) {
+                ChangeTable.add(connection, space, caller, directory.now(), "unshare", describe(share.get()));
+            }
+            return null;
+        });
+    }
+
+    /** Deletes the shares that an account created in spaces where it may no longer share. */
+    public static void deleteUnauthorized(Connection connection, UUID creator) throws SQLException {
+        Sql.run(connection, DELETE_UNAUTHORIZED, creator);
+    }
+
+    /**
+     * Deletes the shares that an account granted to IP addresses or to everybody, because the user could still use
+     * them without signing in.
+     */
+    public static void deleteAnonymous(Connection connection, UUID creator) throws SQLException {
+        Sql.run(connection, DELETE_ANONYMOUS, creator);
+    }
+
+    /** Deletes the shares that an account or group has created or received. */
+    public static void deleteAllOf(Connection connection, UUID account) throws SQLException {
+        Sql.run(connection, DELETE_ALL_OF, account, Subjects.account(account));
+    }
+
+    private Share create(Grant grant, String subject, Optional<Share.Link> link, Caller caller) {
+        Rights rights = grant.rights();
+        if (rights.granted().isEmpty()) {
+            throw MALFORMED.because("a share needs at least one right");
+        }
+        if (rights.has(Right.ADD) && !grant.path().isFolder()) {
+            throw MALFORMED.because("only a folder can have the right 'add'");
+        }
+        return directory.change(grant.path(), false, caller, change -> insert(change, grant, subject, link, caller));
+    }
+
+    /** Creates a share as a part of a change. */
+    public static Share insert(Change change, Grant grant, String subject, Optional<Share.Link> link, Caller caller)
+            throws SQLException {
+        Rights rights = grant.rights();
+        Connection connection = change.connection();
+        Found found = PathLookup.require(connection, grant.path(), caller);
+        String owner = owner(connection, grant.path());
+        if (!mayShare(connection, owner, caller)) {
+            throw FORBIDDEN.because("you can share only what is in your own space or in that of your group");
+        }
+        if (subject.equals(owner)) {
+            throw MALFORMED.because("the owner of the space has all rights already");
+        }
+        UUID id = UUID.randomUUID();
+        Sql.run(connection, DELETE_RIGHT, found.space(), found.last(), subject);
+        Sql.run(connection, INSERT, found.space(), found.last(), subject, rights.has(Right.SEE),
+                rights.has(Right.READ), rights.has(Right.ADD), rights.has(Right.CHANGE), rights.has(Right.DELETE),
+                grant.endsAt().orElse(null), id, caller.account().orElse(null),
+                link.map(Share.Link::encryptedSecret).orElse(null),
+                link.flatMap(Share.Link::passwordHash).orElse(null),
+                link.flatMap(Share.Link::maxDownloads).orElse(null));
+        Share share = Sql.first(connection, BY_ID, Share::of, id).orElseThrow();
+        change.log(found.space(), "share", describe(share));
+        return share;
+    }
+
+    /** Returns the subject of the account or group that owns the space. */
+    private static String owner(Connection connection, FilePath path) throws SQLException {
+        return Sql.first(connection, OWNER, row -> Subjects.account(row.getObject(1, UUID.class)), path.space())
+                .orElseThrow(() -> FORBIDDEN.because("files in a public space cannot be shared; send their URL, or "
+                        + "copy them to your own space"));
+    }
+
+    private static boolean mayShare(Connection connection, String owner, Caller caller) throws SQLException {
+        if (caller.account().isEmpty()) {
+            return caller.isAdministrator();
+        }
+        boolean isAdministrator = Sql.first(connection, LOCK_CREATOR, row -> row.getBoolean(1), caller.account().get())
+                .orElse(false);
+        boolean actsAsAdministrator = isAdministrator && caller.isAdministrator();
+        return actsAsAdministrator || caller.accountAndGroups(connection).contains(owner);
+    }
+
+    private static String describe(Share share) {
+        return share.path() + " → " + share.kind() + " " + share.with().orElse(share.id().toString()) + " "
+                + share.rights().texts();
+    }
+}

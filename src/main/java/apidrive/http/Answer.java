@@ -1,0 +1,160 @@
+package apidrive.http;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import jakarta.servlet.http.HttpServletResponse;
+
+/** An HTTP response: a status, header fields in the order added, and an optional body. */
+public final class Answer {
+    /** The suffix that the original API Drive appends to every media type. */
+    public static final String CHARSET = "; charset=utf-8";
+    private static final String SET_COOKIE = "Set-Cookie";
+
+    private final int status;
+    private final Map<String, String> headers = new LinkedHashMap<>();
+    private final List<String> cookies = new ArrayList<>();
+    private List<ByteBuffer> body;  // one after another, each from its first byte up to its limit
+    private Stream stream;
+    private Responder responder;
+    private Runnable onComplete = () -> { };
+
+    /** A streamed body. */
+    public interface Stream {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    /** Sets the status and the header fields of a response itself, and writes its body. */
+    public interface Responder {
+        void respond(HttpServletResponse response) throws IOException;
+    }
+
+    private Answer(int status) {
+        this.status = status;
+    }
+
+    public static Answer of(int status) {
+        return new Answer(status);
+    }
+
+    /** An answer from a library that needs the servlet response. Its {@link #status} is always 200. */
+    public static Answer writtenBy(Responder responder) {
+        Answer answer = of(HttpServletResponse.SC_OK);
+        answer.responder = responder;
+        return answer;
+    }
+
+    /** 200 with a document in one of {@link Format}'s media types. */
+    public static Answer of(Document document, String mediaType) {
+        return of(200, document, mediaType);
+    }
+
+    /** A document in one of {@link Format}'s media types. */
+    public static Answer of(int status, Document document, String mediaType) {
+        return of(status)
+                .body(mediaType + CHARSET, Format.ofMediaType(mediaType).orElse(Format.JSON).encode(document));
+    }
+
+    /** Sets a header field. Only Set-Cookie can have several values (RFC 6265 §3). */
+    public Answer with(String header, Object value) {
+        if (header.equalsIgnoreCase(SET_COOKIE)) {
+            cookies.add(value.toString());
+        } else {
+            headers.put(header, value.toString());
+        }
+        return this;
+    }
+
+    public Answer without(String header) {
+        headers.remove(header);
+        return this;
+    }
+
+    public Answer body(String contentType, byte[] bytes) {
+        return body(contentType, ByteBuffer.wrap(bytes));
+    }
+
+    /** Sets the body to the buffer's bytes from index 0 to its limit, as {@link Format#encode} returns them. */
+    public Answer body(String contentType, ByteBuffer bytes) {
+        return body(contentType, List.of(bytes));
+    }
+
+    /** Sets the body to a sequence of buffers, each from index 0 to its limit. */
+    public Answer body(String contentType, List<ByteBuffer> parts) {
+        body = parts;
+        return with("Content-Type", contentType).with("Content-Length", length());
+    }
+
+    /**
+     * Sets a streamed body; set its length, if known, using {@link #with}. The stream is called once, even if the
+     * client has disconnected.
+     */
+    public Answer body(Stream stream) {
+        this.stream = stream;
+        return this;
+    }
+
+    /** Sets an action that runs after {@link #write} succeeds or fails. The caller must then write the answer. */
+    public Answer onComplete(Runnable onComplete) {
+        this.onComplete = onComplete;
+        return this;
+    }
+
+    public int status() {
+        return status;
+    }
+
+    /** Returns a header field that {@link #with} has set. */
+    public Optional<String> header(String name) {
+        return Optional.ofNullable(headers.get(name));
+    }
+
+    Map<String, String> headers() {
+        return headers;
+    }
+
+    /** Returns a copy of the body; null if there is none. */
+    public byte[] body() {
+        if (body == null) {
+            return null;
+        }
+        byte[] copy = new byte[length()];
+        int at = 0;
+        for (ByteBuffer part : body) {
+            part.get(0, copy, at, part.limit());
+            at += part.limit();
+        }
+        return copy;
+    }
+
+    public void write(HttpServletResponse response) throws IOException {
+        try {
+            response.setStatus(status);
+            headers.forEach(response::setHeader);
+            cookies.forEach(cookie -> response.addHeader(SET_COOKIE, cookie));
+            if (body != null) {
+                for (ByteBuffer part : body) {
+                    BufferOutput.write(part, response.getOutputStream());
+                }
+            } else if (stream != null) {
+                stream.writeTo(response.getOutputStream());
+            } else if (responder != null) {
+                responder.respond(response);
+            }
+        } finally {
+            onComplete.run();
+        }
+    }
+
+    private int length() {
+        return body.stream().mapToInt(ByteBuffer::limit).sum();
+    }
+}

@@ -1,0 +1,118 @@
+package apidrive.http;
+
+import static apidrive.common.problem.Problem.INTERNAL;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.METHOD_NOT_ALLOWED;
+import static apidrive.common.problem.Problem.NOT_FOUND;
+import static apidrive.common.problem.Problem.NOT_READY;
+import static apidrive.common.problem.Problem.UNSUPPORTED_MEDIA_TYPE;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import apidrive.common.problem.Problem;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Outage;
+import apidrive.common.sql.SqlFailure;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import jakarta.servlet.http.HttpServletRequest;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Turns every failure into an RFC 9457 document in the client's format. The texts for an unknown route, method or
+ * media type are those of the original API Drive. An unexpected failure gives 500, with an {@code instance} id that is
+ * also logged.
+ */
+public final class ProblemAnswers {
+    private static final Logger LOG = LoggerFactory.getLogger(ProblemAnswers.class);
+    private static final String PROBLEM_JSON = "application/problem+json";
+    /** The part of a path that may be logged: an id or name that follows can give access to data. */
+    private static final Pattern ROUTE = Pattern.compile("/api/[a-z]+/[a-z-]+");
+    private static final Duration OUTAGE_RETRY = Duration.ofSeconds(5);
+
+    private ProblemAnswers() {
+    }
+
+    public static Answer of(Throwable thrown, HttpServletRequest request) {
+        if (thrown instanceof ProblemException failure) {
+            Answer answer = answer(failure.problem(), failure.detail(), failure.retryAfter(), request);
+            if (failure.problem() == Problem.UNAUTHENTICATED) {  // RFC 9110 §15.5.2
+                answer.with("WWW-Authenticate", "Bearer realm=\"apidrive\"");
+            }
+            failure.headers().forEach(answer::with);
+            return answer;
+        }
+        Optional<SqlFailure> outage = SqlFailure.findIn(thrown).filter(SqlFailure::isOutage);
+        if (outage.isPresent()) {
+            if (!Outage.logIfOutage(thrown)) {
+                LOG.warn("request refused: {}", outage.get().getMessage());
+            }
+            if (outage.get().is(SqlFailure.DISK_FULL)) {
+                return answer(Problem.NO_FREE_SLOT, "the disk of the database is full", Optional.empty(), request);
+            }
+            return answer(NOT_READY, "the database cannot be used now", Optional.of(OUTAGE_RETRY), request);
+        }
+        if (thrown instanceof IOException) {
+            LOG.debug("request interrupted", thrown);
+            return answer(MALFORMED, "the request was interrupted", Optional.empty(), request);
+        }
+        UUID instance = UUID.randomUUID();
+        Matcher route = ROUTE.matcher(request.getRequestURI());
+        LOG.error("request failed instance={} method={} route={}", instance, request.getMethod(),
+                route.find() ? route.group() : "other", thrown);
+        return answer(INTERNAL, document(INTERNAL, "An error has occurred.")
+                .with("instance", "urn:uuid:" + instance), request);
+    }
+
+    /** Answers a request that a filter refuses, before a route has read its body. */
+    public static Answer refusal(RuntimeException thrown, HttpServletRequest request) {
+        ContentNegotiation.negotiate(request);
+        return of(thrown, request);
+    }
+
+    /** A problem document (RFC 9457), plus {@code Message} for clients of the original API Drive. */
+    public static Document document(Problem problem, String detail) {
+        return new Document().with("type", problem.type()).with("title", problem.title())
+                .with("status", problem.status()).with("detail", detail).with("Message", detail);
+    }
+
+    static ProblemException noRoute(HttpServletRequest request) {
+        return NOT_FOUND.because("No HTTP resource was found that matches the request URI '"
+                + request.getRequestURL() + "'.");
+    }
+
+    /** {@code allowed} lists the HTTP methods of the route, separated by commas. */
+    static ProblemException wrongMethod(HttpServletRequest request, String allowed) {
+        return METHOD_NOT_ALLOWED.because("The requested resource does not support http method '"
+                + request.getMethod() + "'.").with("Allow", allowed);
+    }
+
+    public static ProblemException wrongType(HttpServletRequest request) {
+        String type = request.getHeader("Content-Type");
+        return UNSUPPORTED_MEDIA_TYPE.because(type == null
+                ? "The request contains an entity body but no Content-Type header. The inferred media type "
+                        + "'application/octet-stream' is not supported for this resource."
+                : "The request entity's media type '" + type.split(";", 2)[0].strip()
+                        + "' is not supported for this resource.");
+    }
+
+    private static Answer answer(Problem problem, String detail, Optional<Duration> retryAfter,
+            HttpServletRequest request) {
+        Answer answer = answer(problem, document(problem, detail), request);
+        retryAfter.ifPresent(wait -> answer.with("Retry-After", Math.max(1, wait.toSeconds())));
+        return answer;
+    }
+
+    private static Answer answer(Problem problem, Document document, HttpServletRequest request) {
+        Format format = ContentNegotiation.of(request);
+        return Answer.of(problem.status())
+                .body(format == Format.BSON ? Format.BSON_TYPE + Answer.CHARSET : PROBLEM_JSON,
+                        format.encode(document));
+    }
+}

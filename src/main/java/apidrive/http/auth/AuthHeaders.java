@@ -1,0 +1,125 @@
+package apidrive.http.auth;
+
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.UNAUTHENTICATED;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import apidrive.common.problem.ProblemException;
+import apidrive.directory.secret.Secret;
+import apidrive.directory.secret.TokenText;
+import apidrive.http.RequestPath;
+import jakarta.servlet.http.Cookie;
+import jakarta.servlet.http.HttpServletRequest;
+
+/** Reads credentials from request headers, and writes authentication challenges. */
+public final class AuthHeaders {
+    /** The header with the secret of an uploader that has no account. */
+    public static final String SECRET = "Apidrive-Secret";
+    /** The cookie of a session. */
+    public static final String SESSION = "apidrive_session";
+    /** The value of WWW-Authenticate that asks for a token (RFC 6750 §3). */
+    public static final String BEARER_CHALLENGE = "Bearer realm=\"apidrive\"";
+
+    /** The value of WWW-Authenticate that asks for a name and a password (RFC 7617). */
+    public static final String BASIC_CHALLENGE = "Basic realm=\"apidrive\", charset=\"UTF-8\"";
+    static final String CSRF = "X-CSRF-Token";
+    private static final String CLOUDSTRYPE_CSRF = "X-CSRFToken";
+    static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS", "PROPFIND");
+
+    private AuthHeaders() {
+    }
+
+    /** Returns the password of the Basic scheme (RFC 7617), whatever the user name is. */
+    public static Optional<String> basicPassword(HttpServletRequest request) {
+        return basic(request).map(text -> text.substring(text.indexOf(':') + 1));
+    }
+
+    /** Returns the user name of the Basic scheme (RFC 7617). */
+    public static Optional<String> basicUser(HttpServletRequest request) {
+        return basic(request).map(text -> text.split(":", 2)[0]);
+    }
+
+    private static Optional<String> basic(HttpServletRequest request) {
+        try {
+            return scheme(request, "Basic ").map(text -> new String(Base64.getDecoder().decode(text), UTF_8));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the secret that the client chose for its public files. Throws MALFORMED if it could be guessed. */
+    public static Optional<String> secret(HttpServletRequest request) {
+        Optional<String> secret = Optional.ofNullable(request.getHeader(SECRET)).map(String::strip);
+        if (secret.filter(text -> !text.matches("[\\w-]{43,128}")).isPresent()) {
+            throw MALFORMED.because(SECRET + " must have 43 to 128 letters, digits, underscores and hyphens");
+        }
+        return secret;
+    }
+
+    /** Returns a cookie; empty if a page of another origin made the browser send it. */
+    public static Optional<String> cookie(HttpServletRequest request, String name) {
+        if (isCrossOrigin(request)) {
+            return Optional.empty();
+        }
+        return Stream.ofNullable(request.getCookies()).flatMap(Arrays::stream)
+                .filter(cookie -> cookie.getName().equals(name)).map(Cookie::getValue).findFirst();
+    }
+
+    /** Returns the token that a page must send with its session cookie on writes. Other sites cannot know it. */
+    public static String csrfToken(String cookie) {
+        return Secret.derive(cookie, "csrf");
+    }
+
+    /** Whether a page from another origin made the browser send this request (RFC 6454 §7). */
+    public static boolean isCrossOrigin(HttpServletRequest request) {
+        String origin = request.getHeader("Origin");
+        return origin != null && !origin.replaceFirst("^https?://", "").equalsIgnoreCase(request.getHeader("Host"))
+                && !"same-origin".equals(request.getHeader("Sec-Fetch-Site"));  // a proxy may have changed Host
+    }
+
+    /** Returns a 401 error. Our pages get no Basic challenge, for which the browser would show its own dialog. */
+    public static ProblemException unauthenticated(HttpServletRequest request, String detail) {
+        boolean isFromPage = request.getHeader(CSRF) != null || RequestPath.of(request).startsWith("/api/admin/");
+        return UNAUTHENTICATED.because(detail)
+                .with("WWW-Authenticate", (isFromPage ? "" : BASIC_CHALLENGE + ", ") + BEARER_CHALLENGE);
+    }
+
+    /**
+     * Returns a Bearer token (RFC 6750 §2.1), or a Basic password that looks like one of our tokens; other passwords
+     * may belong to a proxy. Throws FORBIDDEN if another site makes a browser write with a remembered password.
+     */
+    public static Optional<String> token(HttpServletRequest request) {
+        Optional<String> password = basicPassword(request).filter(text -> TokenText.parse(text).isPresent());
+        if (password.isPresent() && !isSafe(request) && isCrossOrigin(request)) {
+            throw FORBIDDEN.because("a page of another site cannot use a password that the browser remembers");
+        }
+        return password.or(() -> scheme(request, "Bearer "))
+                .or(() -> scheme(request, "Token "));  // as clients of Cloudstrype spell it
+    }
+
+    /** Returns the cookie of the session, if the request only reads or has the session's CSRF token. */
+    static Optional<String> session(HttpServletRequest request) {
+        return cookie(request, SESSION).filter(cookie ->
+                isSafe(request) || Stream.of(CSRF, CLOUDSTRYPE_CSRF).anyMatch(header ->
+                        Secret.areEqual(csrfToken(cookie), String.valueOf(request.getHeader(header)))));
+    }
+
+    /** Whether the method only reads (RFC 9110 §9.2.1). */
+    public static boolean isSafe(HttpServletRequest request) {
+        return SAFE.contains(request.getMethod());
+    }
+
+    /** The names of schemes are not case-sensitive (RFC 9110 §11.1). */
+    private static Optional<String> scheme(HttpServletRequest request, String prefix) {
+        return Optional.ofNullable(request.getHeader("Authorization"))
+                .filter(text -> text.regionMatches(true, 0, prefix, 0, prefix.length()))
+                .map(text -> text.substring(prefix.length()).strip());
+    }
+}

@@ -1,0 +1,192 @@
+package apidrive.http.auth;
+
+import static apidrive.common.problem.Problem.FORBIDDEN;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import apidrive.common.config.PublicAccess;
+import apidrive.common.problem.ProblemException;
+import apidrive.directory.account.Audit;
+import apidrive.directory.account.Identity;
+import apidrive.directory.account.LoginThrottle;
+import apidrive.directory.account.Sessions;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Subjects;
+import apidrive.directory.secret.Secret;
+import apidrive.directory.secret.TokenText;
+import apidrive.http.limit.ClientAddressResolver;
+import apidrive.http.limit.ClientAddresses;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import jakarta.servlet.http.HttpServletRequest;
+
+/**
+ * Authenticates requests. An invalid token causes UNAUTHENTICATED, and LOCKED_OUT after five failures. A session that
+ * has ended is ignored. Thread-safe.
+ */
+public final class Authenticator {
+    private static final Duration CACHED_FOR = Duration.ofSeconds(5);
+    private static final long MAX_CACHED = 10_000;
+
+    private final IdentitySource source;
+    private final PublicAccess publicAccess;
+    private final LoginThrottle throttle;
+    private final ClientAddresses addresses;
+    /** Keyed by the SHA-256 of the token or cookie. A query per request would cost as much as storing a chunk. */
+    private final Cache<String, Identity> recent = Caffeine.newBuilder().maximumSize(MAX_CACHED)
+            .expireAfterWrite(CACHED_FOR).executor(Runnable::run).build();
+
+    public Authenticator(IdentitySource source, PublicAccess publicAccess, LoginThrottle throttle,
+            ClientAddresses addresses) {
+        this.source = source;
+        this.publicAccess = publicAccess;
+        this.throttle = throttle;
+        this.addresses = addresses;
+    }
+
+    /** Returns the client; empty if it is not signed in. */
+    public Optional<Identity> find(HttpServletRequest request) {
+        Optional<Identity> forwarded = Forwarded.of(request).flatMap(Forwarded::identity);
+        if (forwarded.isPresent() || credential(request).isEmpty()) {
+            return forwarded;
+        }
+        Optional<Identity> found = source.find(request);
+        Optional<String> token = AuthHeaders.token(request);
+        if (found.isEmpty() && token.isPresent()) {
+            boolean isJwt = token.get().contains(".");
+            if (!isJwt) {  // JWTs expire all the time, and their clients need the 401 to refresh them
+                throttle.count("wrong token", client(request));
+            }
+            throw AuthHeaders.unauthenticated(request, "the token is not valid");
+        }
+        return found;
+    }
+
+    /** Returns the client. Throws UNAUTHENTICATED if it is not signed in, and FORBIDDEN for a wrong CSRF token. */
+    public Identity require(HttpServletRequest request) {
+        return find(request).orElseThrow(() -> signInFirst(request));
+    }
+
+    /**
+     * Checks that the client may read or write public data, depending on the HTTP method. Throws like
+     * {@link #require}. A revoked credential passes this check for up to five seconds.
+     */
+    public void requireSignInUnlessPublic(HttpServletRequest request) {
+        requireSignInUnlessPublic(request, needed(request));
+    }
+
+    void requireSignInUnlessPublic(HttpServletRequest request, PublicAccess needed) {
+        if (!publicAccess(request).includes(needed)) {
+            credential(request).ifPresentOrElse(text -> requireCached(request, text), () -> require(request));
+        }
+    }
+
+    /** The token of an application is not cached, because it is valid only for some routes and methods. */
+    private void requireCached(HttpServletRequest request, String credential) {
+        recent.get(Secret.hash(credential), hash -> {
+            Identity identity = require(request);
+            boolean isApplicationToken = identity.token().isPresent() && TokenText.parse(credential).isEmpty();
+            return isApplicationToken ? null : identity;
+        });
+    }
+
+    /** Returns the client as a {@link Caller} for rights checks. {@code secret} identifies an anonymous uploader. */
+    public Caller caller(HttpServletRequest request, Optional<String> secret) {
+        return caller(request, find(request), secret);
+    }
+
+    /** Returns the signed-in client as a {@link Caller} for rights checks. Throws like {@link #require}. */
+    public Caller requireCaller(HttpServletRequest request) {
+        return caller(request, Optional.of(require(request)), Optional.empty());
+    }
+
+    /** Returns the caller. Throws like {@link #require}, and FORBIDDEN for a token of the node that can only write. */
+    public Caller requireAccountOrAdministrator(HttpServletRequest request) {
+        Caller caller = requireCaller(request);
+        if (caller.account().isEmpty() && !caller.isAdministrator()) {
+            throw FORBIDDEN.because("this token has no account; sign in with one");
+        }
+        return caller;
+    }
+
+    /** Returns what anonymous clients may do. A forwarded request gets the stricter of the two nodes' settings. */
+    public PublicAccess publicAccess(HttpServletRequest request) {
+        return Forwarded.of(request).map(Forwarded::publicAccess).filter(publicAccess::includes).orElse(publicAccess);
+    }
+
+    /** The address of the client, as {@link ClientAddresses#client} writes it. */
+    public String client(HttpServletRequest request) {
+        return ClientAddressResolver.client(addresses, request);
+    }
+
+    public Audit.Actor actor(Identity identity, HttpServletRequest request) {
+        return new Audit.Actor(identity.name(), client(request));
+    }
+
+    public Sessions.Device device(HttpServletRequest request, Sessions.Kind kind) {
+        return new Sessions.Device(kind, client(request),
+                Optional.ofNullable(request.getHeader("User-Agent")).orElse(""));
+    }
+
+    /** Returns a Set-Cookie header for a path below the context. An empty value deletes the cookie. */
+    public String cookie(HttpServletRequest request, String name, String value, String path) {
+        return cookie(request, name, value, path, "; HttpOnly; SameSite=Strict");
+    }
+
+    /** Returns a Set-Cookie header for a cookie that the browser also sends when it comes from another site. */
+    public String laxCookie(HttpServletRequest request, String name, String value, String path) {
+        return cookie(request, name, value, path, "; HttpOnly; SameSite=Lax");
+    }
+
+    /** Returns a Set-Cookie header without HttpOnly, so scripts on all our pages can read the cookie. */
+    public String readableCookie(HttpServletRequest request, String name, String value) {
+        return cookie(request, name, value, "/", "; SameSite=Strict");
+    }
+
+    private String cookie(HttpServletRequest request, String name, String value, String path, String flags) {
+        return name + "=" + value + "; Path=" + request.getContextPath() + path + "; Max-Age="
+                + (value.isEmpty() ? 0 : Sessions.BROWSER_LIFETIME.toSeconds()) + flags
+                + (isSecure(request) ? "; Secure" : "");
+    }
+
+    /** Whether the client uses TLS, possibly to a proxy or another node. */
+    public boolean isSecure(HttpServletRequest request) {
+        return ClientAddressResolver.isSecure(addresses, request);
+    }
+
+    /** Returns an already authenticated client as a {@link Caller} for rights checks. */
+    public Caller caller(HttpServletRequest request, Optional<Identity> identity, Optional<String> secret) {
+        String client = client(request);
+        String address = Subjects.address(client);
+        boolean isAdmitted = identity.isPresent() || publicAccess(request).includes(needed(request));
+        List<String> subjects = new ArrayList<>();
+        if (isAdmitted) {
+            subjects.add(Subjects.EVERYBODY);
+        }
+        if (!AuthHeaders.isCrossOrigin(request)) {  // otherwise any site could use the address of its visitors
+            subjects.add(address);
+        }
+        return new Caller(identity.map(Identity::name).orElse(Subjects.EVERYBODY), client,
+                identity.filter(Identity::isAdministrator).isPresent(), identity.flatMap(Identity::account),
+                secret.filter(text -> isAdmitted).map(Subjects::secret), subjects);
+    }
+
+    private static PublicAccess needed(HttpServletRequest request) {
+        return AuthHeaders.isSafe(request) ? PublicAccess.READ : PublicAccess.WRITE;
+    }
+
+    private static Optional<String> credential(HttpServletRequest request) {
+        return AuthHeaders.token(request).or(() -> AuthHeaders.session(request));
+    }
+
+    private static ProblemException signInFirst(HttpServletRequest request) {
+        if (AuthHeaders.cookie(request, AuthHeaders.SESSION).isPresent() && AuthHeaders.session(request).isEmpty()) {
+            return FORBIDDEN.because("the header " + AuthHeaders.CSRF + " is missing or wrong; reload the page");
+        }
+        return AuthHeaders.unauthenticated(request,
+                "sign in, or send a token as Authorization: Bearer, or an app password as the password of Basic");
+    }
+}

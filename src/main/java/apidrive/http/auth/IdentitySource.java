@@ -1,0 +1,42 @@
+package apidrive.http.auth;
+
+import java.util.Optional;
+
+import apidrive.common.sql.Database;
+import apidrive.directory.account.AccessTokens;
+import apidrive.directory.account.Credentials;
+import apidrive.directory.account.Identity;
+import apidrive.directory.account.Sessions;
+import apidrive.directory.secret.JwtSigner;
+import jakarta.servlet.http.HttpServletRequest;
+
+/** Looks up the token or cookie of a request. Thread-safe. */
+@FunctionalInterface
+public interface IdentitySource {
+    /** Returns the client; empty if the request has no credentials that this source knows. */
+    Optional<Identity> find(HttpServletRequest request);
+
+    /** The credentials and sessions in a database. {@code jwts} signed the access tokens of these sessions. */
+    static IdentitySource of(Database database, JwtSigner jwts) {
+        Credentials credentials = new Credentials(database);
+        Sessions sessions = new Sessions(database);
+        AccessTokens tokens = new AccessTokens(jwts, sessions);
+        return request -> {
+            Optional<String> token = AuthHeaders.token(request);
+            if (token.isEmpty()) {
+                return AuthHeaders.session(request).flatMap(sessions::authenticate);
+            }
+            return credentials.authenticate(token.get()).or(() -> sessions.authenticateKey(token.get()))
+                    .or(() -> tokens.verify(token.get()));
+        };
+    }
+
+    /** Only the tokens and sessions that belong to the node itself. */
+    default IdentitySource withoutAccounts() {
+        return request -> find(request).filter(identity -> identity.account().isEmpty());
+    }
+
+    default IdentitySource or(IdentitySource other) {
+        return request -> find(request).or(() -> other.find(request));
+    }
+}

@@ -1,0 +1,141 @@
+package apidrive.http.connection;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.time.Duration;
+
+import jakarta.servlet.ServletResponse;
+import jakarta.servlet.ServletResponseWrapper;
+import jakarta.servlet.http.HttpServletResponse;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The operations on an asynchronous request that the Servlet API lacks, for Jetty and Tomcat. */
+final class Container {
+    private static final Logger LOG = LoggerFactory.getLogger(Container.class);
+    private static final String TOMCAT_RESPONSE = "org.apache.catalina.connector.ResponseFacade";
+    private static final int JETTY_ABORT = -1;
+    private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(UTF_8);
+
+    private Container() {
+    }
+
+    static boolean isTomcat(ServletResponse response) {
+        return unwrap(response).getClass().getName().equals(TOMCAT_RESPONSE);
+    }
+
+    /** Sends 100 Continue if it is due. Tomcat's {@code continueResponseTiming="onRead"} needs a blocking read. */
+    static void sendContinue(HttpServletResponse response) throws IOException {
+        if (isTomcat(response)) {
+            sendContinueWithReason(response);
+            runTomcatAction(response, "ACK");  // does nothing if it has been sent
+        }
+    }
+
+    /**
+     * Closes the connection at once. Completing the request is not enough: a truncated chunked answer would look
+     * whole, and Tomcat would block a thread to read the rest of the body.
+     */
+    static void abort(HttpServletResponse response) throws IOException {
+        if (isTomcat(response)) {
+            runTomcatAction(response, "CLOSE_NOW");
+        } else {
+            response.sendError(JETTY_ABORT);
+        }
+    }
+
+    /** Replaces Tomcat's {@code connectionTimeout} for an HTTP/1 request. Tomcat restores it for the next header. */
+    static void setSocketTimeout(HttpServletResponse response, Duration timeout) {
+        if (!isTomcat(response)) {
+            return;
+        }
+        try {
+            Object socket = field(field(coyoteResponse(response), "hook"), "socketWrapper");
+            socket.getClass().getMethod("setReadTimeout", long.class).invoke(socket, timeout.toMillis());
+            socket.getClass().getMethod("setWriteTimeout", long.class).invoke(socket, timeout.toMillis());
+        } catch (ReflectiveOperationException e) {
+            LOG.debug("Tomcat keeps its connectionTimeout", e);
+        }
+    }
+
+    /** Whether the client has reset an HTTP/2 stream, which Tomcat reports like the regular end of the body. */
+    static boolean isStreamReset(HttpServletResponse response) throws IOException {
+        if (!isTomcat(response)) {
+            return false;
+        }
+        try {
+            Object stream = field(field(coyoteResponse(response), "hook"), "stream");
+            Method isActive = stream.getClass().getDeclaredMethod("isActive");
+            isActive.setAccessible(true);
+            return !(Boolean) isActive.invoke(stream);
+        } catch (ReflectiveOperationException e) {
+            throw new IOException("Tomcat does not show whether the body is complete", e);
+        }
+    }
+
+    /** Whether Tomcat has ended the request. After an I/O error it may do that without calling any listener. */
+    static boolean isRecycled(HttpServletResponse response) {
+        try {
+            return isTomcat(response) && field(unwrap(response), "response") == null;
+        } catch (ReflectiveOperationException e) {
+            return false;
+        }
+    }
+
+    /** Tomcat omits the word Continue. Without it, Debian 12's boto3 never sends its body. */
+    private static void sendContinueWithReason(HttpServletResponse response) {
+        try {
+            Object processor = field(coyoteResponse(response), "hook");
+            Object output = field(processor, "outputBuffer");
+            Field isSent = output.getClass().getDeclaredField("ackSent");
+            isSent.setAccessible(true);
+            boolean isExpected = (Boolean) field(field(processor, "request"), "expectation");
+            if (isExpected && !response.isCommitted() && !isSent.getBoolean(output)) {
+                Object socket = field(processor, "socketWrapper");
+                socket.getClass().getMethod("write", boolean.class, byte[].class, int.class, int.class)
+                        .invoke(socket, false, CONTINUE, 0, CONTINUE.length);
+                socket.getClass().getMethod("flush", boolean.class).invoke(socket, true);
+                isSent.setBoolean(output, true);
+            }
+        } catch (ReflectiveOperationException e) {  // also with HTTP/2, which has no reason phrases
+            LOG.debug("Tomcat sends its own 100 Continue", e);
+        }
+    }
+
+    private static void runTomcatAction(ServletResponse response, String action) throws IOException {
+        try {
+            Object coyote = coyoteResponse(response);
+            ClassLoader tomcat = coyote.getClass().getClassLoader();
+            Class<?> actions = tomcat.loadClass("org.apache.coyote.ActionCode");
+            Object parameter = !action.equals("ACK") ? null
+                    : tomcat.loadClass("org.apache.coyote.ContinueResponseTiming").getField("ALWAYS").get(null);
+            coyote.getClass().getMethod("action", actions, Object.class)
+                    .invoke(coyote, actions.getField(action).get(null), parameter);
+        } catch (ReflectiveOperationException e) {
+            throw new IOException("Tomcat did not run the action " + action, e);
+        }
+    }
+
+    private static Object coyoteResponse(ServletResponse response) throws ReflectiveOperationException {
+        Object catalina = field(unwrap(response), "response");
+        return catalina.getClass().getMethod("getCoyoteResponse").invoke(catalina);
+    }
+
+    private static Object field(Object owner, String name) throws ReflectiveOperationException {
+        for (Class<?> type = owner.getClass(); type != null; type = type.getSuperclass()) {
+            for (Field field : type.getDeclaredFields()) {
+                if (field.getName().equals(name) && field.trySetAccessible()) {
+                    return field.get(owner);
+                }
+            }
+        }
+        throw new NoSuchFieldException(name);
+    }
+
+    private static ServletResponse unwrap(ServletResponse response) {
+        return response instanceof ServletResponseWrapper wrapper ? unwrap(wrapper.getResponse()) : response;
+    }
+}

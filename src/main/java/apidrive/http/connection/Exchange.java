@@ -1,0 +1,425 @@
+package apidrive.http.connection;
+
+import static apidrive.common.problem.Problem.BUSY;
+import static apidrive.common.problem.Problem.REQUEST_TIMEOUT;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+import apidrive.common.batch.Client;
+import apidrive.common.config.NodeConfig;
+import apidrive.common.problem.ProblemException;
+import apidrive.http.ProblemAnswers;
+import apidrive.http.limit.ClientAddressResolver;
+import apidrive.http.limit.ClientAddresses;
+import jakarta.servlet.AsyncContext;
+import jakarta.servlet.AsyncEvent;
+import jakarta.servlet.AsyncListener;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One request and its answer. The container, the route's thread and the timer report their events to {@link #update},
+ * which moves the exchange through its states. Thread-safe.
+ */
+final class Exchange implements Client, AsyncListener {
+    private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
+    private static final Duration LINGER_TIME = Duration.ofSeconds(30);  // nginx's lingering_time
+    private static final Duration LINGER_PAUSE = Duration.ofSeconds(5);  // nginx's lingering_timeout
+    private static final Duration ROUTE_END_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration CONTAINER_CALL_TIME = Duration.ofSeconds(1);  // a longer one waits for a lock
+    private static final Duration SOCKET_TIMEOUT_MARGIN = Duration.ofMinutes(1);  // the node's 408 comes first
+    private static final Duration THREAD_START_TIME = Duration.ofSeconds(5);  // on an overloaded machine
+    private static final Duration RETRY = Duration.ofSeconds(5);
+    private static final int CONNECTION_BYTES = 16 * 1024;  // counted for the container's own buffers
+    private static final int DISCARD_BYTES = 16 * 1024;
+    private static final int LARGE_PART_BYTES = 1 << 20;
+    private static final Runnable NOTHING = () -> { };
+
+    private enum State { RECEIVING, QUEUED, RUNNING, SENDING, LINGERING, DONE }
+
+    /** The parts that all exchanges share. {@code discarder} reads the unwanted bodies of cancelled requests. */
+    record Shared(NodeConfig.Transfers limits, ClientAddresses addresses, Workers workers, Executor discarder,
+            Set<Exchange> open) {
+    }
+
+    private final Shared shared;
+    private final FilterChain route;
+    private final AsyncContext async;
+    private final HttpServletResponse containerResponse;
+    private final Pace pace;
+    private final RequestBody in;
+    private final ResponseBody out;
+    private final BlockingRequest request;
+    private final BlockingResponse response;
+    private final CompletableFuture<Void> routeSkipped = new CompletableFuture<>();
+    private State state = State.RECEIVING;
+    private long stateSince;
+    private Thread routeThread;
+    private boolean mayBlock;
+    private ProblemException cancellation;
+    private boolean isTruncated;
+
+    Exchange(Shared shared, HttpServletRequest request, HttpServletResponse response, FilterChain route)
+            throws IOException {
+        this.shared = shared;
+        this.route = route;
+        this.async = request.startAsync();
+        this.containerResponse = response;
+        this.pace = new Pace(shared.limits().minBytesPerSecond());
+        this.in = new RequestBody(this, request, response, pace);
+        this.out = new ResponseBody(this, response.getOutputStream(), pace);
+        this.request = new BlockingRequest(request, in);
+        this.response = new BlockingResponse(this, response, out);
+    }
+
+    static ProblemException busy() {
+        return BUSY.because("too many requests are waiting", RETRY);
+    }
+
+    /** Registers with the container, which reports the first event after the filter has returned. */
+    void start(boolean shouldPrefetch) throws IOException {
+        async.setTimeout(0);
+        if (request.getProtocol().startsWith("HTTP/1")) {
+            Container.setSocketTimeout(containerResponse, shared.limits().maxPause().plus(SOCKET_TIMEOUT_MARGIN));
+        }
+        async.addListener(this);
+        shared.open().add(this);
+        if (shouldPrefetch) {
+            in.listen();
+        }
+        containerResponse.getOutputStream().setWriteListener(out);
+    }
+
+    /** Applies a change under the lock, wakes the route, and does all that is possible without the client. */
+    void update(Runnable change) {
+        if (Thread.holdsLock(this)) {  // a callback from within a read or write, whose caller will see the change
+            change.run();
+            return;
+        }
+        Runnable next;
+        synchronized (this) {
+            change.run();
+            next = advance();
+            notifyAll();
+        }
+        next.run();
+    }
+
+    /** Makes the route wait for the next {@link #update}. */
+    synchronized void awaitEvent() throws InterruptedIOException {
+        try {
+            wait();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            out.fail(e);
+            throw new InterruptedIOException("the node is stopping");
+        }
+    }
+
+    /** Whether the route runs on a thread of the node, and so may wait for the client. */
+    synchronized boolean mayBlock() {
+        return mayBlock;
+    }
+
+    synchronized boolean isDone() {
+        return state == State.DONE;
+    }
+
+    /** The memory that the exchange uses while it has no thread. */
+    synchronized long idleBytes() {
+        return state == State.RUNNING ? 0 : CONNECTION_BYTES + in.bufferedBytes() + out.bufferedBytes();
+    }
+
+    /** Completes, under the lock, if the exchange stops waiting for a thread. */
+    CompletableFuture<Void> routeSkipped() {
+        return routeSkipped;
+    }
+
+    void checkTimeouts() {
+        overdue().ifPresent(this::cancel);
+    }
+
+    /** Runs the route on this thread, unless the exchange was cancelled while it waited. */
+    void runRoute(boolean isWorker) {
+        synchronized (this) {
+            if (state != State.QUEUED) {
+                return;
+            }
+            enter(State.RUNNING);
+            routeThread = Thread.currentThread();
+            mayBlock = isWorker;
+        }
+        try {
+            route.doFilter(request, response);
+            response.closeWriter();
+        } catch (IOException | ServletException | RuntimeException | Error e) {
+            handleRouteFailure(e);
+        } finally {
+            update(this::endAnswer);
+        }
+    }
+
+    @Override
+    public String address() {
+        return ClientAddressResolver.client(shared.addresses(), request);
+    }
+
+    @Override
+    public Duration maxWait() {
+        return shared.limits().maxWait();
+    }
+
+    @Override
+    public Duration lag() {
+        return pace.lag();
+    }
+
+    @Override
+    public synchronized boolean isGone() {
+        return cancellation != null || out.hasFailed();
+    }
+
+    @Override
+    public void cancel(ProblemException reason) {
+        update(() -> {
+            cancellation = reason;
+            pace.stopWaiting();
+            in.fail(reason);
+            if (out.isCommitted()) {
+                out.fail(reason);
+            }
+        });
+    }
+
+    @Override
+    public void onError(AsyncEvent event) {
+        stopRoute();
+        update(NOTHING);
+        complete();  // otherwise the container would send its error page
+    }
+
+    @Override
+    public void onTimeout(AsyncEvent event) {
+        onError(event);
+    }
+
+    @Override
+    public synchronized void onComplete(AsyncEvent event) {
+        enter(State.DONE);
+        stopRoute();
+        shared.open().remove(this);
+    }
+
+    @Override
+    public void onStartAsync(AsyncEvent event) {
+        // a request becomes asynchronous only once
+    }
+
+    /** Returns the step that must follow outside the lock. */
+    private Runnable advance() {
+        return switch (state) {
+            case RECEIVING, QUEUED -> advanceBeforeRoute();
+            case RUNNING -> {
+                out.send();
+                yield NOTHING;
+            }
+            case SENDING -> advanceSending();
+            case LINGERING -> advanceLingering();
+            case DONE -> NOTHING;
+        };
+    }
+
+    private Runnable advanceBeforeRoute() {
+        if (out.hasFailed() || cancellation != null) {
+            endAnswer();
+            return advanceSending();
+        }
+        if (state == State.QUEUED || !out.isWritable() || !in.prefetch()) {
+            return NOTHING;
+        }
+        enter(State.QUEUED);
+        String path = request.getRequestURI().substring(request.getContextPath().length());
+        boolean isBodyPending = in.isPending();
+        return () -> shared.workers().run(this, path, isBodyPending);
+    }
+
+    private Runnable advanceSending() {
+        if (!out.send()) {
+            return out.hasFailed() ? finish(true) : NOTHING;
+        }
+        if (isTruncated || !in.isPending()) {
+            return finish(isTruncated || in.isBroken());
+        }
+        if (isLargePartAtWrongOffset()) {
+            return finish(true);
+        }
+        enter(State.LINGERING);
+        // The thread that cancels may be the timer, and a client that keeps sending must not occupy it.
+        return cancellation == null ? this::discardBody : () -> shared.discarder().execute(this::discardBody);
+    }
+
+    /**
+     * After a broken connection, browsers repeat a part of a resumable upload by themselves. If the node lingered,
+     * they would send all of it in vain. A client that misses this refusal asks for the offset anyway.
+     */
+    private boolean isLargePartAtWrongOffset() {
+        return response.getStatus() == HttpServletResponse.SC_CONFLICT && response.containsHeader("Upload-Offset")
+                && request.getContentLengthLong() > LARGE_PART_BYTES;
+    }
+
+    private Runnable advanceLingering() {
+        boolean shouldAbort = out.hasFailed() || in.isBroken();
+        return shouldAbort || !in.isPending() ? finish(shouldAbort) : this::discardBody;
+    }
+
+    /** Closing a socket with unread bytes resets the connection, and the client may lose the answer. */
+    private void discardBody() {
+        if (isDone()) {
+            return;
+        }
+        in.listen();
+        byte[] scratch = new byte[DISCARD_BYTES];
+        boolean hasRead = true;
+        while (hasRead) {  // the timer ends this after LINGER_TIME
+            hasRead = in.discard(scratch);
+        }
+        synchronized (this) {
+            if (in.isPending()) {
+                return;
+            }
+        }
+        update(NOTHING);
+    }
+
+    private synchronized Optional<ProblemException> overdue() {
+        if (state == State.QUEUED) {
+            boolean isOverdue = isInStateLongerThan(maxWait()) && isInStateLongerThan(THREAD_START_TIME);
+            return isOverdue ? Optional.of(busy()) : Optional.empty();
+        }
+        boolean isLingering = state == State.LINGERING;
+        Duration maxPause = isLingering ? LINGER_PAUSE : shared.limits().maxPause();
+        if (pace.pause().compareTo(maxPause) > 0 || isLingering && isInStateLongerThan(LINGER_TIME)) {
+            return Optional.of(REQUEST_TIMEOUT.because("the client paused for over " + maxPause.toSeconds() + " s"));
+        }
+        return Optional.empty();
+    }
+
+    private synchronized void handleRouteFailure(Throwable failure) {
+        if (Container.isRecycled(containerResponse)) {
+            out.fail(failure);
+        }
+        if (failure instanceof IOException || out.hasFailed()) {
+            LOG.debug("request interrupted", failure);
+        } else {
+            LOG.error("request failed outside the error handling of its route", failure);
+        }
+        isTruncated = out.isCommitted() || out.hasFailed();
+        if (!isTruncated) {
+            response.sendError(HttpServletResponse.SC_INTERNAL_SERVER_ERROR);
+        }
+    }
+
+    private void endAnswer() {
+        boolean hasRouteRun = routeThread != null;
+        routeThread = null;
+        if (state == State.DONE) {
+            return;
+        }
+        enter(State.SENDING);
+        try {
+            if (!out.isCommitted() && !out.hasFailed()) {
+                completeHeader(hasRouteRun);
+            }
+            out.commit(needsFlush());
+        } catch (IOException | RuntimeException e) {
+            out.fail(e);
+        }
+    }
+
+    /** Whether the answer must leave before the request completes. Otherwise the container sends it then. */
+    private boolean needsFlush() {
+        boolean mayAbort = isTruncated || in.isPending() || in.isBroken();
+        return mayAbort || Container.isTomcat(containerResponse)  // Tomcat would send it with a blocking write
+                || response.containsHeader("Connection");  // Jetty would add Content-Length: 0 to an answer to HEAD
+    }
+
+    private void completeHeader(boolean hasRouteRun) throws IOException {
+        if (cancellation != null && (!hasRouteRun || response.getStatus() >= HttpServletResponse.SC_BAD_REQUEST)) {
+            response.reset();  // the route only knows that the body is truncated
+            ProblemAnswers.refusal(cancellation, request).with("Connection", "close").write(response);
+        }
+        boolean hasBody = !request.getMethod().equals("HEAD")
+                && response.getStatus() != HttpServletResponse.SC_NO_CONTENT
+                && response.getStatus() != HttpServletResponse.SC_NOT_MODIFIED;
+        if (hasBody && !response.containsHeader("Content-Length")) {
+            response.setContentLengthLong(out.bufferedBytes());
+        }
+    }
+
+    private Runnable finish(boolean shouldAbort) {
+        enter(State.DONE);
+        shared.open().remove(this);
+        if (shouldAbort && !Container.isRecycled(containerResponse)) {
+            try {
+                Container.abort(containerResponse);
+            } catch (IOException | RuntimeException e) {
+                LOG.warn("connection could not be closed", e);
+            }
+        }
+        return this::complete;
+    }
+
+    private void complete() {
+        try {
+            async.complete();
+        } catch (RuntimeException e) {
+            LOG.debug("the container has already ended the request", e);
+        }
+    }
+
+    /** Fails the streams and waits for the route, because the container is about to reuse the request object. */
+    private synchronized void stopRoute() {
+        if (state == State.DONE && routeThread == null) {
+            return;
+        }
+        IOException closed = new IOException("the connection is closed");
+        in.fail(closed);
+        out.fail(closed);
+        notifyAll();
+        long start = System.nanoTime();
+        try {
+            while (routeThread != null && routeThread != Thread.currentThread()) {
+                // Tomcat holds the socket's lock here, so a route that needs this lock cannot end.
+                Duration limit = in.isCallingContainer() ? CONTAINER_CALL_TIME : ROUTE_END_TIMEOUT;
+                if (System.nanoTime() - start >= limit.toNanos()) {
+                    return;
+                }
+                wait(CONTAINER_CALL_TIME.toMillis());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void enter(State next) {
+        if (state == State.QUEUED && next != State.RUNNING) {
+            routeSkipped.complete(null);
+        }
+        state = next;
+        stateSince = System.nanoTime();
+    }
+
+    private boolean isInStateLongerThan(Duration limit) {
+        return System.nanoTime() - stateSince > limit.toNanos();
+    }
+}

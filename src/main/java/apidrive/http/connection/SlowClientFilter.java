@@ -1,0 +1,126 @@
+package apidrive.http.connection;
+
+import static apidrive.common.problem.Problem.NOT_READY;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import apidrive.common.batch.FairQueue;
+import apidrive.common.config.NodeConfig;
+import apidrive.http.limit.ClientAddresses;
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.FilterConfig;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The first filter of the node: turns each request into an {@link Exchange}, and enforces the limits on time and
+ * memory. The rest of the chain runs after this filter has returned, so it must not be the container's chain.
+ */
+public final class SlowClientFilter implements Filter {
+    private static final Logger LOG = LoggerFactory.getLogger(SlowClientFilter.class);
+    /** The memory for all exchanges that wait without a thread. */
+    private static final long MAX_IDLE_BYTES = Math.min(96 << 20, Runtime.getRuntime().maxMemory() / 4);
+    private static final long STOP_SECONDS = 2;
+    /** Requests to a resumable upload must reach their route in order, because the newer one ends the older one. */
+    private static final String RESUMABLE_UPLOAD = "/api/drive/upload/";
+
+    private record Idle(Exchange exchange, long bytes, Duration lag) {
+    }
+
+    private final ExecutorService threads = Executors.newCachedThreadPool(task -> thread(task, "apidrive-request"));
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(task -> thread(task, "apidrive-request-timer"));
+    private final ExecutorService discarder =
+            Executors.newSingleThreadExecutor(task -> thread(task, "apidrive-request-discarder"));
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final Exchange.Shared shared;
+
+    public SlowClientFilter(NodeConfig config, ClientAddresses addresses) {
+        this.shared = new Exchange.Shared(config.clients().transfers(), addresses,
+                new Workers(threads, config.objects()), discarder, ConcurrentHashMap.newKeySet());
+    }
+
+    @Override
+    public void init(FilterConfig config) {
+        long millis = FairQueue.CHECK_INTERVAL.toMillis();
+        timer.scheduleWithFixedDelay(this::enforceLimits, millis, millis, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public void doFilter(ServletRequest received, ServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        if (!received.isAsyncSupported()) {
+            if (!hasWarned.getAndSet(true)) {
+                LOG.warn("slow clients are not limited: a valve or filter does not support asynchronous requests");
+            }
+            chain.doFilter(received, response);
+            return;
+        }
+        HttpServletRequest request = (HttpServletRequest) received;
+        boolean shouldPrefetch = request.getHeader("Expect") == null
+                && !request.getRequestURI().startsWith(RESUMABLE_UPLOAD, request.getContextPath().length());
+        new Exchange(shared, request, (HttpServletResponse) response, chain).start(shouldPrefetch);
+    }
+
+    /** Ends the requests that outlasted the container's graceful shutdown, and all threads. */
+    @Override
+    public void destroy() {
+        timer.shutdownNow();
+        shared.open().forEach(exchange -> exchange.cancel(NOT_READY.because("the node is stopping")));
+        threads.shutdown();
+        try {
+            threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
+            threads.shutdownNow();
+            threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
+            discarder.shutdownNow();
+            discarder.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void enforceLimits() {
+        try {
+            shared.open().forEach(Exchange::checkTimeouts);
+            shared.workers().evictSlowClients();
+            limitMemory();
+        } catch (RuntimeException | Error e) {  // an exception would stop the timer
+            LOG.error("checking for slow clients failed", e);
+        }
+    }
+
+    /** Keeps the fastest clients whose buffers fit into the limit, and cancels the others. */
+    private void limitMemory() {
+        List<Idle> fastestFirst = shared.open().stream().map(each -> new Idle(each, each.idleBytes(), each.lag()))
+                .filter(idle -> idle.bytes() > 0).sorted(Comparator.comparing(Idle::lag)).toList();
+        long bytes = 0;
+        for (Idle idle : fastestFirst) {
+            bytes += idle.bytes();
+            if (bytes > MAX_IDLE_BYTES) {
+                idle.exchange().cancel(Exchange.busy());
+            }
+        }
+    }
+
+    private static Thread thread(Runnable task, String name) {
+        Thread thread = new Thread(task, name);
+        thread.setDaemon(true);
+        thread.setContextClassLoader(SlowClientFilter.class.getClassLoader());
+        return thread;
+    }
+}

@@ -1,0 +1,87 @@
+package apidrive.http.download;
+
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.UUID;
+
+import apidrive.common.batch.Bulkhead;
+import apidrive.http.AbortedResponseFilter;
+import apidrive.object.read.OpenObject;
+import jakarta.servlet.http.HttpServletRequest;
+
+/**
+ * Writes one range of an object as plain bytes, or several as {@code multipart/byteranges} (RFC 9110 §14.6). The
+ * length is known in advance, so the client detects a failure after the status was sent: the connection closes early.
+ */
+final class RangeBody {
+    private final OpenObject object;
+    private final List<ByteRanges.Span> spans;
+    private final Bulkhead.Permit permit;
+    private final HttpServletRequest request;
+    private final String boundary = UUID.randomUUID().toString();
+    private final OpenObject.RangeReader first;
+
+    /**
+     * Waits for the first bytes, and throws if they cannot be read. {@code permit} is released after the last byte.
+     * The answer to {@code request} is aborted if later bytes are missing.
+     */
+    RangeBody(OpenObject object, List<ByteRanges.Span> spans, Bulkhead.Permit permit, HttpServletRequest request) {
+        this.object = object;
+        this.spans = spans;
+        this.permit = permit;
+        this.request = request;
+        this.first = openRange(spans.get(0)).await();
+    }
+
+    /** The Content-Type of several parts. */
+    String type() {
+        return "multipart/byteranges; boundary=" + boundary;
+    }
+
+    /** Returns the length of the whole body in bytes. */
+    long length() {
+        long length = spans.size() == 1 ? 0 : closingBoundary().length;
+        for (ByteRanges.Span span : spans) {
+            length += span.length() + partHeader(span).length;
+        }
+        return length;
+    }
+
+    void write(OutputStream out) {
+        AbortedResponseFilter.guard(request, "object", () -> {
+            try (permit) {
+                for (ByteRanges.Span span : spans) {
+                    out.write(partHeader(span));
+                    try (OpenObject.RangeReader range = span == spans.get(0) ? first : openRange(span)) {
+                        range.writeTo(out);
+                    }
+                }
+                if (spans.size() > 1) {
+                    out.write(closingBoundary());
+                }
+            }
+        });
+    }
+
+    private OpenObject.RangeReader openRange(ByteRanges.Span span) {
+        return object.openRange(span.first(), span.last() + 1);
+    }
+
+    private byte[] partHeader(ByteRanges.Span span) {
+        if (spans.size() == 1) {
+            return new byte[0];
+        }
+        String line = span == spans.get(0) ? "" : "\r\n";
+        return bytes(line + "--" + boundary + "\r\nContent-Type: " + object.object().label().mediaType()
+                + "\r\nContent-Range: " + span.of(object.object().size()) + "\r\n\r\n");
+    }
+
+    private byte[] closingBoundary() {
+        return bytes("\r\n--" + boundary + "--\r\n");
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+}

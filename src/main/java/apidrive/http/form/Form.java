@@ -1,0 +1,107 @@
+package apidrive.http.form;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLDecoder;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.http.Bodies;
+import apidrive.http.StoreRequest;
+import jakarta.servlet.http.HttpServletRequest;
+
+/** The fields of a request's body, and at most one file. Not thread-safe. */
+public final class Form {
+    /** Limit for all fields together. */
+    static final int MAX_FIELD_BYTES = 65_536;
+
+    /**
+     * The part of a multipart body that has a file name, is named {@code file}, or has no name.
+     *
+     * @param bytes throws MALFORMED instead of ending if the rest of the body is incomplete or invalid
+     */
+    public record FilePart(Optional<String> fileName, Optional<String> mediaType, InputStream bytes) {
+    }
+
+    private final Document fields;
+    private final Optional<FilePart> file;
+
+    Form(Document fields, Optional<FilePart> file) {
+        this.fields = fields;
+        this.file = file;
+    }
+
+    /**
+     * Reads a JSON, URL-encoded or multipart body, up to its file. Fields after the file appear once its bytes have
+     * been read to the end. Throws MALFORMED, UNSUPPORTED_MEDIA_TYPE, and TOO_LARGE above 64 KiB of fields.
+     */
+    public static Form read(HttpServletRequest request) {
+        StoreRequest.requireUnencoded(request);
+        try {
+            return read(String.valueOf(request.getHeader("Content-Type")), request.getInputStream());
+        } catch (IOException e) {
+            throw MALFORMED.because("the body is incomplete", e);
+        }
+    }
+
+    static Form read(String contentType, InputStream body) throws IOException {
+        String type = contentType.toLowerCase(Locale.ROOT);
+        if (type.startsWith("multipart/")) {
+            return MultipartReader.read(contentType, body);
+        }
+        byte[] bytes = Bodies.read(body, -1, MAX_FIELD_BYTES);
+        return type.startsWith(Format.JSON_TYPE) && bytes.length > 0
+                ? new Form(Format.JSON.readDocument(bytes), Optional.empty()) : urlEncoded(new String(bytes, UTF_8));
+    }
+
+    /** Reads a multipart body up to the part named {@code file}. Other parts are fields, even with a file name. */
+    public static Form readUpToPartNamedFile(String contentType, InputStream body) throws IOException {
+        return MultipartReader.readStandard(contentType, body, false);
+    }
+
+    /** Reads the query of the URL. Unlike {@code getParameter}, this leaves the body unread. Throws MALFORMED. */
+    public static Form query(HttpServletRequest request) {
+        return urlEncoded(Optional.ofNullable(request.getQueryString()).orElse(""));
+    }
+
+    /** Returns a field; numbers and booleans of JSON as text. Throws MALFORMED for other values, and for U+0000. */
+    public Optional<String> text(String name) {
+        return fields.get(name).map(value -> {
+            if (value instanceof Document || value instanceof List || value.toString().indexOf('\0') >= 0) {
+                throw MALFORMED.because(name + " must be text");
+            }
+            return value.toString();
+        });
+    }
+
+    /** All fields that have been read so far. */
+    public Document document() {
+        return fields;
+    }
+
+    public Optional<FilePart> file() {
+        return file;
+    }
+
+    private static Form urlEncoded(String text) {
+        Document fields = new Document();
+        Stream.of(text.split("&")).filter(pair -> !pair.isEmpty()).map(pair -> pair.split("=", 2))
+                .forEach(pair -> fields.with(decode(pair[0]), pair.length < 2 ? "" : decode(pair[1])));
+        return new Form(fields, Optional.empty());
+    }
+
+    private static String decode(String text) {
+        try {
+            return URLDecoder.decode(text, UTF_8);
+        } catch (IllegalArgumentException e) {
+            throw MALFORMED.because("a percent sign is not followed by two hexadecimal digits", e);
+        }
+    }
+}

@@ -1,0 +1,187 @@
+package apidrive.http.form;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.TOO_LARGE;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PushbackInputStream;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import apidrive.common.wire.Disposition;
+import apidrive.common.wire.Document;
+import apidrive.http.Bodies;
+import org.apache.james.mime4j.MimeException;
+import org.apache.james.mime4j.MimeIOException;
+import org.apache.james.mime4j.stream.EntityState;
+import org.apache.james.mime4j.stream.Field;
+import org.apache.james.mime4j.stream.MimeConfig;
+import org.apache.james.mime4j.stream.MimeTokenStream;
+import org.apache.james.mime4j.stream.NameValuePair;
+import org.apache.james.mime4j.stream.RawField;
+import org.apache.james.mime4j.stream.RawFieldParser;
+import org.apache.james.mime4j.stream.RecursionMode;
+
+/**
+ * Reads {@code multipart/form-data} (RFC 7578), and the invalid variant in Cloudstrype's documentation. A file must
+ * not contain the boundary of its form (RFC 7578 §4.1).
+ */
+final class MultipartReader {
+    private static final int MAX_PARTS = 100;
+    private static final int MAX_BOUNDARY = 70;  // RFC 2046 §5.1.1
+    private static final int LOOK_AHEAD = 4_096;  // bytes; enough for the fields of Cloudstrype's variant
+    private static final MimeConfig STRICT = MimeConfig.custom().setStrictParsing(true).setMaxContentLen(-1)
+            .setMaxLineLen(8_192).setMaxHeaderCount(20).build();
+
+    private final MimeTokenStream tokens = new MimeTokenStream(STRICT);
+    private final Document fields = new Document();
+    private final boolean fileNameMarksFile;
+    private int parts;
+    private int fieldBytes;
+    private boolean hasFile;
+
+    private MultipartReader(boolean fileNameMarksFile) {
+        this.fileNameMarksFile = fileNameMarksFile;
+    }
+
+    static Form read(String contentType, InputStream body) throws IOException {
+        String boundary = boundary(contentType);
+        PushbackInputStream in = new PushbackInputStream(body, LOOK_AHEAD);
+        byte[] start = in.readNBytes(LOOK_AHEAD);
+        in.unread(start);
+        String text = new String(start, ISO_8859_1);
+        if (text.lines().findFirst().equals(Optional.of(boundary))) {
+            return readVariant(Pattern.quote(boundary) + "\r?\n", text, in);
+        }
+        return readStandard(contentType, in, true);
+    }
+
+    static Form readStandard(String contentType, InputStream in, boolean fileNameMarksFile) throws IOException {
+        boundary(contentType);
+        MultipartReader reader = new MultipartReader(fileNameMarksFile);
+        reader.tokens.parseHeadless(in, contentType);
+        return new Form(reader.fields, reader.readUpToFile());
+    }
+
+    /** In this variant, delimiters lack their two hyphens, and the file has no header and no closing delimiter. */
+    private static Form readVariant(String delimiter, String start, InputStream in) throws IOException {
+        Matcher field = Pattern.compile("\\G" + delimiter
+                + "(?i:Content-Disposition):.*name=\"?(\\w+)\"?\\R\\R(.*)\\R+"
+                + "(?=" + delimiter + ")").matcher(start);
+        Document fields = new Document();
+        int end = 0;
+        while (field.find()) {
+            fields.with(field.group(1), field.group(2));
+            end = field.end();
+        }
+        int data = start.indexOf('\n', end) + 1;
+        // The example has a blank line before each delimiter. A client that omits it follows MIME, and sends a blank
+        // line as the empty header of the file.
+        boolean hasEmptyHeader = !start.startsWith("\n\r\n", end - 3) && start.startsWith("\r\n\r\n", data - 2);
+        in.skipNBytes(hasEmptyHeader ? data + 2 : data);
+        return new Form(fields, Optional.of(new Form.FilePart(Optional.empty(), Optional.empty(), in)));
+    }
+
+    /** Reads fields until a file begins; returns empty at the end of the body. */
+    private Optional<Form.FilePart> readUpToFile() throws IOException {
+        for (Optional<Document> header = nextPart(); header.isPresent(); header = nextPart()) {
+            String disposition = ";" + header.get().text("Content-Disposition").orElse("");
+            Optional<String> name = parameter(disposition, "name");
+            Optional<String> fileName = Disposition.fileName(disposition);
+            boolean isNameless = fileName.isEmpty() && name.isEmpty();
+            if (isNameless && hasFile && tokens.getInputStream().read() < 0) {
+                continue;  // Hifadhi's documentation sends such a part: curl --form =
+            }
+            if (fileNameMarksFile && fileName.isPresent() || name.orElse("file").equals("file")) {
+                hasFile = true;
+                return Optional.of(new Form.FilePart(fileName, header.get().text("Content-Type"), new FileBytes()));
+            }
+            byte[] value = Bodies.read(tokens.getInputStream(), -1, Form.MAX_FIELD_BYTES - fieldBytes);
+            fieldBytes += value.length;
+            fields.with(name.get(), new String(value, UTF_8));
+        }
+        return Optional.empty();
+    }
+
+    /** Advances to the body of the next part, and returns its header; empty after the last part. */
+    private Optional<Document> nextPart() throws IOException {
+        if (parts++ > MAX_PARTS) {
+            throw TOO_LARGE.because("a form has at most " + MAX_PARTS + " parts");
+        }
+        Document header = new Document();
+        try {
+            for (EntityState state = tokens.next(); state != EntityState.T_BODY; state = tokens.next()) {
+                if (state == EntityState.T_END_OF_STREAM) {
+                    return Optional.empty();
+                } else if (state == EntityState.T_START_BODYPART) {
+                    tokens.setRecursionMode(RecursionMode.M_FLAT);  // a file can be a MIME message itself
+                } else if (state == EntityState.T_FIELD) {
+                    header.with(tokens.getField().getName(), value(tokens.getField()));
+                }
+            }
+        } catch (MimeException | MimeIOException e) {
+            throw invalid(e);
+        }
+        return Optional.of(header);
+    }
+
+    /** Browsers send file names in UTF-8 (RFC 7578 §4.2). Line breaks are removed, as RawField refuses them. */
+    private static String value(Field field) {
+        return new String(field.getRaw().toByteArray(), UTF_8).split(":", 2)[1].replaceAll("[\r\n]", "").strip();
+    }
+
+    /** Throws MALFORMED if there is no valid boundary. */
+    private static String boundary(String contentType) {
+        return parameter(contentType, "boundary").filter(text -> text.length() <= MAX_BOUNDARY)
+                .orElseThrow(() -> MALFORMED.because("the Content-Type needs a boundary of 1 to 70 characters"));
+    }
+
+    private static Optional<String> parameter(String header, String name) {
+        return RawFieldParser.DEFAULT.parseRawBody(new RawField("Header", header)).getParams().stream()
+                .filter(pair -> pair.getName().equalsIgnoreCase(name)).findFirst().map(NameValuePair::getValue)
+                .filter(value -> !value.isEmpty());
+    }
+
+    private static RuntimeException invalid(Exception cause) {
+        return MALFORMED.because("the multipart body is incomplete or invalid", cause);
+    }
+
+    /** Reads the rest of the form before it reports the end of the file, so a truncated request stores nothing. */
+    private final class FileBytes extends InputStream {
+        private final InputStream part = tokens.getInputStream();
+        private boolean isEnded;
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = readNBytes(1);
+            return one.length == 0 ? -1 : Byte.toUnsignedInt(one[0]);
+        }
+
+        @Override
+        public int read(byte[] into, int offset, int length) throws IOException {
+            if (length == 0) {
+                return 0;
+            }
+            int count = isEnded ? -1 : readPart(into, offset, length);
+            if (count < 0 && !isEnded) {
+                if (readUpToFile().isPresent()) {
+                    throw MALFORMED.because("send one file in each request");
+                }
+                isEnded = true;
+            }
+            return count;
+        }
+
+        private int readPart(byte[] into, int offset, int length) throws IOException {
+            try {
+                return part.read(into, offset, length);
+            } catch (MimeIOException e) {
+                throw invalid(e);
+            }
+        }
+    }
+}

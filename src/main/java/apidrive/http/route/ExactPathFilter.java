@@ -1,0 +1,73 @@
+package apidrive.http.route;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+
+import java.io.IOException;
+
+import apidrive.common.problem.ProblemException;
+import apidrive.http.FileUrl;
+import apidrive.http.ProblemAnswers;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpFilter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
+import jakarta.servlet.http.HttpServletResponse;
+
+/**
+ * Gives all routes the path exactly as the client sent it in the request line. Containers and JAX-RS cut a name
+ * at a semicolon, so that {@code DELETE report;old} would delete {@code report}. Tomcat may leave {@code %25} encoded.
+ */
+public final class ExactPathFilter extends HttpFilter {
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        String uri = request.getRequestURI();
+        HttpServletRequest exact;
+        try {
+            exact = uri.contains(";") || uri.contains("%25") ? new ExactRequest(request) : request;
+        } catch (ProblemException e) {
+            ProblemAnswers.refusal(e, request).write(response);
+            return;
+        }
+        chain.doFilter(exact, response);
+    }
+
+    /** A request whose semicolons are percent-encoded, and so have no special meaning. */
+    private static final class ExactRequest extends HttpServletRequestWrapper {
+        private final String path;
+
+        ExactRequest(HttpServletRequest request) {
+            super(request);
+            if (!getRequestURI().startsWith(getContextPath() + "/")) {
+                throw MALFORMED.because("the path does not begin with the exact path of this application");
+            }
+            path = FileUrl.decoded(getRequestURI().substring(getContextPath().length()));
+            if (path.indexOf('\0') >= 0) {  // containers do not check what follows a semicolon
+                throw MALFORMED.because("the path contains U+0000");
+            }
+        }
+
+        @Override
+        public String getRequestURI() {
+            return super.getRequestURI().replace(";", "%3B");
+        }
+
+        @Override
+        public StringBuffer getRequestURL() {
+            return new StringBuffer(super.getRequestURL().toString().replace(";", "%3B"));
+        }
+
+        @Override
+        public String getServletPath() {
+            return path;
+        }
+
+        @Override
+        public String getPathInfo() {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,18 @@
+/**
+ * Routes requests to the protocols of other systems, which share one URL root although each system expects its own.
+ *
+ * <p>A {@link apidrive.http.route.Protocol} claims requests by HTTP method and path pattern; claims never overlap.
+ * {@link apidrive.http.route.ProtocolFilter} checks the protocols in order, before the native routes. Each system also
+ * has its own path prefix, such as {@code /sos}, for clients that accept a base URL with a path; unclaimed requests
+ * there get that system's error. A port that the settings assign to protocols serves nothing else, so a firewall can
+ * separate uploads from downloads, as with the original systems.
+ *
+ * <p>At the shared root, an unclaimed request that is not for a native route gets dtfc's error. Unless a protocol does
+ * its own authentication, each request first passes the {@link apidrive.http.auth.Authenticator}; the protocol formats
+ * any refusal.
+ *
+ * <p>Servlet mappings cannot match HTTP methods or path patterns. A path that two systems share (one takes a PUT of
+ * any name, another a GET of some names) would need a servlet that does the same as this filter. Virtual hosts or one
+ * context for each protocol would need container configuration, because a WAR is a single context.
+ */
+package apidrive.http.route;

@@ -1,0 +1,63 @@
+package apidrive.legacy.cloudstrype.files;
+
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import apidrive.cluster.replication.ReplicatedChunks;
+import apidrive.common.config.ProtocolName;
+import apidrive.directory.Directory;
+import apidrive.directory.Spaces;
+import apidrive.directory.Trash;
+import apidrive.directory.account.Accounts;
+import apidrive.directory.legacy.Annotations;
+import apidrive.directory.legacy.Catalog;
+import apidrive.directory.share.Shares;
+import apidrive.directory.store.Location;
+import apidrive.drive.Files;
+import apidrive.http.Answer;
+import apidrive.http.auth.Authenticator;
+import apidrive.http.download.ObjectResponder;
+import apidrive.http.limit.StoreRateLimit;
+import apidrive.http.route.Protocol;
+import apidrive.legacy.cloudstrype.CloudstrypeProtocol;
+import apidrive.legacy.cloudstrype.Route;
+import apidrive.piece.PieceMover;
+import apidrive.piece.SpaceStorage;
+
+/** Creates the protocol {@code cloudstrype-files}. */
+public final class FilesProtocol {
+    private static final Pattern PREFIXES = Pattern.compile("/app/$|/api/(filesystem|chunk|array|cloud"
+            + "|v1/clouds|v1/me/(dirs|files|tags|options|clouds|shares|trash))([/.]|$)");
+
+    /** The objects that the routes call. */
+    public record Parts(Files files, Directory directory, Catalog catalog, Annotations annotations, Trash trash,
+            Shares shares, Spaces spaces, Accounts accounts, ReplicatedChunks chunks, Supplier<NetworkSlots> slots,
+            SpaceStorage storage, PieceMover mover, ObjectResponder responder, StoreRateLimit rateLimit,
+            Authenticator authenticator) {
+    }
+
+    private FilesProtocol() {
+    }
+
+    public static Protocol of(Parts parts) {
+        Locator locator = new Locator(parts.catalog());
+        Transfers transfers = new Transfers(parts);
+        Route app = Route.open("GET", "/app",
+                call -> Answer.of(302).with("Location", call.request().getContextPath() + "/drive/"));
+        List<Route> routes = Stream.of(
+                new ChunkRoutes(parts, transfers).routes(),
+                new StoreChunkRoutes(parts, transfers, "array", Location.MEMBERS).routes(),
+                new StoreChunkRoutes(parts, transfers, "cloud", Location.CLOUDS).routes(),
+                new FilesystemRoutes(parts, locator, transfers).routes(),
+                new EntryRoutes(parts, locator, transfers).routes(),
+                new TagRoutes(parts.annotations(), parts.catalog(), locator).routes(),
+                new ShareRoutes(parts, locator).routes(),
+                new TrashRoutes(parts.trash(), parts.catalog(), locator).routes(),
+                new OptionRoutes(parts).routes(),
+                new StatisticsRoutes(parts).routes(),
+                List.of(app)).flatMap(List::stream).toList();
+        return new CloudstrypeProtocol(ProtocolName.CLOUDSTRYPE_FILES, PREFIXES, routes, parts.authenticator());
+    }
+}

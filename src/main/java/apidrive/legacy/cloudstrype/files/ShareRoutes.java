@@ -1,0 +1,76 @@
+package apidrive.legacy.cloudstrype.files;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+
+import apidrive.common.wire.Document;
+import apidrive.directory.FilePath;
+import apidrive.directory.account.Account;
+import apidrive.directory.legacy.Catalog;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+import apidrive.directory.right.Rights;
+import apidrive.directory.right.Subjects;
+import apidrive.directory.share.Share;
+import apidrive.directory.share.Shares;
+import apidrive.http.Answer;
+import apidrive.legacy.cloudstrype.Call;
+import apidrive.legacy.cloudstrype.Input;
+import apidrive.legacy.cloudstrype.Route;
+
+/** Shares files and folders with users and groups, who reach them by uid. */
+record ShareRoutes(FilesProtocol.Parts parts, Locator locator) {
+    private static final String SHARES = "/api/v1/me/shares";
+    private static final String ID = "/(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})";
+
+    List<Route> routes() {
+        return List.of(
+                Route.of("POST", Locator.ENTRY + "/share", this::create),
+                Route.of("GET", SHARES, call -> list(call, parts.shares()::given)),
+                Route.of("GET", SHARES + "/received", call -> list(call, parts.shares()::received)),
+                Route.of("DELETE", SHARES + ID, this::delete));
+    }
+
+    private Answer create(Call call) {
+        FilePath path = locator.path(call);
+        Input input = Input.of(call);
+        Account recipient = parts.accounts().get(input.required("username"));
+        Rights rights = new Rights(input.texts("rights").orElse(List.of(Right.READ.text()))
+                .stream().map(Right::parse).collect(Collectors.toSet()));
+        Share share = parts.shares().create(new Shares.Grant(path, rights, Optional.empty()),
+                Subjects.account(recipient.id()), call.caller());
+        return call.answer(201, document(share));
+    }
+
+    private Answer delete(Call call) {
+        call.identity().requireAccount();
+        parts.shares().delete(UUID.fromString(call.group(1)), call.caller());
+        return Answer.of(204);
+    }
+
+    private static Answer list(Call call, BiFunction<Caller, UUID, List<Share>> pageAfter) {
+        call.identity().requireAccount();
+        List<Document> documents = new ArrayList<>();
+        List<Share> page = pageAfter.apply(call.caller(), new UUID(0, 0));
+        while (!page.isEmpty()) {
+            page.stream().filter(share -> share.kind().equals("account")).map(ShareRoutes::document)
+                    .forEach(documents::add);
+            if (documents.size() > Catalog.MAX_ROWS) {
+                throw Catalog.tooLarge();
+            }
+            page = pageAfter.apply(call.caller(), page.get(page.size() - 1).id());
+        }
+        return call.ok(documents);
+    }
+
+    private static Document document(Share share) {
+        return new Document().with("id", share.id().toString()).with("uid", Uids.of(share.entry()))
+                .with("is_dir", share.path().isFolder()).with("owner", share.path().space())
+                .with("path", EntryDocuments.path(share.path())).with("username", share.with().orElse(null))
+                .with("rights", share.rights().texts());
+    }
+}

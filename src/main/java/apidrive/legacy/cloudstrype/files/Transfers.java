@@ -1,0 +1,66 @@
+package apidrive.legacy.cloudstrype.files;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.common.tree.Label;
+import apidrive.common.wire.Disposition;
+import apidrive.directory.FilePath;
+import apidrive.directory.legacy.EntryDetails;
+import apidrive.drive.Files;
+import apidrive.http.Answer;
+import apidrive.http.StoreRequest;
+import apidrive.http.download.ContentHeaders;
+import apidrive.http.download.ObjectResponder;
+import apidrive.legacy.cloudstrype.Call;
+import apidrive.object.write.StorePreconditions;
+
+/** Uploads and downloads the bytes of files and chunks. */
+record Transfers(FilesProtocol.Parts parts) {
+    /** Writes a file, or a new version of it. */
+    EntryDetails upload(Call call, FilePath path, UploadBody body) throws IOException {
+        // The precondition runs again at commit, when the form fields that follow the file have been read.
+        parts.files().put(path, call.caller(), current -> {
+            body.checkFields();
+            ObjectResponder.precondition(call.request()).require(current);
+        }, content(call, body, path.name()));
+        return parts.catalog().get(path, call.caller());
+    }
+
+    /** Writes a file whose path may come after its bytes in the form. */
+    EntryDetails uploadNamedLater(Call call, String space, Supplier<FilePath> path, UploadBody body)
+            throws IOException {
+        parts.files().putNamedLater(FilePath.parse(space, ""), path, call.caller(), current -> body.checkFields(),
+                content(call, body, body.fileName().orElse("")));
+        return parts.catalog().get(path.get(), call.caller());
+    }
+
+    /** Answers with a version of a file, or a range of it; with the current version if {@code number} is empty. */
+    Answer download(Call call, FilePath path, Optional<Integer> number) {
+        Files.Open file = parts.files().open(path, call.caller(), number);
+        return send(call, file, file.version().object().label());
+    }
+
+    /** Answers with a file as bytes of no particular type. */
+    Answer downloadChunk(Call call, FilePath path) {
+        return send(call, parts.files().open(path, call.caller(), Optional.empty()), Label.NONE);
+    }
+
+    private Answer send(Call call, Files.Open file, Label label) {
+        boolean isHarmless = ContentHeaders.isSafeInline(label.plainType()) || label.plainType().equals(Label.OCTETS);
+        String disposition = Disposition.of(call.query("download").isPresent() || !isHarmless, label.fileName());
+        Map<String, String> fields = Map.of("Cache-Control", "private, no-cache, no-transform",
+                "Content-Disposition", disposition.replaceFirst("^inline; ", ""));  // Cloudstrype omits "inline"
+        return parts.responder().of(file.object(), label, file.version().modifiedAt(), fields, call.request());
+    }
+
+    private Files.Upload content(Call call, UploadBody body, String name) {
+        WriteConcern writeConcern = parts.chunks().writeConcern(body.durability().copies().orElse(null), null);
+        Label label = StoreRequest.withHeaders(new Label(body.mediaType(name), Optional.empty()), call.request());
+        return new Files.Upload(body.bytes(), -1, label, Map.of(),
+                StorePreconditions.NONE, writeConcern, () -> parts.rateLimit().admit(call.request()));
+    }
+}

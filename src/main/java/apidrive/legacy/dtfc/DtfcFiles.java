@@ -1,0 +1,167 @@
+package apidrive.legacy.dtfc;
+
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.OBJECT_DELETED;
+import static apidrive.common.problem.Problem.PRECONDITION_FAILED;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+import apidrive.common.problem.ProblemException;
+import apidrive.directory.Directory;
+import apidrive.directory.FilePath;
+import apidrive.directory.FileVersion;
+import apidrive.directory.Listing;
+import apidrive.directory.Precondition;
+import apidrive.directory.WrittenVersion;
+import apidrive.directory.right.Caller;
+import apidrive.drive.Files;
+import apidrive.object.read.ObjectReader;
+
+/**
+ * The bytes that clients of dtfc can read, by their SHA-512: files in the space {@code dtfc}, whose names are the
+ * hashes, and all other public objects. Thread-safe.
+ */
+public final class DtfcFiles {
+    static final String SPACE = "dtfc";
+    static final String FILE_NAME = "file-name";
+    private static final FilePath ALL = FilePath.parse(SPACE, "");
+
+    private final Files files;
+    private final Directory directory;
+    private final Listing listing;
+    private final ObjectReader reader;
+    private final Tombstones tombstones;
+    private final boolean isDeleteFinal;
+
+    /** If {@code isDeleteFinal} is true, deleted bytes cannot be stored again. */
+    public DtfcFiles(Files files, Directory directory, Listing listing, ObjectReader reader, Tombstones tombstones,
+            boolean isDeleteFinal) {
+        this.files = files;
+        this.directory = directory;
+        this.listing = listing;
+        this.reader = reader;
+        this.tombstones = tombstones;
+        this.isDeleteFinal = isDeleteFinal;
+    }
+
+    /**
+     * Returns the bytes with this hash; empty if no client may read them. Throws FORBIDDEN if an administrator forbade
+     * it.
+     */
+    Optional<DtfcFile> find(String sha512, Caller caller) {
+        Optional<Tombstone> tombstone = tombstones.find(sha512);
+        requireAllowed(tombstone);
+        return tombstone.isPresent() ? Optional.empty()
+                : files.find(path(sha512), caller).map(DtfcFiles::content)
+                .or(() -> reader.openByHash(sha512).map(open ->
+                        new DtfcFile(FileNames.sanitize(open.object().label().fileName().orElse("")), open.object(),
+                                Instant.EPOCH)));
+    }
+
+    /** Whether the hash has a tombstone, so that no client gets the bytes. */
+    boolean isHidden(String sha512) {
+        return tombstones.find(sha512).isPresent();
+    }
+
+    /** Returns the hashes that have a tombstone. */
+    Set<String> withTombstone(Collection<String> sha512s) {
+        return tombstones.findAll(sha512s);
+    }
+
+    /** Returns the bytes that were last stored under a file name. Throws FORBIDDEN if they are forbidden. */
+    Optional<DtfcFile> findByName(String fileName, Caller caller) {
+        String sanitized = FileNames.sanitize(fileName);
+        return sanitized.isEmpty() ? Optional.empty()
+                : tombstones.findByName(sanitized).flatMap(sha512 -> find(sha512, caller))
+                .map(found -> new DtfcFile(sanitized, found.object(), found.storedAt()));
+    }
+
+    /**
+     * Stores an upload, whose metadata must contain {@link #FILE_NAME}. Throws FORBIDDEN or OBJECT_DELETED if a
+     * tombstone prevents this, and whatever {@link Files#put} throws.
+     */
+    DtfcFile put(Caller caller, Files.Upload upload) throws IOException {
+        WrittenVersion written = files.put(object -> {
+            requireStorable(object.digests().sha512());
+            return path(object.digests().sha512());
+        }, caller, Precondition.NONE, upload);
+        DtfcFile content = content(written.version());
+        tombstones.recordStore(content.sha512(), content.fileName());
+        return content;
+    }
+
+    /**
+     * Hides the bytes from all clients of dtfc, and returns their description. Other files with the same bytes stay.
+     * {@code condition} can prevent this by throwing.
+     */
+    Optional<DtfcFile> delete(String sha512, Caller caller, Consumer<DtfcFile> condition) {
+        Optional<DtfcFile> content = find(sha512, caller);
+        content.ifPresent(found -> {
+            condition.accept(found);
+            tombstones.recordDelete(sha512);
+            deleteFile(sha512, caller, Precondition.NONE);
+        });
+        return content;
+    }
+
+    /** Returns a page of the files that clients of dtfc stored, sorted by their hashes. */
+    Listing.Page page(String after, int limit, Caller caller) {
+        return listing.page(ALL, caller, new Listing.Query("", after, limit, false));
+    }
+
+    /**
+     * Deletes the bytes as a client's DELETE would, unless they have been stored again since {@code before}. Returns
+     * whether they were deleted.
+     */
+    boolean purge(String sha512, Instant before, Caller caller) {
+        boolean isDeleted = deleteFile(sha512, caller, current -> {
+            if (current.isPresent() && !current.get().modifiedAt().isBefore(before)) {
+                throw PRECONDITION_FAILED.because("the bytes were stored again meanwhile");
+            }
+        });
+        if (isDeleted) {
+            tombstones.recordDelete(sha512);
+        }
+        return isDeleted;
+    }
+
+    private boolean deleteFile(String sha512, Caller caller, Precondition condition) {
+        try {
+            directory.delete(path(sha512), caller, condition, false);
+            return true;
+        } catch (ProblemException e) {
+            if (e.problem() == FILE_NOT_FOUND || e.problem() == PRECONDITION_FAILED) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private void requireStorable(String sha512) {
+        Optional<Tombstone> tombstone = tombstones.find(sha512);
+        requireAllowed(tombstone);
+        if (tombstone.filter(one -> one == Tombstone.HIDDEN || isDeleteFinal).isPresent()) {
+            throw OBJECT_DELETED.because("these bytes were deleted permanently");
+        }
+    }
+
+    private static void requireAllowed(Optional<Tombstone> tombstone) {
+        if (tombstone.filter(Tombstone.FORBIDDEN::equals).isPresent()) {
+            throw FORBIDDEN.because("an administrator has forbidden these bytes");
+        }
+    }
+
+    private static DtfcFile content(FileVersion file) {
+        return new DtfcFile(file.metadata().getOrDefault(FILE_NAME, ""), file.object(), file.modifiedAt());
+    }
+
+    private static FilePath path(String sha512) {
+        return FilePath.parse(SPACE, sha512);
+    }
+}

@@ -1,0 +1,89 @@
+package apidrive.legacy.dtfc;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+
+import apidrive.api.admin.AuditedActions;
+import apidrive.api.admin.auth.AdminAuthFilter;
+import apidrive.api.admin.auth.AdminOnly;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.common.wire.Lifetime;
+import apidrive.directory.account.Audit;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+
+/** Deletes dtfc files that no application tracks any more. */
+@Path("/api/admin/dtfc/purge")
+@Produces(Format.JSON_TYPE)
+@AdminOnly
+public final class DtfcPurgeResource {
+    private static final String DEFAULT_AGE = "P7D";
+
+    private final Purge purge;
+    private final AuditedActions actions;
+
+    public DtfcPurgeResource(Purge purge, Audit audit) {
+        this.purge = purge;
+        this.actions = new AuditedActions(audit);
+    }
+
+    /**
+     * Deletes untracked files that are older than {@code age}. The body lists the tracked hashes in ascending order.
+     * Without {@code limit} this is a dry run, which only reports what would be deleted.
+     */
+    @POST
+    public Document purge(InputStream tracked, @QueryParam("age") String age, @QueryParam("limit") String limit,
+            @Context HttpServletRequest request) throws IOException {
+        Duration minAge = age(age == null ? DEFAULT_AGE : age);
+        if (limit == null) {
+            return describe(purge.run(tracked, minAge, 0, AdminAuthFilter.caller(request)));
+        }
+        int maxDeletes = parseLimit(limit);
+        try {
+            String subject = "at most " + maxDeletes + " older than " + minAge;
+            return actions.run(AdminAuthFilter.actor(request), "purge-dtfc", subject, () -> {
+                try {
+                    return describe(purge.run(tracked, minAge, maxDeletes, AdminAuthFilter.caller(request)));
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    private static Document describe(Purge.Outcome outcome) {
+        return new Document().with("Tracked", outcome.tracked()).with("Untracked", outcome.untracked())
+                .with("Removed", outcome.removed()).with("First", outcome.first());
+    }
+
+    private static Duration age(String text) {
+        try {
+            Duration age = Duration.parse(text);
+            if (!age.isNegative() && age.compareTo(Lifetime.MAX) <= 0) {
+                return age;
+            }
+        } catch (DateTimeParseException e) {
+            throw MALFORMED.because("age must be an ISO-8601 duration such as P7D", e);
+        }
+        throw MALFORMED.because("age must be from 0 to " + Lifetime.MAX.toDays() + " days");
+    }
+
+    private static int parseLimit(String text) {
+        if (!text.matches("\\d{1,6}")) {
+            throw MALFORMED.because("limit must be a whole number up to " + Purge.MAX_DELETES);
+        }
+        return Integer.parseInt(text);
+    }
+}

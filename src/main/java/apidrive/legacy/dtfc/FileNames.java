@@ -1,0 +1,56 @@
+package apidrive.legacy.dtfc;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.text.Normalizer;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+import org.apache.tika.metadata.Metadata;
+import org.apache.tika.metadata.TikaCoreProperties;
+import org.apache.tika.mime.MediaType;
+import org.apache.tika.mime.MimeTypes;
+
+/** Sanitizes file names as dtfc does, and finds their media types. */
+final class FileNames {
+    /** Replacements for letters that do not decompose into a base letter and an accent. */
+    private static final Map<String, String> LETTERS =
+            Map.of("ß", "ss", "æ", "ae", "œ", "oe", "ø", "o", "ł", "l", "đ", "d", "ð", "d", "þ", "th", "ı", "i");
+    /** The file extensions for which dtfc uses an unusual media type. */
+    private static final Map<String, String> TYPES =
+            Map.of("md", "text/x-markdown; charset=utf-8", "mkv", "video/webm");
+    private static final String TEXT = "text";
+    private static final String CHARSET = "; charset=utf-8";
+
+    private FileNames() {
+    }
+
+    /** Returns the file name as dtfc writes it; empty if no character is left. */
+    static String sanitize(String name) {
+        String text = name.substring(name.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT).replace("..", "").strip();
+        for (Map.Entry<String, String> letter : LETTERS.entrySet()) {
+            text = text.replace(letter.getKey(), letter.getValue());
+        }
+        return Normalizer.normalize(text, Normalizer.Form.NFD).replaceAll("\\p{M}", "").replaceAll("[ &_=+:]", "-")
+                .replaceAll("[^a-z0-9~./-]", "").replaceAll("-+", "-");
+    }
+
+    /** Returns the media type for a file name; empty if its extension is unknown. */
+    static Optional<String> type(String name) {
+        String sanitized = sanitize(name);
+        String own = TYPES.get(sanitized.substring(sanitized.lastIndexOf('.') + 1));
+        if (own != null) {
+            return Optional.of(own);
+        }
+        Metadata metadata = new Metadata();
+        metadata.set(TikaCoreProperties.RESOURCE_NAME_KEY, sanitized);
+        try {
+            MediaType type = MimeTypes.getDefaultMimeTypes().detect(null, metadata);
+            return type.equals(MediaType.OCTET_STREAM) ? Optional.empty()
+                    : Optional.of(type.getType().equals(TEXT) ? type + CHARSET : type.toString());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);  // cannot happen without a stream
+        }
+    }
+}

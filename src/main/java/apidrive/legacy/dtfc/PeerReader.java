@@ -1,0 +1,145 @@
+package apidrive.legacy.dtfc;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Optional;
+
+import apidrive.cluster.transport.PeerAddress;
+import apidrive.cluster.transport.PeerFailure;
+import org.apache.hc.client5.http.DnsResolver;
+import org.apache.hc.client5.http.classic.methods.HttpGet;
+import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.config.RequestConfig;
+import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
+import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.HttpHost;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.io.CloseMode;
+import org.apache.hc.core5.util.Timeout;
+
+/**
+ * Requests files from dtfc servers. It calls only addresses that {@link PeerAddress} allows, follows no redirects, and
+ * has a time limit for each step. Thread-safe.
+ */
+public final class PeerReader implements AutoCloseable {
+    private static final String LOCAL = "/nopeerload";
+    private static final String AGENT = "dtfc/0.0.5";  // the name that dtfc sends
+    private static final int MAX_LINE_BYTES = 16_384;
+    private static final int MAX_FIELDS = 100;
+    private static final int MAX_CONNECTIONS = 64;
+
+    /**
+     * The time limits.
+     *
+     * @param idle    the longest wait for a connection, for the response headers, or between parts of the body
+     * @param grace   time before {@code minRate} applies
+     * @param minRate the lowest average speed, in bytes per second
+     */
+    public record Timeouts(Duration idle, Duration grace, long minRate) {
+        public static final Timeouts DEFAULT = new Timeouts(Duration.ofSeconds(10), Duration.ofSeconds(30), 64L << 10);
+    }
+
+    /** The answer of a server, whose body has a known length. Closing it cancels the rest of the body. */
+    record Reply(HttpGet request, ClassicHttpResponse answer) implements AutoCloseable {
+        @Override
+        public void close() {
+            request.cancel();
+        }
+    }
+
+    private final PeerAddress addresses;
+    private final Timeouts timeouts;
+    private final long maxBytes;
+    private final CloseableHttpClient http;
+
+    /** {@code maxBytes} is the largest size of a file in bytes. */
+    public PeerReader(PeerAddress addresses, Timeouts timeouts, long maxBytes) {
+        this.addresses = addresses;
+        this.timeouts = timeouts;
+        this.maxBytes = maxBytes;
+        Timeout idle = Timeout.of(timeouts.idle());
+        this.http = HttpClients.custom().setUserAgent(AGENT).disableRedirectHandling().disableAutomaticRetries()
+                .disableCookieManagement().disableContentCompression().disableAuthCaching()
+                .setConnectionReuseStrategy((request, response, context) -> false)
+                .setDefaultRequestConfig(RequestConfig.custom().setResponseTimeout(idle)
+                        .setConnectionRequestTimeout(idle).build())
+                .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create()
+                        .setDnsResolver(new CheckingResolver())
+                        .setConnectionFactory(ManagedHttpClientConnectionFactory.builder()
+                                .http1Config(Http1Config.custom()
+                                .setMaxLineLength(MAX_LINE_BYTES).setMaxHeaderCount(MAX_FIELDS).build()).build())
+                        .setDefaultConnectionConfig(ConnectionConfig.custom().setConnectTimeout(idle)
+                                .setSocketTimeout(idle).build())
+                        .setMaxConnTotal(MAX_CONNECTIONS).setMaxConnPerRoute(MAX_CONNECTIONS).build()).build();
+    }
+
+    /**
+     * Returns the file with this hash, which the caller closes; empty if the server does not have it. Throws
+     * IOException if the server does not answer.
+     */
+    Optional<PeerDownload> open(URI peer, String sha512) throws IOException {
+        Optional<Reply> reply = fetch(peer, sha512, 0);
+        return reply.isEmpty() ? Optional.empty()
+                : Optional.of(new PeerDownload(reply.get(), from -> fetch(peer, sha512, from), timeouts,
+                        peer.toString()));
+    }
+
+    @Override
+    public void close() {
+        http.close(CloseMode.IMMEDIATE);
+    }
+
+    private Optional<Reply> fetch(URI peer, String sha512, long from) throws IOException {
+        HttpGet get = new HttpGet(URI.create(peer + "/" + sha512 + LOCAL));
+        if (from > 0) {
+            get.setHeader("Range", "bytes=" + from + "-");
+        }
+        ClassicHttpResponse answer;
+        try (DelayedAction timeout = new DelayedAction(timeouts.idle(), get::cancel)) {
+            answer = http.executeOpen(HttpHost.create(get.getUri()), get, null);
+        } catch (java.net.URISyntaxException e) {
+            throw new IOException(e);
+        } catch (PeerFailure refused) {
+            throw new IOException(refused.getMessage(), refused);
+        }
+        return validate(peer, new Reply(get, answer), from);
+    }
+
+    /** Checks an answer, and closes it unless it is returned. */
+    private Optional<Reply> validate(URI peer, Reply reply, long from) throws IOException {
+        int status = reply.answer().getCode();
+        if (status == (from > 0 ? 206 : 200) && reply.answer().getEntity() != null) {
+            long length = reply.answer().getEntity().getContentLength();
+            if (length >= 0 && length <= maxBytes) {
+                return Optional.of(reply);
+            }
+            reply.close();
+            throw new IOException(peer + (length < 0 ? " does not send the length of the file"
+                    : " sends " + length + " bytes, more than this node stores"));
+        }
+        reply.close();
+        if (status == 404 || status == 403) {
+            return Optional.empty();
+        }
+        throw new IOException(peer + " answers with status " + status);
+    }
+
+    /** Connects only to the addresses that were checked. */
+    private final class CheckingResolver implements DnsResolver {
+        @Override
+        public InetAddress[] resolve(String host) throws UnknownHostException {
+            return addresses.resolve(host);
+        }
+
+        @Override
+        public String resolveCanonicalHostname(String host) {
+            return host;
+        }
+    }
+}

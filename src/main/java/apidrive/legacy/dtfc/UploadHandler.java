@@ -1,0 +1,83 @@
+package apidrive.legacy.dtfc;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Map;
+import java.util.Optional;
+
+import apidrive.cluster.replication.ReplicatedChunks;
+import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.common.tree.Label;
+import apidrive.directory.right.Caller;
+import apidrive.drive.Files;
+import apidrive.http.Conditions;
+import apidrive.http.StoreRequest;
+import apidrive.http.download.ObjectResponder;
+import apidrive.http.limit.ClientAddressResolver;
+import apidrive.http.limit.ClientAddresses;
+import apidrive.http.limit.StoreRateLimit;
+import apidrive.object.write.ObjectWriter;
+import apidrive.object.write.StorePreconditions;
+import jakarta.servlet.http.HttpServletRequest;
+
+/** Stores and deletes files. */
+public final class UploadHandler {
+    private final ObjectWriter writer;
+    private final ReplicatedChunks chunks;
+    private final DtfcFiles files;
+    private final StoreRateLimit rateLimit;
+    private final CopyRules rules;
+    private final ClientAddresses addresses;
+
+    public UploadHandler(ObjectWriter writer, ReplicatedChunks chunks, DtfcFiles files, StoreRateLimit rateLimit,
+            CopyRules rules, ClientAddresses addresses) {
+        this.writer = writer;
+        this.chunks = chunks;
+        this.files = files;
+        this.rateLimit = rateLimit;
+        this.rules = rules;
+        this.addresses = addresses;
+    }
+
+    /** Stores the request's body under a file name, and returns when it is durable. */
+    DtfcFile store(String fileName, HttpServletRequest request) throws IOException {
+        if (request.getHeader("Content-Range") != null) {
+            throw MALFORMED.because("a file cannot be stored in parts");
+        }
+        Label label = Label.of(FileNames.type(fileName).orElse(request.getHeader("Content-Type")), fileName);
+        writer.requireAllowed(request.getContentLengthLong(), StorePreconditions.NONE);
+        rateLimit.requireRemaining(request, ObjectWriter.chunks(Math.max(0, request.getContentLengthLong())));
+        return write(request.getInputStream(), StorePreconditions.NONE, StoreRequest.withHeaders(label, request),
+                label.fileName().orElseThrow(), request);
+    }
+
+    /**
+     * Stores a download from a dtfc server if it has this SHA-512. It counts against the quota of {@code request}.
+     * Throws DIGEST_MISMATCH, and what {@link #store} throws.
+     */
+    DtfcFile storeDownload(String sha512, PeerDownload download, HttpServletRequest request) throws IOException {
+        String fileName = download.fileName().orElse(sha512);
+        Label label = Label.of(FileNames.type(fileName).orElse(null), fileName);
+        return write(download, StorePreconditions.ofSha512(sha512), label, fileName, request);
+    }
+
+    private DtfcFile write(InputStream in, StorePreconditions condition, Label label, String fileName,
+            HttpServletRequest request) throws IOException {
+        String sanitized = FileNames.sanitize(fileName);
+        WriteConcern writeConcern = chunks.writeConcern(rules.of(sanitized, label.plainType()), null);
+        return files.put(caller(request), new Files.Upload(in, -1, label, Map.of(DtfcFiles.FILE_NAME, sanitized),
+                condition, writeConcern, () -> rateLimit.admit(request)));
+    }
+
+    Optional<DtfcFile> delete(String sha512, HttpServletRequest request) {
+        return files.delete(sha512, caller(request), file -> Conditions.require(request,
+                Optional.of(ObjectResponder.tag(file.object())), Optional.of(file.storedAt())));
+    }
+
+    /** The protocol has no accounts: all clients may write and delete everything. */
+    Caller caller(HttpServletRequest request) {
+        return Caller.ofProtocol(DtfcFiles.SPACE, ClientAddressResolver.client(addresses, request));
+    }
+}

@@ -1,0 +1,103 @@
+package apidrive.legacy.hifadhi;
+
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.common.problem.Problem.FORBIDDEN;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import apidrive.common.config.HifadhiConfig;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.tree.Label;
+import apidrive.directory.FilePath;
+import apidrive.directory.Precondition;
+import apidrive.directory.WrittenVersion;
+import apidrive.directory.legacy.HifadhiSpace;
+import apidrive.directory.right.Caller;
+import apidrive.drive.Files;
+import apidrive.object.write.StorePreconditions;
+
+/** The files of the instances in this directory. Thread-safe. */
+final class LocalFiles {
+    private final HifadhiModule.Parts parts;
+    private final HifadhiSpace space;
+    private final String ownName;
+
+    LocalFiles(HifadhiModule.Parts parts, String ownName) {
+        this.parts = parts;
+        this.space = parts.space();
+        this.ownName = ownName;
+    }
+
+    /** Returns the instances that have a folder, and this node's own. */
+    List<String> instances() {
+        return Stream.concat(space.folders().stream().filter(HifadhiConfig::isInstanceName), Stream.of(ownName))
+                .distinct().toList();
+    }
+
+    /** Whether the instance of the file is in this directory. */
+    boolean owns(QueryString file, HifadhiRequest request) {
+        return file.instance().equals(request.instance()) || instances().contains(file.instance());
+    }
+
+    HifadhiSpace.FileInfo require(QueryString file) {
+        return space.find(file.path()).orElseThrow(() -> HifadhiError.notFound(file));
+    }
+
+    /**
+     * Opens a file, or throws {@link HifadhiError}. A concurrent overwrite hides the file for a moment, so access is
+     * denied only if the same entry existed before and after an attempt.
+     */
+    Files.Open open(QueryString file, Caller caller) {
+        Set<Long> entries = new HashSet<>();
+        do {
+            Optional<Files.Open> open = tryOpen(file.path(), caller);
+            if (open.isPresent()) {
+                return open.get();
+            }
+        } while (entries.add(require(file).entry()));
+        throw HifadhiError.denied(file);
+    }
+
+    /** Opens a file; empty if there is none that the caller may read. */
+    Optional<Files.Open> tryOpen(FilePath path, Caller caller) {
+        try {
+            return Optional.of(parts.files().open(path, caller, Optional.empty()));
+        } catch (ProblemException e) {
+            if (e.problem() == FILE_NOT_FOUND || e.problem() == FORBIDDEN) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** Stores the bytes, then asks {@code target} for their path. The chunks count against the client's rate limit. */
+    WrittenVersion write(HifadhiRequest request, InputStream bytes, StorePreconditions condition,
+            Map<String, String> metadata, Supplier<HifadhiSpace.Target> target) throws IOException {
+        space.create();
+        Files.Upload upload = new Files.Upload(bytes, -1, Label.NONE, metadata, condition, parts.writeConcern(),
+                () -> parts.rateLimit().admit(request.http()));
+        return parts.files().storeAndCommit(FilePath.parse(HifadhiSpace.NAME, ""), request.owner(), upload,
+                draft -> space.put(target.get(), draft, request.owner()));
+    }
+
+    /** Deletes a file; returns false if there is none. */
+    boolean delete(FilePath path, Caller caller) {
+        try {
+            parts.directory().delete(path, caller, Precondition.NONE, false);
+            return true;
+        } catch (ProblemException e) {
+            if (e.problem() == FILE_NOT_FOUND) {
+                return false;
+            }
+            throw e;
+        }
+    }
+}

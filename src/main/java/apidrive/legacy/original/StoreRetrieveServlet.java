@@ -1,0 +1,93 @@
+package apidrive.legacy.original;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+
+import apidrive.api.chunks.ChunkDocuments;
+import apidrive.api.chunks.ReplicaHeader;
+import apidrive.chunk.StoredChunk;
+import apidrive.cluster.replication.ReplicatedChunks;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.DriveRequest;
+import apidrive.common.wire.Format;
+import apidrive.http.Answer;
+import apidrive.http.ApiServlet;
+import apidrive.http.Bodies;
+import apidrive.http.ContentNegotiation;
+import apidrive.http.ProblemAnswers;
+import apidrive.http.RequestMetrics;
+import apidrive.http.limit.StoreRateLimit;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+
+/**
+ * Stores and returns chunks with the request bodies of the original API Drive. Bodies: {@link apidrive.common.wire};
+ * examples: the documentation page "API".
+ */
+public final class StoreRetrieveServlet extends ApiServlet {
+    private static final long serialVersionUID = 1L;
+    private static final String STORE = "/api/drive/store";
+    private static final String RETRIEVE = "/api/drive/retrieve";
+    /** A full chunk as a JSON array takes four characters for each byte; doubled for whitespace and other members. */
+    static final int MAX_BYTES = 512 * 1024;
+
+    private final transient ReplicatedChunks chunks;
+
+    public StoreRetrieveServlet(ReplicatedChunks chunks, RequestMetrics requestMetrics, StoreRateLimit rateLimit) {
+        super(requestMetrics, rateLimit);
+        this.chunks = chunks;
+    }
+
+    @Override
+    public Set<String> paths() {
+        return Set.of(STORE, RETRIEVE);
+    }
+
+    @Override
+    public Optional<String> subPath() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Set<String> methods(String path, String rest) {
+        return Set.of("POST");
+    }
+
+    /** Also accepts a retrieve request at {@code store}, because the original API Drive served both there. */
+    @Override
+    protected Answer answer(HttpServletRequest request) throws IOException {
+        DriveRequest body = read(request);
+        if (request.getServletPath().equals(RETRIEVE) || body.isRetrieve()) {
+            return retrieved(retrieve(body), ContentNegotiation.type(request));
+        }
+        Chunk chunk = Chunk.of(body.requireData());
+        admit(request);
+        return ReplicaHeader.storeAnswer(chunks, chunks.store(chunk, chunks.writeConcern(body.copies(), body.ack())),
+                ContentNegotiation.type(request));
+    }
+
+    private StoredChunk retrieve(DriveRequest body) {
+        return chunks.find(body.requireId())
+                .or(() -> body.alternateId().flatMap(chunks::find))
+                .orElseGet(() -> chunks.retrieve(body.id()));
+    }
+
+    private static Answer retrieved(StoredChunk stored, String mediaType) {
+        return stored.offHeap().filter(direct -> mediaType.equals(Format.BSON_TYPE))
+                .map(direct -> Answer.of(HttpServletResponse.SC_OK).body(mediaType + Answer.CHARSET, direct.bson()))
+                .orElseGet(() -> Answer.of(ChunkDocuments.retrieved(stored.chunk().data()), mediaType));
+    }
+
+    private static DriveRequest read(HttpServletRequest request) throws IOException {
+        String type = request.getHeader("Content-Type");
+        if (type == null && request.getContentLengthLong() == 0) {
+            throw MALFORMED.because("the body is empty");
+        }
+        Format format = Optional.ofNullable(type).flatMap(Format::ofMediaType).orElseThrow(
+                () -> ProblemAnswers.wrongType(request));
+        return format.readRequest(Bodies.read(request.getInputStream(), Bodies.contentLength(request), MAX_BYTES));
+    }
+}

@@ -1,0 +1,187 @@
+package apidrive.legacy.sos;
+
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.common.problem.Problem.PRECONDITION_FAILED;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+import apidrive.cluster.replication.ReplicatedChunks;
+import apidrive.common.batch.Bulkhead;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.tree.Label;
+import apidrive.common.tree.StoredObject;
+import apidrive.directory.Directory;
+import apidrive.directory.FilePath;
+import apidrive.directory.FileVersion;
+import apidrive.directory.Listing;
+import apidrive.directory.Precondition;
+import apidrive.directory.VersionDraft;
+import apidrive.directory.WrittenVersion;
+import apidrive.directory.right.Caller;
+import apidrive.drive.Files;
+import apidrive.http.Answer;
+import apidrive.http.StoreRequest;
+import apidrive.http.download.ObjectResponder;
+import apidrive.http.limit.ClientAddressResolver;
+import apidrive.http.limit.ClientAddresses;
+import apidrive.http.limit.StoreRateLimit;
+import apidrive.object.read.ObjectReader;
+import apidrive.object.read.OpenObject;
+import apidrive.object.write.ObjectWriter;
+import apidrive.object.write.StorePreconditions;
+import jakarta.servlet.http.HttpServletRequest;
+
+/**
+ * The blobs of SOS clients: files in the space {@code sos}, whose names are the ids. A SHA-1 is also the id of any
+ * other public object with these bytes. Thread-safe.
+ */
+public final class Blobs {
+    private static final String SPACE = "sos";
+    private static final FilePath ALL = FilePath.parse(SPACE, "");
+    private static final Pattern ID = Pattern.compile("[a-z0-9]+");
+    private static final Pattern SHA1 = Pattern.compile("[0-9a-f]{40}");
+
+    /** The services that write and read blobs. */
+    public record Services(Files files, Directory directory, Listing listing, ObjectWriter writer, ObjectReader reader,
+            ObjectResponder responder, ReplicatedChunks chunks, ClientAddresses addresses) {
+    }
+
+    /** A blob that was stored. */
+    record Stored(String id, long size) {
+    }
+
+    private final Services services;
+    private final Bulkhead downloadLimit;
+    private final StoreRateLimit rateLimit;
+    private final boolean isStrict;
+
+    /**
+     * {@code downloadLimit} limits how many downloads run at the same time. If {@code isStrict}, an id that looks like
+     * a SHA-1 must be the SHA-1 of the bytes.
+     */
+    public Blobs(Services services, Bulkhead downloadLimit, StoreRateLimit rateLimit, boolean isStrict) {
+        this.services = services;
+        this.downloadLimit = downloadLimit;
+        this.rateLimit = rateLimit;
+        this.isStrict = isStrict;
+    }
+
+    static boolean isId(String text) {
+        return ID.matcher(text).matches();
+    }
+
+    /**
+     * Stores the body of a request under an id; if that is empty, under its SHA-1. Throws IOException if the body is
+     * truncated, DIGEST_MISMATCH, and what storing an object throws.
+     */
+    Stored put(Optional<String> id, HttpServletRequest request) throws IOException {
+        Map<String, String> metadata = Metadata.of(request);
+        StorePreconditions condition = id.filter(this::mustMatchSha1).map(StorePreconditions::ofSha1)
+                .orElse(StorePreconditions.NONE);
+        services.writer().requireAllowed(request.getContentLengthLong(), condition);
+        rateLimit.requireRemaining(request, ObjectWriter.chunks(Math.max(0, request.getContentLengthLong())));
+        Files.Upload upload = new Files.Upload(request.getInputStream(), request.getContentLengthLong(),
+                StoreRequest.withHeaders(Metadata.label(metadata), request), metadata, condition,
+                services.chunks().writeConcern(null, null), () -> rateLimit.admit(request));
+        WrittenVersion written = services.files().storePublic(upload, draft -> {
+            FilePath path = path(id.orElse(draft.object().digests().sha1()));
+            return metadata.isEmpty() ? commitKeepingMetadata(path, request, draft, draft)
+                    : services.directory().put(path, caller(request), ObjectResponder.precondition(request), draft);
+        });
+        StoredObject object = written.version().object();
+        return new Stored(id.orElse(object.digests().sha1()), object.size());
+    }
+
+    /**
+     * Returns the answer to a GET or HEAD; empty if there is no such blob. Throws what {@link ObjectResponder#of}
+     * throws.
+     */
+    Optional<Answer> get(String id, HttpServletRequest request) {
+        Optional<FileVersion> found = services.files().find(path(id), caller(request))
+                .filter(file -> !mustMatchSha1(id) || file.object().digests().sha1().equals(id));
+        if (found.isPresent()) {
+            FileVersion file = found.get();
+            return Optional.of(services.responder().of(services.reader().open(file.object()),
+                    Label.of(file.object().label().mediaType(), null), file.modifiedAt(),
+                    Metadata.fields(file.metadata()), request));
+        }
+        Optional<OpenObject> other = isSha1(id) ? services.reader().openByHash(id) : Optional.empty();
+        return other.map(object ->
+                services.responder().of(object, object.object().label(), Instant.EPOCH, Map.of(), request));
+    }
+
+    /** Deletes a blob; returns false if there is none. Other files with the same bytes stay. */
+    public boolean delete(String id, Caller administrator) {
+        try {
+            services.directory().delete(path(id), administrator, Precondition.NONE, false);
+            return true;
+        } catch (ProblemException e) {
+            if (e.problem() == FILE_NOT_FOUND) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** Returns all ids in order. */
+    IdList list(HttpServletRequest request) {
+        Caller caller = caller(request);
+        return new IdList(after ->
+                services.listing().page(ALL, caller, new Listing.Query("", after, IdList.PAGE, false)),
+                downloadLimit.acquire());
+    }
+
+    /**
+     * Writes a version, and keeps the blob's metadata and encoding if its bytes are the same. If the result would
+     * differ from {@code expected}, for example after a concurrent upload, rereads the blob and tries again.
+     */
+    private WrittenVersion commitKeepingMetadata(FilePath path, HttpServletRequest request, VersionDraft sent,
+            VersionDraft expected) {
+        Precondition ofClient = ObjectResponder.precondition(request);
+        try {
+            return services.directory().put(path, caller(request), current -> {
+                ofClient.require(current);
+                if (!withMetadataOf(current, sent).equals(expected)) {
+                    throw PRECONDITION_FAILED.because("the blob has other metadata");
+                }
+            }, expected);
+        } catch (ProblemException e) {
+            if (e.problem() != PRECONDITION_FAILED) {
+                throw e;
+            }
+            Optional<FileVersion> current = services.files().find(path, caller(request));
+            ofClient.require(current);
+            return commitKeepingMetadata(path, request, sent, withMetadataOf(current, sent));
+        }
+    }
+
+    private static VersionDraft withMetadataOf(Optional<FileVersion> current, VersionDraft sent) {
+        StoredObject bytes = sent.object();
+        return current.filter(file -> file.object().digests().equals(bytes.digests())).map(file -> {
+            Label label = file.object().label();
+            StoredObject labelled = new StoredObject(bytes.root(), bytes.size(), bytes.digests(),
+                    new Label(label.mediaType(), Optional.empty(), label.headers()));
+            return new VersionDraft(sent.content(), labelled, sent.encrypted(), file.metadata());
+        }).orElse(sent);
+    }
+
+    private Caller caller(HttpServletRequest request) {
+        return Caller.ofProtocol(SPACE, ClientAddressResolver.client(services.addresses(), request));
+    }
+
+    private static FilePath path(String id) {
+        return FilePath.parse(SPACE, id);
+    }
+
+    private boolean mustMatchSha1(String id) {
+        return isStrict && isSha1(id);
+    }
+
+    private static boolean isSha1(String id) {
+        return SHA1.matcher(id).matches();
+    }
+}

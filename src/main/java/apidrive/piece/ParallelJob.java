@@ -1,0 +1,124 @@
+package apidrive.piece;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+
+import apidrive.cluster.replication.replica.Futures;
+import apidrive.common.job.Job;
+
+/**
+ * A job with one task for each space or store. Tasks run on their own threads and take turns, so one user's slow store
+ * does not hold up the others.
+ *
+ * @param <K> identifies a space or a store
+ */
+final class ParallelJob<K> implements Job {
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+    private static final Duration TURN = Duration.ofMinutes(1);  // then a busy task gives up its thread
+    private static final Duration MAX_SLEEP = Duration.ofMillis(500);  // for a longer pause, too
+    private static final Duration RETRY = Duration.ofSeconds(10);
+
+    /** The work for one space or store. One thread at a time calls it. */
+    @FunctionalInterface
+    interface Task {
+        /** Does a limited amount of work; returns how long to wait before the next step. */
+        Duration step(Instant now);
+    }
+
+    /** The name and purpose of a job, and how many of its tasks may run at the same time. */
+    record Settings(String name, String description, int maxRunning) {
+    }
+
+    /** {@code dueAt} completes when the task's turn ends, with the time of its next turn. */
+    private record Turn(Task task, CompletableFuture<Instant> dueAt) {
+    }
+
+    private final Settings settings;
+    private final Function<Instant, Collection<K>> keys;
+    private final Function<K, Task> newTask;
+    private final Executor executor;
+    private final InstantSource clock;
+    private final Map<K, Turn> turns = new HashMap<>();
+
+    /** {@code keys} returns the spaces or stores that need a task at the given time. */
+    ParallelJob(Settings settings, Function<Instant, Collection<K>> keys, Function<K, Task> newTask,
+            Executor executor, InstantSource clock) {
+        this.settings = settings;
+        this.keys = keys;
+        this.newTask = newTask;
+        this.executor = executor;
+        this.clock = clock;
+    }
+
+    @Override
+    public String name() {
+        return settings.name();
+    }
+
+    @Override
+    public String description() {
+        return settings.description();
+    }
+
+    /** Starts the tasks that have waited longest. Throws what a task has thrown since the last step. */
+    @Override
+    public Duration step(Instant now) {
+        Set<K> wanted = Set.copyOf(keys.apply(now));
+        List<K> failed = turns.keySet().stream().filter(key -> turns.get(key).dueAt().isCompletedExceptionally())
+                .toList();
+        List<Turn> failures = failed.stream().map(key -> setDue(key, now.plus(RETRY))).toList();
+        turns.entrySet().removeIf(turn -> !wanted.contains(turn.getKey()) && turn.getValue().dueAt().isDone());
+        wanted.forEach(key -> turns.computeIfAbsent(key,
+                added -> new Turn(newTask.apply(key), CompletableFuture.completedFuture(Instant.MIN))));
+        long running = turns.values().stream().filter(turn -> !turn.dueAt().isDone()).count();
+        turns.keySet().stream().filter(key -> !dueAt(key).isAfter(now))
+                .sorted(Comparator.comparing(this::dueAt)).limit(settings.maxRunning() - running).toList()
+                .forEach(this::start);
+        failures.forEach(turn -> Futures.join(turn.dueAt()));
+        return INTERVAL;
+    }
+
+    /** Returns the turn that this replaces. */
+    private Turn setDue(K key, Instant at) {
+        return turns.put(key, new Turn(turns.get(key).task(), CompletableFuture.completedFuture(at)));
+    }
+
+    private Instant dueAt(K key) {
+        return turns.get(key).dueAt().exceptionally(failure -> Instant.MAX).getNow(Instant.MAX);
+    }
+
+    private void start(K key) {
+        Task task = turns.get(key).task();
+        turns.put(key, new Turn(task, CompletableFuture.supplyAsync(() -> run(task), executor)));
+    }
+
+    private Instant run(Task task) {
+        long start = System.nanoTime();
+        Duration wait = task.step(clock.instant());
+        while (wait.compareTo(MAX_SLEEP) <= 0 && System.nanoTime() - start < TURN.toNanos() && sleep(wait)) {
+            wait = task.step(clock.instant());
+        }
+        return clock.instant().plus(wait);
+    }
+
+    /** Returns false if the node is stopping. */
+    private static boolean sleep(Duration time) {
+        try {
+            Thread.sleep(time.toMillis());
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+}

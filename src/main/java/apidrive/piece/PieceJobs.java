@@ -1,0 +1,54 @@
+package apidrive.piece;
+
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+import apidrive.common.job.Job;
+import apidrive.directory.store.Store;
+
+/** Creates the jobs that check stores, and that move, scrub, repair and delete pieces. */
+public record PieceJobs(PieceTables tables, StoreConnector connector, StripeReader reader, StripeWriter writer,
+        Executor executor, InstantSource clock) {
+    private static final ParallelJob.Settings CHECK = new ParallelJob.Settings("store-check",
+            "Checks whether each store of pieces answers, and how full it is", 64);
+    private static final ParallelJob.Settings MOVE = new ParallelJob.Settings("piece-move",
+            "Moves files to the stores that the storage policy of their space names", 4);
+    private static final ParallelJob.Settings SCRUB = new ParallelJob.Settings("piece-scrub",
+            "Verifies the pieces on servers, on desktop members and in clouds", 8);
+    private static final ParallelJob.Settings REPAIR = new ParallelJob.Settings("piece-repair",
+            "Replaces pieces that are damaged, or whose store is lost or is being removed", 4);
+
+    /**
+     * Returns the jobs.
+     *
+     * @param isReplaced   whether another directory has taken over from this node's
+     * @param isLowOnSpace whether this node needs the slots of moved contents before the restore window ends
+     */
+    public List<Job> create(PieceMover mover, RepairDelays delays, BooleanSupplier isReplaced,
+            BooleanSupplier isLowOnSpace) {
+        return List.of(
+                new ParallelJob<>(CHECK, now -> stores(store -> true),
+                        id -> new StoreCheck(id, tables.stores(), connector, delays), executor, clock),
+                new ParallelJob<>(MOVE, now -> tables.policies().spaces(),
+                        space -> new SpaceMove(space, tables.policies(), mover), executor, clock),
+                new ParallelJob<>(SCRUB, now -> stores(store -> store.failure().isEmpty()),
+                        id -> new StoreScrub(id, tables, reader, connector), executor, clock),
+                new ParallelJob<>(REPAIR, now -> tables.pieces().spacesToRepair(toEvacuate(delays, now)),
+                        space -> new SpaceRepair(space, tables, reader, writer, delays), executor, clock),
+                new PieceDeletionJob(tables, connector, new PieceDeletionJob.NodeState(isReplaced, isLowOnSpace),
+                        executor, clock));
+    }
+
+    private List<UUID> toEvacuate(RepairDelays delays, Instant now) {
+        return stores(store -> delays.needsEvacuation(store, now));
+    }
+
+    private List<UUID> stores(Predicate<Store> condition) {
+        return tables.stores().all().stream().filter(condition).map(Store::id).toList();
+    }
+}

@@ -1,0 +1,161 @@
+package apidrive.piece;
+
+import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import apidrive.common.problem.ProblemException;
+import apidrive.directory.FileVersion;
+import apidrive.directory.store.Layout;
+import apidrive.directory.store.Movable;
+import apidrive.directory.store.Piece;
+import apidrive.directory.store.PieceSet;
+import apidrive.directory.store.Store;
+import apidrive.directory.store.Stripe;
+import apidrive.object.read.ObjectReader;
+import apidrive.object.read.OpenObject;
+import apidrive.object.read.StoredBytes;
+
+/** Moves objects to stores: from the chunks of the network, or from other stores. Thread-safe. */
+public final class PieceMover {
+    private static final Duration RETRY = Duration.ofSeconds(30);
+
+    private final PieceTables tables;
+    private final ObjectReader objectReader;
+    private final PieceReader pieceReader;
+    private final StripeReader stripeReader;
+    private final StripeWriter writer;
+    private final InstantSource clock;
+
+    public PieceMover(PieceTables tables, ObjectReader objectReader, PieceReader pieceReader,
+            StripeReader stripeReader, StripeWriter writer, InstantSource clock) {
+        this.tables = tables;
+        this.objectReader = objectReader;
+        this.pieceReader = pieceReader;
+        this.stripeReader = stripeReader;
+        this.writer = writer;
+        this.clock = clock;
+    }
+
+    /**
+     * Moves a version of a private file, and returns when all its pieces are stored. The layout overrides the policy
+     * of the space from now on. Throws STORE_UNAVAILABLE or FILE_NOT_FOUND; the file then stays where it was.
+     */
+    public void moveNow(FileVersion version, Layout layout) {
+        Move move = begin(tables.sets().object(version.content()), layout, true)
+                .orElseThrow(() -> STORE_UNAVAILABLE.because("the file was deleted"));
+        boolean hasMore;
+        do {
+            hasMore = move.step();
+        } while (hasMore);
+    }
+
+    /** Whether enough stores are reachable and have free space for a move to this layout. */
+    boolean canMove(Movable object, Layout layout) {
+        List<Store> usable = tables.stores().usableBy(object.space(), layout.location());
+        return StoreChoice.rank(object.pin(), usable, List.of(), 1).size() >= layout.requiredPieces(usable.size());
+    }
+
+    /** Begins or resumes a move; empty if the content is deleted, or another writer is moving it. */
+    Optional<Move> begin(Movable object, Layout layout, boolean isFixed) {
+        return tables.sets().claim(object, layout, isFixed, clock.instant()).map(set -> new Move(object, set));
+    }
+
+    /** The move of one object, stripe by stripe. */
+    final class Move {
+        private final Movable object;
+        private final PieceSet set;
+        private StoredBytes source;  // null before the first step
+        private int stripe;
+
+        private Move(Movable object, PieceSet set) {
+            this.object = object;
+            this.set = set;
+        }
+
+        /**
+         * Stores one stripe, and switches reads to the pieces after the last. Returns whether stripes are left. After
+         * an exception the move is over, and a later one resumes it.
+         */
+        boolean step() {
+            try {
+                if (source == null) {
+                    source = objectReader.openStored(object.root(), pieceReader.of(object.content()));
+                }
+                if (stripe < set.stripes(source.size())) {
+                    tables.pieces().stripe(set, stripe).ifPresentOrElse(this::verify, this::write);
+                    stripe++;
+                }
+                if (stripe < set.stripes(source.size())) {
+                    return true;
+                }
+                if (!tables.sets().activate(object, set, source.size(), clock.instant())) {
+                    throw STORE_UNAVAILABLE.because("a store failed, or the file was deleted, during the move");
+                }
+                return false;
+            } catch (ProblemException e) {
+                tables.sets().postpone(set, e.detail(), clock.instant().plus(RETRY));
+                throw e;
+            }
+        }
+
+        /** The rows of an earlier attempt may come from a backup, and their pieces may be gone. */
+        private void verify(Stripe written) {
+            tables.sets().extendClaim(set, clock.instant());
+            for (Piece piece : written.pieces()) {
+                if (piece.place().filter(place -> isGone(piece, place)).isPresent()) {
+                    tables.sets().abandon(set, clock.instant());
+                    throw STORE_UNAVAILABLE.because("pieces of an interrupted move are missing");
+                }
+            }
+        }
+
+        /** Throws STORE_UNAVAILABLE if the store may only be asleep. */
+        private boolean isGone(Piece piece, Piece.Place place) {
+            return place.store().isDraining() || piece.isDamaged() || stripeReader.fetch(piece).isEmpty();
+        }
+
+        private void write() {
+            Layout layout = set.layout();
+            Map<Integer, byte[]> coded = new LinkedHashMap<>();
+            new ReedSolomon(layout.data()).encode(read(), layout.parity())
+                    .forEach(bytes -> coded.put(coded.size(), bytes));
+            List<Store> usable = tables.stores().usableBy(set.space(), layout.location());
+            Instant now = clock.instant();
+            StripeWriter.Result result = writer.write(set.id(), coded, usable, List.of(), now);
+            int required = layout.requiredPieces(usable.size());
+            if (result.written().size() < required) {
+                writer.discard(result.written(), now);
+                throw STORE_UNAVAILABLE.because(required + " " + layout.location().description() + " are needed, but "
+                        + "only " + result.written().size() + " are reachable and have free space"
+                        + result.failure().map(failure -> "; " + failure).orElse(""));
+            }
+            Map<Integer, Piece> pieces = new LinkedHashMap<>();
+            result.written().forEach(piece -> pieces.put(piece.number(), piece));
+            List<Piece> all = coded.keySet().stream().map(number ->
+                    pieces.computeIfAbsent(number, unplaced -> Piece.of(number, coded.get(number)))).toList();
+            tables.pieces().add(new Stripe(set, stripe, all), clock.instant());
+        }
+
+        private byte[] read() {
+            long from = (long) stripe * set.stripeBytes();
+            int length = (int) Math.min(set.stripeBytes(), source.size() - from);
+            try (OpenObject.RangeReader range = source.openRange(from, from + length)) {
+                byte[] bytes = new byte[length];
+                new DataInputStream(range.stream()).readFully(bytes);
+                return bytes;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+}

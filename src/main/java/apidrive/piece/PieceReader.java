@@ -1,0 +1,112 @@
+package apidrive.piece;
+
+import static apidrive.common.problem.Problem.CHUNK_BLOCKED;
+import static apidrive.common.problem.Problem.OBJECT_DELETED;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+
+import apidrive.cluster.replication.replica.Futures;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Digest;
+import apidrive.directory.store.PieceSet;
+import apidrive.directory.store.PieceSets;
+import apidrive.directory.store.Pieces;
+import apidrive.directory.store.Stripe;
+import apidrive.object.read.MovedObjects;
+import apidrive.object.read.OpenObject;
+import apidrive.object.read.StoredBytes;
+
+/** Reads ranges of the objects that have moved to stores. Thread-safe. */
+public final class PieceReader {
+    private static final int READ_AHEAD = 2;  // pieces: 2 MiB for each download
+
+    private final PieceSets sets;
+    private final Pieces pieces;
+    private final StripeReader stripes;
+    private final Predicate<ChunkId> isBlocked;
+    private final Executor executor;
+
+    /** {@code isBlocked} tests whether an administrator has blocked a root chunk. */
+    public PieceReader(PieceSets sets, Pieces pieces, StripeReader stripes, Predicate<ChunkId> isBlocked,
+            Executor executor) {
+        this.sets = sets;
+        this.pieces = pieces;
+        this.stripes = stripes;
+        this.isBlocked = isBlocked;
+        this.executor = executor;
+    }
+
+    /** Returns the moved objects of a content: its own, and those of its parts. */
+    public MovedObjects of(UUID content) {
+        return root -> open(content, root);
+    }
+
+    private Optional<StoredBytes> open(UUID content, Digest root) {
+        if (isBlocked.test(ChunkId.of(root))) {
+            throw CHUNK_BLOCKED.because("an administrator has blocked this file");
+        }
+        return sets.active(content, root).map(active -> new StoredBytes(active.size(), (from, to) -> {
+            Range range = new Range(active, from, to);
+            return new OpenObject.RangeReader(range::await, range::close, range::next);
+        }));
+    }
+
+    /** Fetches the data pieces of a range, a few ahead of the reader. */
+    private final class Range {
+        private final PieceSet set;
+        private final long size;
+        private final long to;
+        private final Deque<CompletableFuture<byte[]>> blocks = new ArrayDeque<>();
+        private long position;  // of the first byte that is not requested yet
+
+        Range(PieceSets.Active active, long from, long to) {
+            this.set = active.set();
+            this.size = active.size();
+            this.position = from;
+            this.to = Math.min(to, size);
+        }
+
+        void await() {
+            requestMore();
+            if (!blocks.isEmpty()) {
+                Futures.join(blocks.peek());
+            }
+        }
+
+        byte[] next() {
+            requestMore();
+            return blocks.isEmpty() ? null : Futures.join(blocks.remove());
+        }
+
+        void close() {
+            blocks.forEach(block -> block.cancel(false));
+        }
+
+        private void requestMore() {
+            while (blocks.size() < READ_AHEAD && position < to) {
+                int stripe = (int) (position / set.stripeBytes());
+                long stripeStart = (long) stripe * set.stripeBytes();
+                int pieceBytes = new ReedSolomon(set.layout().data())
+                        .pieceBytes((int) Math.min(set.stripeBytes(), size - stripeStart));
+                int number = (int) ((position - stripeStart) / pieceBytes);
+                long pieceStart = stripeStart + (long) number * pieceBytes;
+                long from = position;
+                blocks.add(CompletableFuture.supplyAsync(
+                        () -> OpenObject.slice(read(stripe, number), pieceStart, from, to), executor));
+                position = pieceStart + pieceBytes;
+            }
+        }
+
+        private byte[] read(int stripe, int number) {
+            Stripe found = pieces.stripe(set, stripe).orElseThrow(() ->
+                    OBJECT_DELETED.because("the file was deleted or moved to other stores while it was read"));
+            return stripes.read(found, number);
+        }
+    }
+}

@@ -1,0 +1,20 @@
+package apidrive.piece;
+
+import java.time.Duration;
+import java.time.Instant;
+
+import apidrive.directory.store.Store;
+import apidrive.directory.store.StoreKind;
+
+/** How long a store may fail before its pieces are rebuilt elsewhere. Desktops sleep, so they get longer. */
+public record RepairDelays(Duration server, Duration external) {
+    boolean isLost(Store store, Instant now) {
+        Duration delay = store.address().kind() == StoreKind.SERVER ? server : external;
+        return store.failure().filter(failure -> !failure.since().plus(delay).isAfter(now)).isPresent();
+    }
+
+    /** Whether the pieces of a store belong elsewhere. */
+    boolean needsEvacuation(Store store, Instant now) {
+        return store.isDraining() || isLost(store, now);
+    }
+}

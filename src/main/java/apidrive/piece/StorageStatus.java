@@ -1,0 +1,125 @@
+package apidrive.piece;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import apidrive.directory.store.Layout;
+import apidrive.directory.store.Location;
+import apidrive.directory.store.StoragePolicy;
+import apidrive.directory.store.StorageReport;
+import apidrive.directory.store.Store;
+
+/**
+ * Where the files of a space are and whether they are safe, in words for its owner.
+ *
+ * @param chunkCopies      the lowest setting for copies under which the chunks of the space may have been stored
+ * @param servers          the number of servers in the network, including those that are down
+ * @param areChunksLacking whether any chunk of the network has too few copies; chunks do not know their space
+ */
+public record StorageStatus(StoragePolicy policy, StorageReport report, int chunkCopies, int servers,
+        boolean areChunksLacking) {
+    /** How safe the files are. */
+    public enum State {
+        /** Every file survives the loss of one store or more. */
+        SAFE,
+        /** Nothing is missing, but some files have no spare copy or piece. */
+        UNPROTECTED,
+        /** Copies or pieces are missing. */
+        DEGRADED,
+        /** Too many pieces of some files are missing. */
+        UNREADABLE
+    }
+
+    public State state() {
+        if (report.unreadable() > 0) {
+            return State.UNREADABLE;
+        }
+        if (report.degraded() > 0 || areChunksLacking && report.chunkBytes() > 0) {
+            return State.DEGRADED;
+        }
+        return survivedLosses() > 0 ? State.SAFE : State.UNPROTECTED;
+    }
+
+    /** Returns two sentences: where the files are, and what they survive. */
+    public String summary() {
+        Layout layout = policy.layout();
+        int pieces = layout.requiredPieces(servers);
+        String form = layout.data() > 1 ? layout.data() + " + " + layout.parity() + " pieces"
+                : pieces + (pieces == 1 ? " copy" : " copies");
+        return subject() + " " + form + " " + place(layout.location()) + ". " + safety();
+    }
+
+    /** Says why files that are waiting cannot begin to move; empty if enough stores can take pieces. */
+    public Optional<String> shortage() {
+        Layout layout = policy.layout();
+        List<Store> usable = report.stores().stream().map(StorageReport.Share::store)
+                .filter(store -> !store.isDraining() && layout.location().includes(store.address().kind())).toList();
+        long ready = usable.stream().filter(store -> store.acceptsPieces()
+                && store.usage().used() < store.usage().capacity().orElse(Long.MAX_VALUE)).count();
+        int required = layout.requiredPieces(usable.size());
+        return report.waitingBytes() == 0 || ready >= required ? Optional.empty() : Optional.of("too few " + noun()
+                + "s are reachable and have free space: " + ready + " of the " + required + " that the files need");
+    }
+
+    private String subject() {
+        if (report.waitingBytes() > 0) {
+            return "Files are moving to";
+        }
+        return haveOldFilesFewerCopies() ? "New files are stored as" : "Files are stored as";
+    }
+
+    private boolean haveOldFilesFewerCopies() {
+        return report.waitingBytes() == 0 && report.chunkBytes() > 0
+                && spare(Layout.copies(Location.SERVERS, chunkCopies)) < spare(policy.layout());
+    }
+
+    private String safety() {
+        return switch (state()) {
+            case UNREADABLE -> "Some cannot be read until the storage that failed works again.";
+            case DEGRADED -> "Some lack a copy or piece until the storage that failed is back or replaced.";
+            case UNPROTECTED -> unprotected();
+            case SAFE -> (haveOldFilesFewerCopies() ? "All files" : "They") + " survive the loss of any "
+                    + (survivedLosses() == 1 ? "one " + noun() : survivedLosses() + " " + noun() + "s") + ".";
+        };
+    }
+
+    private String unprotected() {
+        if (spare(policy.layout()) > 0) {
+            return "Some files have no spare copy.";
+        }
+        boolean isOnLoneServer = servers == 1 && policy.layout().location() == Location.SERVERS;
+        return isOnLoneServer ? "If this server fails, only a backup restores them."
+                : "Losing one " + noun() + " loses files.";
+    }
+
+    /** The number of stores that the least protected file may lose; in an empty space, what the policy promises. */
+    private int survivedLosses() {
+        Stream<Layout> chunks = Stream.of(Layout.copies(Location.SERVERS, chunkCopies))
+                .filter(layout -> report.chunkBytes() > 0);
+        return Stream.concat(chunks, report.layouts().stream()).mapToInt(this::spare).min()
+                .orElse(spare(policy.layout()));
+    }
+
+    private int spare(Layout layout) {
+        return layout.requiredPieces(servers) - layout.data();
+    }
+
+    private String place(Location location) {
+        return switch (location) {
+            case SERVERS -> servers == 1 ? "on this server" : "on the servers";
+            case MEMBERS -> "on your computers";
+            case CLOUDS -> "in your cloud storage";
+            case EXTERNAL -> "on your computers and in your cloud storage";
+        };
+    }
+
+    private String noun() {
+        return switch (policy.layout().location()) {
+            case SERVERS -> "server";
+            case MEMBERS -> "computer";
+            case CLOUDS -> "cloud";
+            case EXTERNAL -> "place";
+        };
+    }
+}

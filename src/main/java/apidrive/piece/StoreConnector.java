@@ -1,0 +1,10 @@
+package apidrive.piece;
+
+import apidrive.directory.store.StoreAddress;
+
+/** Gives access to the stores of one or more kinds. Thread-safe. */
+@FunctionalInterface
+public interface StoreConnector {
+    /** Returns a handle without contacting the store. This is cheap, and the handle need not be closed. */
+    ByteStore open(StoreAddress address);
+}

@@ -1,0 +1,193 @@
+package apidrive.piece.cloud;
+
+import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
+
+import apidrive.cluster.transport.PeerAddress;
+import apidrive.cluster.transport.PeerFailure;
+import apidrive.common.problem.ProblemException;
+import org.apache.hc.client5.http.DnsResolver;
+import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
+import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.config.RequestConfig;
+import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
+import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.ssl.ClientTlsStrategyBuilder;
+import org.apache.hc.client5.http.ssl.HostnameVerificationPolicy;
+import org.apache.hc.client5.http.ssl.HttpsSupport;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpEntity;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.io.CloseMode;
+import org.apache.hc.core5.util.TimeValue;
+import org.apache.hc.core5.util.Timeout;
+
+/**
+ * Sends requests to clouds. Connects only to addresses that {@link PeerAddress} allows, follows no redirects, and
+ * limits the size and duration of every answer. Thread-safe.
+ */
+final class CloudHttp implements AutoCloseable {
+    private static final int MAX_ANSWER_BYTES = 2 << 20;  // a piece, or a page of a listing
+    private static final int MAX_HEADER_BYTES = 16 << 10;
+    private static final int MAX_HEADERS = 100;
+    private static final int MAX_CONNECTIONS = 256;
+    private static final int MAX_CONNECTIONS_PER_HOST = 16;
+    private static final Timeout CONNECT_TIMEOUT = Timeout.ofSeconds(10);
+    /** Locked, Too Many Requests and Service Unavailable: the server did nothing, and may accept the request soon. */
+    private static final Set<Integer> TEMPORARY = Set.of(423, 429, 503);
+    private static final int MAX_ATTEMPTS = 3;
+    private static final Duration DEFAULT_PAUSE = Duration.ofMillis(500);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(5);  // for longer waits, jobs try again later
+
+    private final boolean allowsPrivate;
+    private final PeerAddress addresses;
+    private final Duration timeout;
+    private final CloseableHttpClient client;
+    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, task -> {
+        Thread thread = new Thread(task, "apidrive-cloud-timer");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    /**
+     * @param allowsPrivate whether private addresses, and http without TLS, are allowed
+     * @param timeout       for a request with its whole answer
+     */
+    CloudHttp(boolean allowsPrivate, PeerAddress.Resolver resolver, Duration timeout) {
+        this.allowsPrivate = allowsPrivate;
+        this.addresses = new PeerAddress(allowsPrivate, resolver);
+        this.timeout = timeout;
+        this.client = HttpClients.custom().disableAutomaticRetries().disableRedirectHandling()
+                .disableContentCompression().disableCookieManagement().setUserAgent("apidrive")
+                .setDefaultRequestConfig(RequestConfig.custom().setAuthenticationEnabled(false)
+                        .setProtocolUpgradeEnabled(false).build())
+                .setConnectionManager(connections()).build();
+        timer.setRemoveOnCancelPolicy(true);
+    }
+
+    /** Returns an answer of any status, after up to three attempts if it is busy. Throws STORE_UNAVAILABLE. */
+    CloudReply send(CloudRequest request) {
+        return send(request, MAX_ANSWER_BYTES);
+    }
+
+    /** Sends a request whose answer has another limit than the usual 2 MiB. */
+    CloudReply send(CloudRequest request, int maxBytes) {
+        if (!allowsPrivate && !"https".equals(request.url().getScheme())) {
+            throw STORE_UNAVAILABLE.because("the URL of a cloud must begin with https://");
+        }
+        for (int attempt = 1; ; attempt++) {
+            CloudReply reply = exchange(request, maxBytes);
+            Duration pause = reply.header("Retry-After").filter(text -> text.matches("\\d{1,9}"))
+                    .map(text -> Duration.ofSeconds(Long.parseLong(text))).orElse(DEFAULT_PAUSE.multipliedBy(attempt));
+            if (!TEMPORARY.contains(reply.status()) || attempt == MAX_ATTEMPTS || pause.compareTo(MAX_PAUSE) > 0) {
+                return reply;
+            }
+            sleep(pause);
+        }
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+        client.close(CloseMode.IMMEDIATE);
+    }
+
+    private CloudReply exchange(CloudRequest request, int maxBytes) {
+        String host = request.url().getHost();
+        HttpUriRequestBase sent = new HttpUriRequestBase(request.method(), request.url());
+        request.headers().forEach(sent::setHeader);
+        if (request.body().length > 0) {
+            sent.setEntity(new ByteArrayEntity(request.body(), null));
+        }
+        Future<?> deadline = timer.schedule(sent::cancel, timeout.toMillis(), TimeUnit.MILLISECONDS);
+        try {
+            return client.execute(sent, answer -> read(host, sent, answer, maxBytes));
+        } catch (ProblemException e) {
+            throw e;
+        } catch (IOException | RuntimeException e) {  // the library throws unchecked for some malformed answers
+            throw STORE_UNAVAILABLE.because(host + (sent.isCancelled() ? " does not answer in time" : describe(e)), e);
+        } finally {
+            deadline.cancel(false);
+        }
+    }
+
+    private static CloudReply read(String host, HttpUriRequestBase sent, ClassicHttpResponse answer, int maxBytes)
+            throws IOException {
+        HttpEntity entity = answer.getEntity();
+        byte[] body = entity == null ? new byte[0] : entity.getContent().readNBytes(maxBytes + 1);
+        if (body.length > maxBytes) {
+            sent.cancel();  // otherwise the library reads the rest
+            throw STORE_UNAVAILABLE.because(host + " sends an answer that is too long");
+        }
+        Map<String, String> headers = new HashMap<>();
+        for (Header header : answer.getHeaders()) {
+            headers.putIfAbsent(header.getName().toLowerCase(Locale.ROOT), header.getValue());
+        }
+        return new CloudReply(host, answer.getCode(), headers, body);
+    }
+
+    /** The message of an exception is not used, because it may quote the server. */
+    private static String describe(Exception failure) {
+        if (failure instanceof SSLException) {
+            return " offers no TLS connection with a certificate that this node trusts";
+        }
+        return failure instanceof InterruptedIOException ? " does not answer in time" : " cannot be reached";
+    }
+
+    private static void sleep(Duration pause) {
+        try {
+            Thread.sleep(pause.toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw STORE_UNAVAILABLE.because("the request to the cloud was interrupted", e);
+        }
+    }
+
+    private PoolingHttpClientConnectionManager connections() {
+        return PoolingHttpClientConnectionManagerBuilder.create().setDnsResolver(new CheckedResolver())
+                .setMaxConnTotal(MAX_CONNECTIONS).setMaxConnPerRoute(MAX_CONNECTIONS_PER_HOST)
+                .setTlsSocketStrategy(ClientTlsStrategyBuilder.create().useSystemProperties()
+                        .setHostVerificationPolicy(HostnameVerificationPolicy.CLIENT)
+                        .setHostnameVerifier(HttpsSupport.getDefaultHostnameVerifier()).buildClassic())
+                .setConnectionFactory(ManagedHttpClientConnectionFactory.builder().http1Config(Http1Config.custom()
+                        .setMaxLineLength(MAX_HEADER_BYTES).setMaxHeaderCount(MAX_HEADERS).build()).build())
+                .setDefaultConnectionConfig(ConnectionConfig.custom().setConnectTimeout(CONNECT_TIMEOUT)
+                        .setValidateAfterInactivity(TimeValue.ZERO_MILLISECONDS).build()).build();
+    }
+
+    /** Checks the addresses of each new connection, so a name cannot change its address after a check. */
+    private final class CheckedResolver implements DnsResolver {
+        @Override
+        public InetAddress[] resolve(String host) {
+            try {
+                return addresses.resolve(host);
+            } catch (PeerFailure e) {
+                throw STORE_UNAVAILABLE.because(e.kind() == PeerFailure.Kind.UNREACHABLE ? e.getMessage()
+                        : host + " has a private or reserved address; APIDRIVE_ALLOW_PRIVATE_CLOUDS=true allows "
+                                + "private ones", e);
+            }
+        }
+
+        @Override
+        public String resolveCanonicalHostname(String host) {
+            return host;
+        }
+    }
+}

@@ -1,0 +1,130 @@
+package apidrive.piece.cloud;
+
+import static apidrive.common.problem.Problem.BUSY;
+
+import java.net.InetAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+import apidrive.common.batch.Bulkhead;
+import apidrive.common.config.CloudConfig;
+import apidrive.directory.store.StoreAddress;
+import apidrive.directory.store.StoreKind;
+import apidrive.directory.store.StoreSecrets;
+import apidrive.piece.ByteStore;
+import apidrive.piece.StoreConnector;
+
+/** Opens and checks the stores of all kinds of clouds, and gets grants from providers. Thread-safe. */
+public final class Clouds implements StoreConnector, AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);  // enough for a piece at 35 KB/s
+    private static final int MAX_CHECKS = 8;  // each blocks a thread of the web server
+
+    private final CloudHttp http;
+    private final Providers providers;
+    private final StoreSecrets secrets;
+    private final Bulkhead checks = new Bulkhead(MAX_CHECKS, MAX_CHECKS, "too many clouds are being checked", TIMEOUT);
+    private final Set<String> checkingCallers = ConcurrentHashMap.newKeySet();
+    /** Separate, so that slow buckets of users cannot keep others from signing in. */
+    private final Bulkhead signIns = new Bulkhead(MAX_CHECKS, MAX_CHECKS, "too many people are signing in", TIMEOUT);
+
+    public Clouds(CloudConfig config, StoreSecrets secrets, InstantSource clock) {
+        this.http = new CloudHttp(config.allowsPrivate(), InetAddress::getAllByName, TIMEOUT);
+        this.providers = new Providers(config, http, clock);
+        this.secrets = secrets;
+    }
+
+    /** Throws STORE_UNAVAILABLE for the store of a provider that this node has no client id for. */
+    @Override
+    public ByteStore open(StoreAddress address) {
+        return open(address, secrets);
+    }
+
+    /**
+     * Writes, reads and deletes a test piece in a new store. Throws STORE_CHECK_FAILED and BUSY.
+     *
+     * @param caller the name of the account or token that asks; each may run one check at a time
+     */
+    public void checkNew(String caller, StoreAddress address, Map<String, String> credentials) {
+        checkFor(caller, open(address, new UnsavedSecrets(credentials)), CredentialCheck::checkNew);
+    }
+
+    /** Writes, reads and deletes a test piece in the new store of a grant. Throws STORE_CHECK_FAILED and BUSY. */
+    public void checkNew(Grant grant) {
+        check(signIns, open(grant.address(), grant.tokens()), CredentialCheck::checkNew);
+    }
+
+    /**
+     * Checks new credentials of an existing store, which must return one of {@code pieces} unless there are none. The
+     * store may be full. Throws STORE_CHECK_FAILED and BUSY.
+     *
+     * @param caller the name of the account or token that asks; each may run one check at a time
+     */
+    public void checkAgain(String caller, StoreAddress address, Map<String, String> credentials, List<UUID> pieces) {
+        checkFor(caller, open(address, new UnsavedSecrets(credentials)), store -> store.checkAgain(pieces));
+    }
+
+    /** The providers that this node has a client id for. */
+    public List<Provider> providers() {
+        return providers.configured();
+    }
+
+    /** Returns the provider's page that asks the user for consent. */
+    public URI consentPage(Authorization request) {
+        return providers.client(request.provider().kind()).consentPage(request);
+    }
+
+    /**
+     * Exchanges the code from the consent page for tokens, and asks whose account it is. Throws MALFORMED for a wrong
+     * code, STORE_UNAVAILABLE and BUSY.
+     */
+    public Grant redeem(Authorization request, String code) {
+        return signIns.run(() -> {
+            StoreKind kind = request.provider().kind();
+            StoreSecrets tokens = new UnsavedSecrets(providers.client(kind).redeem(request, code));
+            UUID id = UUID.randomUUID();
+            AccountStore store = providers.open(new StoreAddress(id, kind, Map.of()), tokens);
+            store.usage();  // a user may consent to the profile only; such tokens must not replace ones that work
+            Profile profile = store.profile();
+            return new Grant(request.provider(), profile, new StoreAddress(id, kind, Map.of(Grant.UID, profile.uid())),
+                    tokens);
+        });
+    }
+
+    @Override
+    public void close() {
+        http.close();
+    }
+
+    private void checkFor(String caller, ByteStore store, Consumer<CredentialCheck> steps) {
+        if (!checkingCallers.add(caller)) {
+            throw BUSY.because("another cloud of yours is being checked", TIMEOUT);
+        }
+        try {
+            check(checks, store, steps);
+        } finally {
+            checkingCallers.remove(caller);
+        }
+    }
+
+    private static void check(Bulkhead limit, ByteStore store, Consumer<CredentialCheck> steps) {
+        Bulkhead.Permit permit = limit.acquire();
+        try (permit) {
+            steps.accept(new CredentialCheck(store));
+        }
+    }
+
+    private ByteStore open(StoreAddress address, StoreSecrets source) {
+        return switch (address.kind()) {
+            case S3 -> new S3Store(http, address, () -> source.read(address.id()));
+            case WEBDAV -> new WebDavStore(http, address, () -> source.read(address.id()));
+            default -> providers.open(address, source);
+        };
+    }
+}

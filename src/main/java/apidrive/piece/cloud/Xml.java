@@ -1,0 +1,84 @@
+package apidrive.piece.cloud;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.parsers.SAXParserFactory;
+
+import org.xml.sax.Attributes;
+import org.xml.sax.SAXException;
+import org.xml.sax.helpers.DefaultHandler;
+
+/**
+ * The texts of an XML answer, by the names of their elements. Namespaces are ignored, because S3 servers disagree
+ * about them. No tree is built, because a hostile server could fill the heap with one.
+ */
+record Xml(Map<String, List<String>> textsByName) {
+    private static final int MAX_ELEMENTS = 250_000;  // a WebDAV listing has up to ten for each piece
+
+    /** Returns empty unless the body is XML whose root has this name. */
+    static Optional<Xml> parse(byte[] body, String root) {
+        try {
+            SAXParserFactory factory = SAXParserFactory.newDefaultNSInstance();
+            // Without a DOCTYPE there are no entities, which could read files, call URLs or fill the heap.
+            factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
+            TextCollector collector = new TextCollector(root);
+            factory.newSAXParser().parse(new ByteArrayInputStream(body), collector);
+            return Optional.of(new Xml(collector.texts));
+        } catch (ParserConfigurationException e) {
+            throw new IllegalStateException("Java's XML library lacks a feature", e);
+        } catch (SAXException | IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the texts of all elements with this name that are not empty. */
+    List<String> texts(String name) {
+        return textsByName.getOrDefault(name, List.of());
+    }
+
+    /** Returns the first of {@link #texts}. */
+    Optional<String> text(String name) {
+        return texts(name).stream().findFirst();
+    }
+
+    private static final class TextCollector extends DefaultHandler {
+        private final String root;
+        private final Map<String, List<String>> texts = new HashMap<>();
+        private final StringBuilder text = new StringBuilder();
+        private int elements;
+
+        TextCollector(String root) {
+            this.root = root;
+        }
+
+        @Override
+        public void startElement(String namespace, String name, String qualified, Attributes attributes)
+                throws SAXException {
+            elements++;
+            if (elements == 1 && !name.equals(root) || elements > MAX_ELEMENTS) {
+                throw new SAXException("another root, or too many elements");
+            }
+            text.setLength(0);
+        }
+
+        @Override
+        public void characters(char[] characters, int start, int length) {
+            text.append(characters, start, length);
+        }
+
+        @Override
+        public void endElement(String namespace, String name, String qualified) {
+            String value = text.toString().strip();
+            if (!value.isEmpty()) {
+                texts.computeIfAbsent(name, any -> new ArrayList<>()).add(value);
+            }
+            text.setLength(0);
+        }
+    }
+}

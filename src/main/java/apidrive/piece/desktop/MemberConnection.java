@@ -1,0 +1,139 @@
+package apidrive.piece.desktop;
+
+import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+import apidrive.common.wire.MemberFrame;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The connection of an authenticated member. Callers write their commands; one thread reads. Thread-safe. */
+final class MemberConnection {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberConnection.class);
+    private static final int MAX_UNANSWERED = 4;  // hides the round trip, and keeps a health check's wait short
+    private static final long MAX_WAIT_SECONDS = 120;  // for a turn, and again for a reply that others overtake
+
+    private final UUID store;
+    private final Handshake handshake;
+    private final PendingCommands pending;
+    private final Semaphore window = new Semaphore(MAX_UNANSWERED, true);
+    private final Object writeLock = new Object();
+
+    MemberConnection(Handshake handshake, Timeouts timeouts) {
+        this.store = handshake.store();
+        this.handshake = handshake;
+        this.pending = new PendingCommands(handshake.isExtended() ? timeouts.extended() : timeouts);
+    }
+
+    UUID store() {
+        return store;
+    }
+
+    boolean isExtended() {
+        return handshake.isExtended();
+    }
+
+    /**
+     * Runs {@code register}, sends STAT before any other command, and reads replies until the connection closes.
+     * {@code onStat} gets the reply to that STAT; its exceptions are ignored.
+     */
+    void run(Runnable register, Consumer<MemberFrame> onStat) {
+        CompletableFuture<MemberFrame> stat = new CompletableFuture<>();
+        LOG.info("member connected store={} extended={}", store, isExtended());
+        synchronized (writeLock) {
+            register.run();
+            send(MemberFrame.command(MemberFrame.Type.STAT, ""), stat);
+        }
+        try {
+            InputStream in = handshake.stream().getInputStream();
+            while (!stat.isDone()) {
+                readReply(in);
+            }
+            stat.thenAccept(onStat);  // only now, so that it does not run under the lock of the pending commands
+            while (true) {
+                readReply(in);
+            }
+        } catch (IOException e) {
+            close(e.getMessage());
+        }
+    }
+
+    /** Sends a command and returns its reply, whatever the status. Throws STORE_UNAVAILABLE if none arrives. */
+    MemberFrame call(MemberFrame command) {
+        try {
+            if (!window.tryAcquire(MAX_WAIT_SECONDS, TimeUnit.SECONDS)) {
+                throw STORE_UNAVAILABLE.because("the desktop member is busy with other commands");
+            }
+            CompletableFuture<MemberFrame> reply = new CompletableFuture<>();
+            reply.whenComplete((frame, failure) -> window.release());
+            send(command, reply);
+            return reply.get(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            throw STORE_UNAVAILABLE.because("the desktop member was disconnected: " + e.getCause().getMessage(), e);
+        } catch (TimeoutException e) {
+            close("it skipped a command");
+            throw STORE_UNAVAILABLE.because("the desktop member skipped a command", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw STORE_UNAVAILABLE.because("the wait for the desktop member was interrupted", e);
+        }
+    }
+
+    void closeIfLate() {
+        pending.timeout().ifPresent(this::close);
+    }
+
+    /** Whether the caller should call {@link #ping} now. */
+    boolean claimPing() {
+        return pending.claimPing();
+    }
+
+    void ping() {
+        send(MemberFrame.command(MemberFrame.Type.PING, ""), new CompletableFuture<>());
+    }
+
+    /** Fails all commands and closes the socket. Never blocks. */
+    void close(String reason) {
+        if (pending.failAll(new IOException(reason))) {
+            LOG.info("member disconnected store={} cause={}", store, reason);
+        }
+        abort(handshake.tcp());
+    }
+
+    /** Resets a connection. After an orderly close in the middle of a frame, Cloudstrype's client loops for ever. */
+    static void abort(Socket tcp) {
+        try (tcp) {
+            tcp.setSoLinger(true, 0);
+        } catch (IOException e) {
+            // the socket is closed already
+        }
+    }
+
+    private void readReply(InputStream in) throws IOException {
+        MemberFrame.Header header = MemberFrame.Header.read(in);
+        pending.beginReply();
+        pending.complete(header.readRest(in));
+    }
+
+    private void send(MemberFrame command, CompletableFuture<MemberFrame> reply) {
+        synchronized (writeLock) {
+            PendingCommands.Pending added = pending.add(command, reply);
+            try {
+                command.write(handshake.stream().getOutputStream());
+                pending.markWritten(added);
+            } catch (IOException e) {
+                close(e.getMessage());
+            }
+        }
+    }
+}

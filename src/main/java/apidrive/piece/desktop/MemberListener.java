@@ -1,0 +1,148 @@
+package apidrive.piece.desktop;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Accepts connections on the ports for members, authenticates them, and passes them to {@link Members}. */
+public final class MemberListener implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberListener.class);
+    private static final int BACKLOG = 256;
+    private static final long CHECK_MILLIS = 200;  // the precision of the timeouts
+    private static final long PAUSE_MILLIS = 1_000;
+    private static final long STOP_SECONDS = 10;
+
+    private final Members members;
+    private final Timeouts timeouts;
+    private final HandshakeLimit handshakes = new HandshakeLimit();
+    private final List<ServerSocket> ports = new CopyOnWriteArrayList<>();
+    private final ExecutorService threads = Executors.newCachedThreadPool(MemberListener::daemon);
+    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, MemberListener::daemon);
+
+    public MemberListener(Members members) {
+        this(members, Timeouts.DEFAULT);
+    }
+
+    MemberListener(Members members, Timeouts timeouts) {
+        this.members = members;
+        this.timeouts = timeouts;
+        timer.setRemoveOnCancelPolicy(true);
+        timer.scheduleWithFixedDelay(() -> members.check(threads), CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Opens a port, with or without TLS. */
+    public void listen(InetSocketAddress address, Optional<MemberTls> tls) throws IOException {
+        ServerSocket port = new ServerSocket();
+        ports.add(port);
+        port.bind(address, BACKLOG);
+        threads.execute(() -> acceptAll(port, tls));
+        LOG.info("listening for members host={} port={} tls={}", address.getHostString(), address.getPort(),
+                tls.isPresent());
+    }
+
+    /** Closes all ports and connections, and waits for their threads. */
+    @Override
+    public void close() {
+        for (ServerSocket port : ports) {
+            try {
+                port.close();
+            } catch (IOException e) {
+                LOG.warn("a port for members cannot be closed cause={}", e.toString());
+            }
+        }
+        timer.shutdownNow();
+        threads.shutdownNow();
+        handshakes.abortAll();
+        members.disconnectAll();
+        try {
+            threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void acceptAll(ServerSocket port, Optional<MemberTls> tls) {
+        while (!port.isClosed()) {
+            try {
+                start(port.accept(), tls);
+            } catch (IOException e) {
+                if (!port.isClosed()) {
+                    LOG.warn("a connection of a member cannot be accepted cause={}", e.toString());
+                    pause();
+                }
+            }
+        }
+    }
+
+    private void start(Socket tcp, Optional<MemberTls> tls) {
+        FutureTask<Void> task = new FutureTask<>(() -> serve(tcp, tls), null);
+        handshakes.add(tcp, task);
+        try {
+            threads.execute(task);
+        } catch (RejectedExecutionException e) {
+            MemberConnection.abort(tcp);  // the listener is closing
+        }
+    }
+
+    private void serve(Socket tcp, Optional<MemberTls> tls) {
+        try {
+            authenticate(tcp, tls).ifPresent(handshake -> members.serve(new MemberConnection(handshake, timeouts)));
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("the handshake of a member failed cause={}", e.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            MemberConnection.abort(tcp);
+        }
+    }
+
+    private Optional<Handshake> authenticate(Socket tcp, Optional<MemberTls> tls)
+            throws IOException, InterruptedException {
+        try {
+            Future<?> timeout = timer.schedule(() -> MemberConnection.abort(tcp), timeouts.hello().toMillis(),
+                    TimeUnit.MILLISECONDS);
+            Handshake handshake;
+            try {
+                handshake = Handshake.read(tcp, tls);
+            } finally {
+                timeout.cancel(false);
+            }
+            if (members.mayConnect(handshake.store(), handshake.isExtended())) {
+                return Optional.of(handshake);
+            }
+            LOG.debug("a member with an unknown GUID is refused");
+            pause();  // Cloudstrype's client connects again at once
+            return Optional.empty();
+        } finally {
+            handshakes.release(tcp);
+        }
+    }
+
+    private static void pause() {
+        try {
+            Thread.sleep(PAUSE_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static Thread daemon(Runnable task) {
+        Thread thread = new Thread(task, "apidrive-member");
+        thread.setDaemon(true);
+        return thread;
+    }
+}

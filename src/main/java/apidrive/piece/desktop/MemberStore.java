@@ -1,0 +1,109 @@
+package apidrive.piece.desktop;
+
+import static apidrive.common.problem.Problem.STORE_FULL;
+import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
+import static apidrive.common.wire.MemberFrame.command;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.MemberFrame;
+import apidrive.common.wire.MemberFrame.Status;
+import apidrive.common.wire.MemberFrame.Type;
+import apidrive.common.wire.MemberProtocol;
+import apidrive.directory.store.StoreUsage;
+import apidrive.piece.ByteStore;
+
+/** A desktop member as a store. The original protocol has one status for all errors, so further commands find out. */
+final class MemberStore implements ByteStore {
+    private static final int MAX_PAGES = 20_000;  // 20 million pieces; ends the list of a member that invents ids
+    private static final Pattern KEY = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+
+    private final Supplier<MemberConnection> connection;
+
+    MemberStore(Supplier<MemberConnection> connection) {
+        this.connection = connection;
+    }
+
+    @Override
+    public void put(UUID key, byte[] data) {
+        if (!connection.get().call(command(Type.PUT, key.toString(), data)).isSuccess()) {
+            StoreUsage usage = usage();
+            boolean isFull = usage.capacity().filter(capacity -> capacity - usage.used() < data.length).isPresent();
+            throw isFull ? STORE_FULL.because("the desktop member is full") : failed("write a piece");
+        }
+    }
+
+    @Override
+    public Optional<byte[]> get(UUID key) {
+        MemberConnection member = connection.get();
+        MemberFrame reply = member.call(command(Type.GET, key.toString()));
+        if (reply.isSuccess()) {
+            return Optional.of(reply.data());
+        }
+        if (reply.status() == (member.isExtended() ? Status.MISSING : Status.ERROR)) {
+            return Optional.empty();
+        }
+        throw failed("read a piece");
+    }
+
+    @Override
+    public void delete(UUID key) {
+        // Cloudstrype's client also reports an error for an unknown key.
+        if (!connection.get().call(command(Type.DELETE, key.toString())).isSuccess() && get(key).isPresent()) {
+            throw failed("delete a piece");
+        }
+    }
+
+    @Override
+    public boolean list(Consumer<List<UUID>> pages) {
+        MemberConnection member = connection.get();
+        if (!member.isExtended()) {
+            return false;
+        }
+        String last = "";
+        for (int page = 0; page < MAX_PAGES; page++) {
+            List<String> ids = idsAfter(member, last);
+            if (ids.isEmpty()) {
+                return true;
+            }
+            pages.accept(ids.stream().filter(KEY.asMatchPredicate()).map(UUID::fromString).toList());
+            last = ids.get(ids.size() - 1);
+        }
+        throw STORE_UNAVAILABLE.because("the desktop member lists too many pieces");
+    }
+
+    @Override
+    public StoreUsage usage() {
+        return usage(connection.get().call(command(Type.STAT, "")));
+    }
+
+    /** Reads the reply to STAT. Throws STORE_UNAVAILABLE if it is an error. */
+    static StoreUsage usage(MemberFrame statReply) {
+        MemberProtocol.Stat stat = Optional.of(statReply)
+                .filter(MemberFrame::isSuccess).flatMap(reply -> MemberProtocol.Stat.parse(reply.data()))
+                .orElseThrow(() -> failed("read its folder"));
+        long used = Math.max(0, stat.used());  // the count of Cloudstrype's client can become negative
+        return new StoreUsage(stat.capacity() < 0 ? Optional.empty() : Optional.of(Math.max(stat.capacity(), used)),
+                used);
+    }
+
+    private static List<String> idsAfter(MemberConnection member, String last) {
+        MemberFrame reply = member.call(command(Type.LIST, last));
+        List<String> ids = MemberProtocol.readPage(reply.data());
+        if (!reply.isSuccess() || ids.size() > MemberProtocol.IDS_PER_PAGE
+                || !ids.stream().allMatch(id -> MemberProtocol.isId(id) && id.compareTo(last) > 0)) {
+            throw failed("list its pieces");
+        }
+        return ids;
+    }
+
+    private static ProblemException failed(String action) {
+        return STORE_UNAVAILABLE.because("the desktop member could not " + action);
+    }
+}

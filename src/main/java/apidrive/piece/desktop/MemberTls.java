@@ -1,0 +1,96 @@
+package apidrive.piece.desktop;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.Principal;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509ExtendedKeyManager;
+
+import apidrive.common.wire.Digest;
+import apidrive.common.wire.MemberProtocol;
+
+/**
+ * TLS for members. Clients of the extended protocol always get the node's self-signed certificate, so renewing the
+ * configured one never breaks their pin. Thread-safe.
+ */
+public final class MemberTls {
+    private static final String SELF_SIGNED = "self-signed";
+    private static final String CONFIGURED = "configured";
+
+    private final SSLContext context;
+    private final Digest fingerprint;
+
+    /** {@code configured} is for clients of the original protocol; if it is empty, they get {@code selfSigned}. */
+    public MemberTls(ServerCertificate selfSigned, Optional<ServerCertificate> configured)
+            throws GeneralSecurityException {
+        this.fingerprint = MemberProtocol.fingerprint(selfSigned.chain().get(0).getPublicKey());
+        this.context = SSLContext.getInstance("TLS");
+        KeyManager keys = new Keys(Map.of(SELF_SIGNED, selfSigned, CONFIGURED, configured.orElse(selfSigned)));
+        context.init(new KeyManager[] {keys}, new TrustManager[0], null);
+    }
+
+    /** The value that members pin. */
+    public Digest fingerprint() {
+        return fingerprint;
+    }
+
+    /** Returns a server socket on top of an accepted one. The first read performs the TLS handshake. */
+    SSLSocket wrap(Socket tcp) throws IOException {
+        SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(tcp, null, false);
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setProtocols(new String[] {"TLSv1.3", "TLSv1.2"});
+        parameters.setApplicationProtocols(new String[] {MemberProtocol.EXTENDED});
+        socket.setSSLParameters(parameters);
+        return socket;
+    }
+
+    /** Chooses the certificate by the protocol that the client asks for. */
+    private static final class Keys extends X509ExtendedKeyManager {
+        private final Map<String, ServerCertificate> certificates;
+
+        Keys(Map<String, ServerCertificate> certificates) {
+            this.certificates = certificates;
+        }
+
+        @Override
+        public String chooseServerAlias(String keyType, Principal[] issuers, Socket socket) {
+            String protocol = ((SSLSocket) socket).getHandshakeApplicationProtocol();
+            String alias = MemberProtocol.EXTENDED.equals(protocol) ? SELF_SIGNED : CONFIGURED;
+            return getPrivateKey(alias).getAlgorithm().equals(keyType) ? alias : null;
+        }
+
+        @Override
+        public X509Certificate[] getCertificateChain(String alias) {
+            return certificates.get(alias).chain().toArray(X509Certificate[]::new);
+        }
+
+        @Override
+        public PrivateKey getPrivateKey(String alias) {
+            return certificates.get(alias).key();
+        }
+
+        @Override
+        public String[] getServerAliases(String keyType, Principal[] issuers) {
+            return certificates.keySet().toArray(String[]::new);
+        }
+
+        @Override
+        public String[] getClientAliases(String keyType, Principal[] issuers) {
+            return null;
+        }
+
+        @Override
+        public String chooseClientAlias(String[] keyTypes, Principal[] issuers, Socket socket) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package apidrive.piece.desktop;
+
+import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+import apidrive.common.sql.SqlFailure;
+import apidrive.directory.store.StoreAddress;
+import apidrive.directory.store.StoreUsage;
+import apidrive.piece.ByteStore;
+import apidrive.piece.StoreConnector;
+
+/** The members that are connected to this process, each with its newest connection. Thread-safe. */
+public final class Members implements StoreConnector {
+    private static final int MAX_CONNECTED = 1_000;  // each has a thread
+
+    private final Function<UUID, Optional<StoreAddress>> stores;
+    private final BiConsumer<UUID, StoreUsage> markHealthy;
+    private final Map<UUID, MemberConnection> connections = new ConcurrentHashMap<>();
+    private final Lock lookupLock = new ReentrantLock();  // a flood of GUIDs gets only one database connection
+    private boolean isStopped;
+
+    /**
+     * @param stores      looks up a registered store by its id
+     * @param markHealthy gets the id and usage of a member that has just connected; its exceptions are ignored
+     */
+    public Members(Function<UUID, Optional<StoreAddress>> stores, BiConsumer<UUID, StoreUsage> markHealthy) {
+        this.stores = stores;
+        this.markHealthy = markHealthy;
+    }
+
+    @Override
+    public ByteStore open(StoreAddress address) {
+        return new MemberStore(() -> connection(address.id()));
+    }
+
+    /** Throws STORE_UNAVAILABLE if the member is not connected. */
+    MemberConnection connection(UUID store) {
+        return Optional.ofNullable(connections.get(store))
+                .orElseThrow(() -> STORE_UNAVAILABLE.because("the computer is not connected"));
+    }
+
+    /** Whether the member is registered, and may use this protocol. */
+    boolean mayConnect(UUID store, boolean isExtended) throws InterruptedException {
+        lookupLock.lockInterruptibly();
+        try {
+            return stores.apply(store).filter(address -> MemberClient.mayConnect(address, isExtended)).isPresent();
+        } finally {
+            lookupLock.unlock();
+        }
+    }
+
+    /** Uses this connection instead of the member's previous one. Returns when it is closed. */
+    void serve(MemberConnection connection) {
+        try {
+            connection.run(() -> add(connection),
+                    stat -> markHealthy.accept(connection.store(), MemberStore.usage(stat)));
+        } finally {
+            connections.remove(connection.store(), connection);
+        }
+    }
+
+    /** Closes the connections whose members are late, and pings the idle ones on {@code executor}. Never blocks. */
+    void check(Executor executor) {
+        for (MemberConnection connection : connections.values()) {
+            connection.closeIfLate();
+            if (connection.claimPing()) {
+                executor.execute(() -> pingUnlessRemoved(connection));
+            }
+        }
+    }
+
+    /** Closes all connections, and refuses new ones. */
+    synchronized void disconnectAll() {
+        isStopped = true;
+        connections.values().forEach(connection -> connection.close("the node stops"));
+    }
+
+    private synchronized void add(MemberConnection connection) {
+        if (isStopped) {
+            connection.close("the node stops");
+        } else if (connections.size() >= MAX_CONNECTED && !connections.containsKey(connection.store())) {
+            connection.close(MAX_CONNECTED + " other members are connected");
+        } else {
+            Optional.ofNullable(connections.put(connection.store(), connection))
+                    .ifPresent(previous -> previous.close("it connected again"));
+        }
+    }
+
+    /** Removed members are disconnected at their next ping. */
+    private void pingUnlessRemoved(MemberConnection connection) {
+        if (isRemoved(connection)) {
+            connection.close("it was removed");
+        } else {
+            connection.ping();
+        }
+    }
+
+    /** Returns false if the database is busy or down, so that members still get their pings. */
+    private boolean isRemoved(MemberConnection connection) {
+        if (!lookupLock.tryLock()) {
+            return false;
+        }
+        try {
+            return stores.apply(connection.store()).isEmpty();
+        } catch (SqlFailure e) {
+            return false;
+        } finally {
+            lookupLock.unlock();
+        }
+    }
+}

@@ -1,0 +1,172 @@
+package apidrive.piece.server;
+
+import static apidrive.common.problem.Problem.BUSY;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.STORE_FULL;
+import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+
+import apidrive.chunk.Slots;
+import apidrive.chunk.postgres.SlotCounter;
+import apidrive.common.batch.Bulkhead;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Disk;
+import apidrive.common.sql.Sql;
+import apidrive.common.sql.SqlFailure;
+import apidrive.common.wire.Chunk;
+import apidrive.directory.store.StoreUsage;
+import apidrive.piece.ByteStore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The pieces in this node's database, of all directories. The transaction that adds or deletes a piece also counts
+ * its slots. Methods throw STORE_UNAVAILABLE if the database fails or too many calls are waiting. Thread-safe.
+ */
+public final class PieceTable {
+    /** The number of keys in a full page of {@link #keysAfter}; {@link ByteStore#list} allows no more. */
+    static final int PAGE = 1_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(PieceTable.class);
+    private static final String DISK_IS_FULL = "the disk of the server is full";
+    private static final int CONNECTIONS = 3;  // chunks and the directory use the same pool
+    private static final int WAITING = 64;  // each waiting put holds up to 1 MiB
+
+    private static final String INSERT = """
+            INSERT INTO apidrive.piece_data (directory, key, size, data) VALUES (?, ?, ?, ?)
+            ON CONFLICT DO NOTHING RETURNING slots""";
+    private static final String SELECT = "SELECT data FROM apidrive.piece_data WHERE directory = ? AND key = ?";
+    private static final String DELETE =
+            "DELETE FROM apidrive.piece_data WHERE directory = ? AND key = ? RETURNING slots, size";
+    private static final String FIRST_KEYS =
+            "SELECT key FROM apidrive.piece_data WHERE directory = ? ORDER BY key LIMIT ?";
+    private static final String NEXT_KEYS =
+            "SELECT key FROM apidrive.piece_data WHERE directory = ? AND key > ? ORDER BY key LIMIT ?";
+    private static final String COUNT = "SELECT count(*) FROM apidrive.piece_data";
+
+    private record Deleted(int slots, int bytes) {
+    }
+
+    private final Database database;
+    private final Disk disk;
+    private final SlotCounter slots;
+    private final BooleanSupplier isActive;
+    private final Bulkhead bulkhead = new Bulkhead(CONNECTIONS, WAITING,
+            "too many pieces are waiting for the database", Duration.ofSeconds(1));
+
+    /**
+     * @param slots    the number of slots of the node, which chunks and pieces share
+     * @param isActive whether the node stores new data: it is neither draining nor read-only
+     */
+    public PieceTable(Database database, Disk disk, long slots, BooleanSupplier isActive) {
+        this.database = database;
+        this.disk = disk;
+        this.slots = new SlotCounter(slots);
+        this.isActive = isActive;
+    }
+
+    /** Returns the number of pieces. */
+    public long count() {
+        return inTransaction(connection -> Sql.first(connection, COUNT, row -> row.getLong(1))).orElseThrow();
+    }
+
+    /** Throws STORE_FULL if slots or disk space are lacking, or the node is not active; MALFORMED for a bad size. */
+    void put(UUID directory, UUID key, byte[] data) {
+        if (data.length == 0 || data.length > ByteStore.MAX_BYTES) {
+            throw MALFORMED.because("a piece has 1 to " + ByteStore.MAX_BYTES + " bytes, not " + data.length);
+        }
+        try {
+            withPermit(connection -> {
+                requireRoom();  // only now, because a drain may begin while a call waits
+                Optional<Integer> needed =
+                        Sql.first(connection, INSERT, row -> row.getInt(1), directory, key, data.length, data);
+                if (needed.isPresent() && !slots.tryAdd(connection, needed.get(), data.length)) {
+                    throw STORE_FULL.because("the server has too few free slots");
+                }
+                return null;
+            });
+        } catch (ProblemException failure) {
+            if (SqlFailure.findIn(failure).filter(cause -> cause.is(SqlFailure.DISK_FULL)).isEmpty()) {
+                throw failure;
+            }
+            disk.recordFull();
+            throw STORE_FULL.because(DISK_IS_FULL, failure);
+        }
+        disk.recordChange(data.length);
+    }
+
+    /** Returns empty also if PostgreSQL reports the piece as corrupt, so that the directory replaces it. */
+    Optional<byte[]> get(UUID directory, UUID key) {
+        try {
+            return withPermit(connection -> Sql.first(connection, SELECT, row -> row.getBytes(1), directory, key));
+        } catch (ProblemException failure) {
+            if (SqlFailure.findIn(failure).filter(SqlFailure::isCorruption).isEmpty()) {
+                throw failure;
+            }
+            LOG.warn("a piece is corrupt key={} cause={}", key, failure.detail());
+            return Optional.empty();
+        }
+    }
+
+    void delete(UUID directory, UUID key) {
+        withPermit(connection -> {
+            Optional<Deleted> deleted =
+                    Sql.first(connection, DELETE, row -> new Deleted(row.getInt(1), row.getInt(2)), directory, key);
+            if (deleted.isPresent()) {
+                SlotCounter.free(connection, deleted.get().slots(), deleted.get().bytes());
+            }
+            return deleted;
+        }).ifPresent(deleted -> disk.recordChange(deleted.bytes()));
+    }
+
+    /** Returns the next {@link #PAGE} keys in ascending order, or fewer at the end. Empty {@code after}: the first. */
+    List<UUID> keysAfter(UUID directory, Optional<UUID> after) {
+        Sql.Reader<UUID> key = row -> row.getObject(1, UUID.class);
+        return withPermit(connection -> after.isEmpty() ? Sql.rows(connection, FIRST_KEYS, key, directory, PAGE)
+                : Sql.rows(connection, NEXT_KEYS, key, directory, after.get(), PAGE));
+    }
+
+    /** Counts whole slots, also those of chunks. The capacity is lower if the disk has less room than the slots. */
+    StoreUsage usage() {
+        long used = inTransaction(slots::used);
+        long freeSlots = new Slots(slots.total(), used).free();
+        long room = isDiskFull() ? 0 : Math.min(freeSlots * Chunk.MAX_BYTES, disk.room().orElse(Long.MAX_VALUE));
+        return new StoreUsage(Optional.of(used * Chunk.MAX_BYTES + room), used * Chunk.MAX_BYTES);
+    }
+
+    private boolean isDiskFull() {
+        return !disk.mayGrow() || disk.state() == Disk.State.FULL;
+    }
+
+    private void requireRoom() {
+        if (!isActive.getAsBoolean()) {
+            throw STORE_FULL.because("the server is read-only, is draining or has left");
+        }
+        if (!disk.mayGrow()) {
+            throw STORE_FULL.because(DISK_IS_FULL);
+        }
+    }
+
+    private <T> T withPermit(Database.Work<T> work) {
+        try {
+            return bulkhead.run(() -> inTransaction(work));
+        } catch (ProblemException failure) {
+            throw failure.problem() == BUSY ? STORE_UNAVAILABLE.because(failure.detail(), failure) : failure;
+        }
+    }
+
+    /** Uses the index even if the plan was made while the table was empty. */
+    private <T> T inTransaction(Database.Work<T> work) {
+        try {
+            return database.inTransactionByIndex(work);
+        } catch (SqlFailure failure) {
+            throw STORE_UNAVAILABLE.because("the database of the server failed: " + failure.getMessage(), failure);
+        }
+    }
+}

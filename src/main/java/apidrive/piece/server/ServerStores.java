@@ -1,0 +1,83 @@
+package apidrive.piece.server;
+
+import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+import apidrive.cluster.membership.Membership;
+import apidrive.cluster.membership.member.Member;
+import apidrive.cluster.membership.member.MemberTable;
+import apidrive.cluster.membership.member.Profile;
+import apidrive.cluster.replication.replica.ClusterView;
+import apidrive.cluster.transport.PeerClient;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.common.sql.SqlFailure;
+import apidrive.common.wire.NodeId;
+import apidrive.directory.store.StoreAddress;
+import apidrive.piece.ByteStore;
+import apidrive.piece.StoreConnector;
+
+/** Lists the servers that can store the pieces of this node's directory, and opens their stores. Thread-safe. */
+public final class ServerStores implements StoreConnector {
+    private static final String DIRECTORY_ID = "SELECT id FROM apidrive.node";
+
+    private final PieceTable table;
+    private final Database directory;
+    private final Membership membership;
+    private final ClusterView cluster;
+    private final PeerClient client;
+    private volatile UUID directoryId;  // read at the first use: a node starts even if the directory is down
+
+    /** {@code directory} is the database with the directory. */
+    public ServerStores(PieceTable table, Database directory, Membership membership, ClusterView cluster,
+            PeerClient client) {
+        this.table = table;
+        this.directory = directory;
+        this.membership = membership;
+        this.cluster = cluster;
+        this.client = client;
+    }
+
+    /**
+     * Returns this node, and in a closed network all other servers of the member list, even if they are dead or have
+     * left. A server that was forgotten is missing.
+     */
+    public List<ServerInfo> servers() {
+        List<ServerInfo> servers = new ArrayList<>(List.of(info(membership.id(), membership.self().profile())));
+        MemberTable members = membership.table();
+        List<Member> page = cluster.isClosed() ? members.page(NodeId.LOWEST, MemberTable.MAX_PAGE) : List.of();
+        while (!page.isEmpty()) {
+            page.stream().filter(member -> !member.id().equals(membership.id()))
+                    .forEach(member -> servers.add(info(member.id(), member.profile())));
+            page = members.page(page.get(page.size() - 1).id(), MemberTable.MAX_PAGE);
+        }
+        return servers;
+    }
+
+    @Override
+    public ByteStore open(StoreAddress address) {
+        NodeId node = new NodeId(address.id());
+        return node.equals(cluster.self()) ? new LocalStore(table, this::directoryId)
+                : new RemoteStore(node, this::directoryId, cluster, client);
+    }
+
+    private static ServerInfo info(NodeId id, Profile profile) {
+        return new ServerInfo(id.uuid(), profile.url(), profile.zone(), profile.declared());
+    }
+
+    /** Returns the id of the node whose database has the directory. A restored directory has the same id. */
+    private UUID directoryId() {
+        if (directoryId == null) {
+            try {
+                directoryId = directory.autocommit(connection ->
+                        Sql.first(connection, DIRECTORY_ID, row -> row.getObject(1, UUID.class))).orElseThrow();
+            } catch (SqlFailure failure) {
+                throw STORE_UNAVAILABLE.because("the database of the directory failed", failure);
+            }
+        }
+        return directoryId;
+    }
+}

@@ -1,9 +1,0 @@
-package apidrive.replication.replica;
-
-import apidrive.wire.NodeId;
-
-/** Returns the replica stores of other nodes. */
-public interface ReplicaStores {
-    /** Returns the replica store of a node, without checking that the node is reachable. */
-    ReplicaStore replicaStore(NodeId node);
-}

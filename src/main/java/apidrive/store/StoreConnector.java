@@ -1,8 +1,0 @@
-package apidrive.store;
-
-/** Gives access to the stores of one or more kinds. Thread-safe. */
-@FunctionalInterface
-public interface StoreConnector {
-    /** Returns a handle without contacting the store. This is cheap, and the handle need not be closed. */
-    ByteStore open(StoreAddress address);
-}

@@ -1,0 +1,275 @@
+package apidrive.api.accounts;
+
+import static apidrive.api.accounts.Person.FILES;
+import static apidrive.api.accounts.Person.PASSWORD;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import apidrive.api.objects.Web;
+import apidrive.app.TestNode;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.directory.secret.MasterKey;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Signing in, and attacks on passwords, sessions, tokens and resets. */
+@Timeout(120)
+class AccountsTest {
+    private static TestNode node;
+    private static Person admin;
+    private static Person stranger;
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start(Map.of("trusted-proxies", "127.0.0.1", "registration", "true"));
+        admin = Person.administrator(node);
+        stranger = Person.stranger(node);
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @BeforeEach
+    void endLockOuts() {
+        node.database().execute("DELETE FROM apidrive.sign_in_failure");
+    }
+
+    @Test
+    void an_invitation_works_once_and_authenticates_nothing_else() {
+        String token = Person.token(admin.ok("POST", "/api/admin/accounts", "Name", "Ivy", "IsAdministrator", true));
+
+        assertThat(account(stranger.bearer(token))).isEqualTo(401);
+        assertThat(stranger.json("POST", "/api/admin/session", "Token", token).statusCode()).isEqualTo(401);
+        assertThat(useLink(token, "short")).isEqualTo(400);
+        assertThat(stranger.ok("POST", "/api/drive/password-link/check", "Token", token).members())
+                .containsEntry("Name", "ivy").containsEntry("IsInvitation", true);
+        assertThat(Person.concurrently(4, number -> useLink(token, PASSWORD)))
+                .containsExactlyInAnyOrder(200, 401, 401, 401);
+        assertThat(stranger.session(signIn(stranger, " IVY", PASSWORD)).status("GET", "/api/admin/node"))
+                .isEqualTo(200);
+    }
+
+    @Test
+    void registration_refuses_taken_and_reserved_names_and_makes_no_administrator() {
+        Person reg = stranger.session(register("reg"));
+
+        assertThat(reg.status("GET", "/api/admin/node")).isEqualTo(403);
+        assertThat(Stream.of("REG", "public", "everybody", "a/b", "sixth").map(name -> register(name).statusCode()))
+                .containsExactly(409, 409, 409, 400, 429);
+    }
+
+    @Test
+    void a_wrong_password_and_an_unknown_name_get_the_same_answer() {
+        admin.invite("kim");
+        HttpResponse<byte[]> wrong = signIn(stranger, "kim", "wrong");
+
+        assertThat(wrong.statusCode()).isEqualTo(401);
+        assertThat(signIn(stranger, "unknown\0", "wrong").body()).isEqualTo(wrong.body());
+        assertThat(account(stranger.basic(PASSWORD))).as("a password is not a token").isEqualTo(401);
+    }
+
+    @Test
+    void an_address_gets_only_five_guesses_despite_successful_sign_ins() {
+        admin.invite("victim");
+        admin.invite("mallory");
+        Person attacker = stranger.with("X-Forwarded-For", "192.0.2.66");
+
+        assertThat(Person.concurrently(12, number -> signIn(attacker, "victim", "guess " + number).statusCode()))
+                .containsOnly(401, 429).filteredOn(status -> status == 401).hasSize(5);
+        assertThat(signIn(attacker, "mallory", PASSWORD).statusCode()).isEqualTo(200);
+        assertThat(signIn(attacker, "victim", PASSWORD).statusCode()).isEqualTo(429);
+        assertThat(signIn(stranger, "victim", PASSWORD).statusCode()).as("from another address").isEqualTo(200);
+    }
+
+    @Test
+    void another_site_cannot_write_with_a_cookie_or_a_remembered_password() {
+        String appPassword = credential(admin.invite("cora"), "app-password");
+        String cookie = Web.header(signIn(stranger, "cora", PASSWORD), "Set-Cookie").split(";")[0];
+
+        assertThat(stranger.with("Cookie", cookie).write(FILES + "cora/a", "x")).isEqualTo(403);
+        assertThat(stranger.basic(appPassword).with("Origin", "https://evil.example").write(FILES + "cora/a", "x"))
+                .isEqualTo(403);
+        assertThat(stranger.basic(appPassword).write(FILES + "cora/a", "x")).isEqualTo(201);
+    }
+
+    @Test
+    void a_token_cannot_create_credentials_and_an_app_password_cannot_administer() {
+        Person tom = admin.invite("tom");
+        admin.ok("PUT", "/api/admin/accounts/tom", "IsAdministrator", true);
+        for (String kind : List.of("token", "app-password", "access-key")) {
+            Person program = stranger.basic(credential(tom, kind));
+
+            assertThat(account(program)).isEqualTo(200);
+            assertThat(program.status("GET", "/api/admin/node")).isEqualTo(kind.equals("token") ? 200 : 403);
+            assertThat(program.json("POST", "/api/drive/account/credentials", "Kind", kind, "Name", "x").statusCode())
+                    .isEqualTo(403);
+            program.ok("DELETE", "/api/drive/session");
+            assertThat(account(program)).isEqualTo(401);
+        }
+    }
+
+    @Test
+    void credentials_and_sessions_can_be_ended_by_their_owner_only() {
+        Person olga = admin.invite("olga");
+        Person other = admin.invite("oscar");
+        Person program = stranger.bearer(credential(olga, "token"));
+        for (String list : List.of("/api/drive/account/credentials", "/api/drive/account/sessions")) {
+            String id = Format.JSON.readDocuments(olga.json("GET", list).body()).get(0).text("Id").orElseThrow();
+
+            assertThat(other.status("DELETE", list + "/" + id)).isEqualTo(404);
+            olga.ok("DELETE", list + "/" + id);
+        }
+        assertThat(List.of(account(program), account(olga))).containsOnly(401);
+    }
+
+    @Test
+    void a_refresh_token_that_is_used_twice_ends_its_session() {
+        admin.invite("jay");
+        String first = jwt("Name", "jay", "Password", PASSWORD).text("RefreshToken").orElseThrow();
+        Document second = jwt("RefreshToken", first);
+        Person program = stranger.bearer(second.text("AccessToken").orElseThrow());
+
+        assertThat(account(program)).isEqualTo(200);
+        assertThat(account(stranger.with("Cookie", "apidrive_session=" + second.text("RefreshToken").orElseThrow())))
+                .isEqualTo(401);
+        assertThat(stranger.json("POST", "/api/drive/jwt", "RefreshToken", first).statusCode()).isEqualTo(401);
+        assertThat(account(program)).isEqualTo(401);
+    }
+
+    @Test
+    void a_jwt_is_refused_if_it_is_unsigned_forged_or_expired() throws IOException {
+        admin.invite("jo");
+        String payload = jwt("Name", "jo", "Password", PASSWORD).text("AccessToken").orElseThrow().split("\\.")[1];
+        Document claims = new Document().with("sid",
+                Format.JSON.readDocument(Base64.getUrlDecoder().decode(payload)).text("sid").orElseThrow());
+        MasterKey key = MasterKey.load(Path.of("target", "no-embedded-database", "master.key"));
+        String none = Base64.getUrlEncoder().withoutPadding().encodeToString("{\"alg\":\"none\"}".getBytes(UTF_8));
+
+        assertThat(Stream.of(key.signer("access tokens", Instant::now).sign(claims).text(),
+                key.signer("access tokens", () -> Instant.now().minus(Duration.ofMinutes(16))).sign(claims).text(),
+                key.signer("another purpose", Instant::now).sign(claims).text(), none + "." + payload + ".", "a.b.c")
+                .map(text -> account(stranger.bearer(text)))).containsExactly(200, 401, 401, 401, 401);
+    }
+
+    @Test
+    void changing_the_password_ends_other_sessions_and_reset_links() {
+        Person pat = admin.invite("pat");
+        Person elsewhere = stranger.session(signIn(stranger, "pat", PASSWORD));
+        String reset = resetLink("pat");
+        String path = "/api/drive/account/password";
+
+        assertThat(pat.json("PUT", path, "OldPassword", "wrong", "Password", "a new password").statusCode())
+                .isEqualTo(403);
+        pat.ok("PUT", path, "OldPassword", PASSWORD, "Password", "a new password");
+
+        assertThat(List.of(account(pat), signIn(stranger, "pat", "a new password").statusCode())).containsOnly(200);
+        assertThat(List.of(account(elsewhere), useLink(reset, PASSWORD),
+                signIn(stranger, "pat", PASSWORD).statusCode())).containsOnly(401);
+    }
+
+    @Test
+    void only_the_newest_reset_link_works_and_it_locks_an_intruder_out() {
+        Person intruder = admin.invite("ray");
+        Person program = stranger.bearer(credential(intruder, "token"));
+        String expired = resetLink("ray");
+        node.database().execute("UPDATE apidrive.credential SET ends_at = now() WHERE name = 'ray'");
+        assertThat(useLink(expired, PASSWORD)).isEqualTo(401);
+        String older = resetLink("ray");
+        String newest = resetLink("ray");
+
+        assertThat(useLink(older, "a new password")).isEqualTo(401);
+        assertThat(useLink(newest, "a new password")).isEqualTo(200);
+        assertThat(List.of(account(intruder), account(program), signIn(stranger, "ray", PASSWORD).statusCode()))
+                .containsOnly(401);
+    }
+
+    @Test
+    void a_disabled_account_loses_all_access_and_keeps_its_files() {
+        Person dan = admin.invite("dan");
+        Person program = stranger.bearer(credential(dan, "token"));
+        dan.write(FILES + "dan/a", "kept");
+        String link = dan.link("dan/a");
+        dan.share("dan/", "Kind", "address", "With", "127.0.0.1");
+
+        admin.ok("PUT", "/api/admin/accounts/dan", "IsDisabled", true);
+        assertThat(List.of(account(dan), account(program), signIn(stranger, "dan", PASSWORD).statusCode()))
+                .containsOnly(401);
+        assertThat(stranger.status("GET", link)).isEqualTo(404);
+        assertThat(stranger.status("GET", FILES + "dan/a")).isEqualTo(401);
+        assertThat(admin.status("DELETE", "/api/admin/accounts/dan")).isEqualTo(409);
+
+        admin.ok("PUT", "/api/admin/accounts/dan", "IsDisabled", false);
+        assertThat(program.read(FILES + "dan/a")).isEqualTo("kept");
+    }
+
+    @Test
+    void a_new_account_inherits_nothing_from_a_deleted_one_of_that_name() {
+        Person owner = admin.invite("owner");
+        admin.invite("twice").link("twice/");
+        owner.share("owner/", "With", "twice");
+
+        admin.ok("DELETE", "/api/admin/accounts/twice");
+
+        assertThat(admin.invite("twice").status("GET", FILES + "owner/")).isEqualTo(404);
+    }
+
+    @Test
+    void the_database_has_no_password_token_or_link() {
+        Person sam = admin.invite("sam");
+        String token = credential(sam, "access-key");
+        String link = sam.link("sam/", "Password", "open sesame");
+
+        for (String table : List.of("credential", "session", "share", "right", "audit", "change")) {
+            assertThat(String.join(" ", node.database().texts("SELECT t::text FROM apidrive." + table + " t")))
+                    .doesNotContain(PASSWORD, token.substring(token.length() - 43), link.substring(3), "open sesame");
+        }
+        assertThat(node.database().texts("SELECT hash FROM apidrive.credential WHERE kind = 'password'"))
+                .isNotEmpty().allMatch(hash -> hash.startsWith("$argon2id$v=19$m=19456,t=2,p=1$"));
+    }
+
+    private static HttpResponse<byte[]> signIn(Person from, String name, String password) {
+        return from.json("POST", "/api/drive/session", "Name", name, "Password", password);
+    }
+
+    private static HttpResponse<byte[]> register(String name) {
+        return stranger.json("POST", "/api/drive/registration", "Name", name, "Password", PASSWORD,
+                "IsAdministrator", true);
+    }
+
+    private static Document jwt(Object... members) {
+        return stranger.ok("POST", "/api/drive/jwt", members);
+    }
+
+    private static String resetLink(String name) {
+        return Person.token(admin.ok("POST", "/api/admin/accounts/" + name + "/password-link"));
+    }
+
+    private static int useLink(String token, String password) {
+        return stranger.json("POST", "/api/drive/password-link", "Token", token, "Password", password).statusCode();
+    }
+
+    private static String credential(Person owner, String kind) {
+        return owner.ok("POST", "/api/drive/account/credentials", "Kind", kind, "Name", "a program").text("Secret")
+                .orElseThrow();
+    }
+
+    private static int account(Person person) {
+        return person.status("GET", "/api/drive/account");
+    }
+}

@@ -1,0 +1,272 @@
+package apidrive.api.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+import apidrive.api.objects.Web;
+import apidrive.app.TestNode;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.Document;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
+
+/** The admin page in a real browser, on a real node. */
+class AdminPageIT {
+    private static final List<String> VIEWS = List.of("overview", "files", "network", "activity", "objects", "chunks",
+            "clients", "jobs", "database", "settings", "access", "audit", "people", "shares", "slots", "partitions");
+    private static final int CHUNKS = 70;
+
+    @TempDir
+    private static Path folder;
+    private static TestNode node;
+    private static AdminBrowser browser;
+
+    @BeforeAll
+    static void start() throws Exception {
+        browser = new AdminBrowser(folder);
+        node = TestNode.start(Map.of("slots", "1000"));
+        for (int i = 0; i < CHUNKS; i++) {
+            store(bytes(i));
+        }
+        node.database().execute("UPDATE apidrive.chunk SET leased_until = now() + interval '1 day' WHERE id IN "
+                + "(SELECT id FROM apidrive.chunk ORDER BY id LIMIT 12)");
+    }
+
+    @AfterAll
+    static void stop() {
+        if (browser != null) {
+            browser.close();
+        }
+        if (node != null) {
+            node.close();
+        }
+    }
+
+    @BeforeEach
+    void signIn() {
+        browser.signIn(node);
+    }
+
+    @Test
+    void the_link_signs_in_once_and_leaves_no_trace_in_the_address() {
+        assertThat(browser.driver.getCurrentUrl()).doesNotContain("apidrive_");
+        assertThat(browser.driver.manage().getCookieNamed("apidrive_session").isHttpOnly()).isTrue();
+        assertThat(browser.driver.executeScript("return document.cookie")).isEqualTo("");
+        browser.click("Sign out");
+        browser.awaitView("sign-in");
+        assertThat(browser.driver.manage().getCookieNamed("apidrive_session")).isNull();
+        browser.find("#token").sendKeys("wrong", Keys.ENTER);
+        browser.await("the refusal",
+                () -> browser.find("#sign-in-error").getText().contains("the token is not valid"));
+        browser.screenshot("admin-sign-in");
+    }
+
+    @Test
+    void every_view_fits_a_phone_without_errors_or_external_requests() {
+        assertThat(browser.layoutProblems(VIEWS, "admin")).isEmpty();
+        assertThat(browser.consoleWarnings()).isEmpty();
+        browser.assertRequestsOnlyTo(node.uri("").toString());
+    }
+
+    @Test
+    void every_view_passes_the_accessibility_checks() {
+        for (String view : VIEWS) {
+            browser.show(view);
+            assertThat(browser.violations()).as(view).isEmpty();
+        }
+    }
+
+    @Test
+    void shows_used_slots_and_only_the_days_on_which_chunks_expire() {
+        browser.show("slots");
+        assertThat(browser.text()).contains(CHUNKS + " of 1,000 used, 7.0 %", "expiring by tomorrow: 12\n")
+                .doesNotContain("Today", "within a week");
+        assertThat(browser.driver.findElements(By.cssSelector(".slots .soon"))).hasSize(5);
+    }
+
+    @Test
+    void blocking_a_chunk_by_keyboard_requires_typing_its_id() {
+        String id = Chunk.of(bytes(0)).id().toString();
+        browser.show("chunks");
+        WebElement search = browser.find("input[type=search]");
+        search.sendKeys(id.substring(0, 8), Keys.ENTER);
+        browser.await("one row", () -> browser.rows() == 1);
+        chooseBlock(id);
+        assertThat(browser.find("#confirm-yes").isEnabled()).isFalse();
+        browser.find("#confirm-input").sendKeys("wrong");
+        assertThat(browser.find("#confirm-yes").isEnabled()).isFalse();
+        browser.find("#confirm-input").sendKeys(Keys.ESCAPE);
+        assertThat(node.database().number("SELECT count(*) FROM apidrive_view.blocks")).isZero();
+
+        chooseBlock(id);
+        browser.find("#confirm-input").sendKeys(id.substring(0, 8), Keys.ENTER);
+        browser.await("that it is blocked", () -> browser.find("#notice").getText().contains("is blocked"));
+        assertThat(node.database().number("SELECT count(*) FROM apidrive_view.blocks")).isOne();
+        browser.screenshot("admin-blocked");
+        browser.find("section:last-of-type button[aria-label='Unblock " + id + "']").sendKeys(Keys.ENTER);
+        browser.await("that it is unblocked", () -> browser.find("#notice").getText().contains("is unblocked"));
+        assertThat(node.database().number("SELECT count(*) FROM apidrive_view.blocks")).isZero();
+        browser.show("audit");
+        assertThat(browser.text()).contains("unblock-chunk").contains(id);
+    }
+
+    private static void chooseBlock(String id) {
+        browser.find("button[aria-label='Actions for " + id + "']").sendKeys(Keys.ENTER);
+        browser.find("[aria-label='Block " + id + "']").sendKeys(Keys.ENTER);
+    }
+
+    @Test
+    void settings_are_grouped_searched_and_reduced_to_the_changed_ones() {
+        browser.show("settings");
+        assertThat(browser.text()).contains("Storage and limits").doesNotContain("APIDRIVE_");
+
+        browser.find("#view [type=checkbox]").click();
+        assertThat(browser.text()).contains("APIDRIVE_SLOTS\n1000").doesNotContain("APIDRIVE_SMTP_URL");
+
+        browser.find("#view [type=checkbox]").click();
+        browser.find("#view [type=search]").sendKeys("smtp");
+        assertThat(browser.text()).contains("APIDRIVE_SMTP_URL").doesNotContain("APIDRIVE_SLOTS");
+    }
+
+    @Test
+    void empty_expiry_partitions_take_one_line() {
+        browser.show("database");
+
+        assertThat(browser.text()).containsPattern("\\d\\d partitions are empty");
+        assertThat(browser.driver.findElements(By.cssSelector("[aria-label='Expiry partitions'] tbody tr")))
+                .hasSizeBetween(1, 3);  // single chunks, which may span midnight, and those of objects
+    }
+
+    @Test
+    void charts_follow_the_theme_when_it_is_switched() {
+        String light = "rgb(84, 97, 101) on rgb(217, 214, 204)";
+        String dark = "rgb(163, 176, 177) on rgb(45, 56, 61)";
+        browser.colours("light");
+        browser.show("activity");
+        browser.await("the charts", () -> light.equals(chartColours()));
+
+        browser.colours("dark");
+        browser.await("the system's dark theme", () -> dark.equals(chartColours()));
+        browser.find("[data-theme-toggle]").click();
+        browser.await("the light theme", () -> light.equals(chartColours()));
+        browser.find("[data-theme-toggle]").click();
+        browser.await("the dark theme", () -> dark.equals(chartColours()));
+        browser.find("[data-theme-toggle]").click();  // back to the system theme
+    }
+
+    /** The colours of text and grid lines, which all charts share. */
+    private static Object chartColours() {
+        return browser.driver.executeScript(
+                "return [...new Set(Object.values(Chart.instances).map(({ options: { scales } }) => "
+                + "`${scales.x.ticks.color} on ${scales.y.grid.color}`))].join()");
+    }
+
+    @Test
+    void lists_chunks_page_by_page() {
+        browser.show("chunks");
+        assertThat(browser.rows()).isEqualTo(50);
+        browser.click("Next");
+        browser.await("the second page", () -> browser.rows() < 50);
+        browser.click("Previous");
+        browser.await("the first page", () -> browser.rows() == 50);
+    }
+
+    @Test
+    void only_unpinned_chunks_show_an_expiry_date() {
+        Web web = new Web(node);
+        byte[] object = "an object of the admin page's test".getBytes(StandardCharsets.UTF_8);
+        String root = web.store(object);
+        try {
+            assertThat(retentionOf(Chunk.of(object))).isEqualTo("until deleted");
+            assertThat(retentionOf(Chunk.of(bytes(1)))).matches("until .*\\d.*");
+        } finally {
+            new AdminCaller(node).signedIn().delete("objects/" + root);
+            browser.await("that its chunks are deleted",
+                    () -> node.database().number("SELECT count(*) FROM apidrive.chunk") == CHUNKS);
+        }
+    }
+
+    private static String retentionOf(Chunk chunk) {
+        browser.show("chunks");
+        browser.find("input[type=search]").sendKeys(chunk.id().toString(), Keys.ENTER);
+        browser.await("one row", () -> browser.rows() == 1);
+        return browser.find("tbody td:nth-child(3)").getText();
+    }
+
+    @Test
+    void sets_and_clears_a_client_limit() {
+        browser.show("clients");
+        browser.find("form input:not([type])").sendKeys("192.0.2.99");
+        browser.find("form input[type=number]").sendKeys("5", Keys.ENTER);
+        browser.awaitNotice("192.0.2.99 may now store 5 chunks");
+        assertThat(node.database()
+                .number("SELECT chunks FROM apidrive.client_limit WHERE client = '192.0.2.99'")).isEqualTo(5);
+        browser.find("button[aria-label='Clear the limit of 192.0.2.99/32']").click();
+        browser.awaitNotice("has the default limit again");
+        browser.find("form input:not([type])").sendKeys("nonsense", Keys.ENTER);
+        browser.awaitNotice("is not an IPv4 or IPv6 address");
+    }
+
+    @Test
+    void runs_a_job_and_creates_and_revokes_a_token() {
+        browser.show("jobs");
+        browser.find("button[aria-label='Run expiry now']").click();
+        browser.awaitNotice("expiry is scheduled to run now");
+
+        browser.show("access");
+        browser.click("Create…");
+        browser.find("dialog [name=name]").sendKeys("of the page test", Keys.ENTER);
+        browser.await("the token", () -> browser.find("dialog [readonly]").isDisplayed());
+        String token = browser.find("dialog [readonly]").getDomProperty("value");
+        browser.screenshot("admin-token");
+        browser.click("Done");
+        assertThat(new AdminCaller(node).with(token).get("node").statusCode()).isEqualTo(200);
+        browser.show("access");
+        assertThat(browser.text()).contains("of the page test").doesNotContain(token);
+        browser.find("button[aria-label='Revoke of the page test']").click();
+        browser.find("#confirm-input").sendKeys("revoke", Keys.ENTER);
+        browser.awaitNotice("is revoked");
+        assertThat(new AdminCaller(node).with(token).get("node").statusCode()).isEqualTo(401);
+    }
+
+    @Test
+    void a_session_that_ended_leads_back_to_the_sign_in() {
+        node.database().execute("DELETE FROM apidrive.session");
+        browser.driver.executeScript("location.hash = '#jobs'");
+        browser.awaitView("sign-in");
+        assertThat(browser.find("#sign-in-error").getText()).contains("The session has ended");
+    }
+
+    @Test
+    void stored_names_are_shown_as_text_never_as_markup() {
+        AdminCaller admin = new AdminCaller(node).signedIn();
+        admin.send("POST", "tokens", new Document().with("Name", "<img src=x onerror=alert(1)>"));
+        browser.show("access");
+
+        assertThat(browser.text()).contains("<img src=x onerror=alert(1)>");
+        assertThat(browser.driver.findElements(By.cssSelector("#view img"))).isEmpty();
+    }
+
+    private static void store(byte[] chunk) throws Exception {
+        HttpClient.newHttpClient().send(HttpRequest.newBuilder(node.uri("/api/drive/chunk"))
+                .PUT(BodyPublishers.ofByteArray(chunk)).build(), BodyHandlers.discarding());
+    }
+
+    private static byte[] bytes(int number) {
+        return ("a chunk of the admin page's test, number " + number).getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,137 @@
+package apidrive.api.admin;
+
+import static apidrive.api.admin.AdminCaller.document;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.ArrayList;
+import java.util.List;
+
+import apidrive.app.TestNode;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.Document;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The heal queue in the admin API. The test rows are not due yet, so the heal job leaves them alone. */
+class HealQueueTest {
+    private static final String AWAY = "11111111-1111-8111-8111-111111111111";
+    private static final String OTHER = "22222222-2222-8222-8222-222222222222";
+    private static TestNode node;
+    private AdminCaller admin;
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start();
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @BeforeEach
+    void empty() {
+        node.database().execute("DELETE FROM apidrive.heal; DELETE FROM apidrive.chunk");
+        admin = new AdminCaller(node).signedIn();
+    }
+
+    @Test
+    void lists_each_missing_copy_once_across_pages() {
+        for (int i = 0; i < 5; i++) {
+            hint(id(i), AWAY, "", null);
+            hint(id(i), OTHER, "", null);
+        }
+        List<String> seen = new ArrayList<>();
+        String after = "";
+        int pages = 0;
+        do {
+            Document page = document(admin.get("network/heal?limit=3&after=" + after));
+            hints(page).forEach(hint -> seen.add(hint.text("Chunk").orElseThrow() + hint.text("Node").orElseThrow()));
+            after = page.text("Next").orElse("");
+            pages++;
+        } while (!after.isEmpty());
+
+        assertThat(seen).hasSize(10).doesNotHaveDuplicates().isSorted();
+        assertThat(pages).isEqualTo(4);
+    }
+
+    @Test
+    void filters_failed_copies_and_shows_their_error() {
+        hint(id(1), AWAY, "", null);
+        hint(id(2), AWAY, OTHER, "server " + AWAY + " is away");
+
+        List<Document> failing = hints(document(admin.get("network/heal?failing=true")));
+        assertThat(failing).hasSize(1);
+        assertThat(failing.get(0).text("LastError")).contains("server " + AWAY + " is away");
+        assertThat(failing.get(0).number("Known")).hasValue(1);
+        assertThat(hints(document(admin.get("network/heal")))).hasSize(2);
+    }
+
+    @Test
+    void rejects_a_malformed_cursor() {
+        for (String after : List.of("x", AWAY, AWAY + "." + "x".repeat(36))) {
+            assertThat(admin.get("network/heal?after=" + after).statusCode()).as(after).isEqualTo(400);
+        }
+    }
+
+    @Test
+    void counts_chunks_with_one_or_no_reachable_copy() throws Exception {
+        String here = store("kept here");
+        hint(here, AWAY, "", null);
+        hint(here, OTHER, "", null);
+        hint(id(1), AWAY, OTHER, null);
+
+        Document risk = document(admin.get("network/risk"));
+        assertThat(risk.number("Away")).hasValue(1);
+        List<Document> servers = documents(risk, "Servers");
+        assertThat(servers).hasSize(1);
+        assertThat(servers.get(0).text("Id")).isEqualTo(document(admin.get("node")).text("Id"));
+        assertThat(servers.get(0).number("Chunks")).hasValue(1);
+    }
+
+    @Test
+    void a_damaged_copy_does_not_count() throws Exception {
+        String here = store("damaged");
+        hint(here, AWAY, "", null);
+        node.database().execute("UPDATE apidrive.chunk SET damaged_at = now() WHERE id = '" + here + "'");
+
+        Document risk = document(admin.get("network/risk"));
+        assertThat(risk.number("Away")).hasValue(1);
+        assertThat(documents(risk, "Servers")).isEmpty();
+    }
+
+    private static void hint(String chunk, String target, String sources, String error) {
+        node.database().execute("INSERT INTO apidrive.heal (chunk, node, sources, created_at, due_at, last_error) "
+                + "VALUES ('" + chunk + "', '"
+                + target + "', '{" + sources + "}', now() - interval '1 minute', now() + interval '1 hour', "
+                + (error == null ? "NULL" : "'" + error + "'") + ")");
+    }
+
+    private static String store(String text) throws Exception {
+        byte[] bytes = text.getBytes(UTF_8);
+        assertThat(HttpClient.newHttpClient().send(HttpRequest.newBuilder(node.uri("/api/drive/chunk"))
+                .PUT(BodyPublishers.ofByteArray(bytes)).build(), BodyHandlers.discarding()).statusCode())
+                .isEqualTo(200);
+        return Chunk.of(bytes).id().toString();
+    }
+
+    private static String id(int number) {
+        return "00000000-0000-8000-8000-00000000000" + number;
+    }
+
+    private static List<Document> hints(Document page) {
+        return documents(page, "Hints");
+    }
+
+    private static List<Document> documents(Document document, String name) {
+        List<?> list = document.get(name, List.class).orElseThrow();
+        return list.stream().map(Document.class::cast).toList();
+    }
+}

@@ -1,0 +1,141 @@
+package apidrive.api.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.List;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
+
+/** The network view of the admin page. Tests may add chunks, but otherwise leave the three servers unchanged. */
+@Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class NetworkPageIT extends NetworkPageFixture {
+    @BeforeAll
+    static void start() {
+        startNetwork();
+    }
+
+    @AfterAll
+    static void stop() {
+        stopNetwork();
+    }
+
+    @BeforeEach
+    void open() {
+        signIn();
+    }
+
+    @Test
+    void lists_every_server_and_marks_this_one() {
+        browser.await("three",
+                () -> browser.driver.findElements(By.cssSelector("[aria-label=Servers] tr[data-key] .pill")).stream()
+                .filter(pill -> pill.getText().equals("active")).count() == 3);
+        assertThat(row(firstNode)).contains("this server", "berlin", "now", "of 21 GB");
+        assertThat(row(NODES.get(1))).contains("oslo").doesNotContain("this server");
+        assertThat(browser.text()).contains("3 servers, all online");
+        browser.show("overview");
+        browser.awaitText("of 21 GB · 3 copies · ");
+        browser.awaitText("porto");
+        assertThat(browser.text()).contains("berlin", "oslo", "porto");
+    }
+
+    @Test
+    void is_accessible_and_fits_a_phone_without_external_requests() {
+        assertThat(browser.layoutProblems(List.of("network", "partitions", "overview"), "network")).isEmpty();
+        for (String scheme : List.of("light", "dark")) {
+            browser.colours(scheme);
+            browser.show("network");
+            assertThat(browser.violations()).as(scheme).isEmpty();
+        }
+        assertThat(browser.consoleWarnings()).isEmpty();
+        browser.assertRequestsOnlyTo(firstNode.uri("").toString());
+    }
+
+    @Test
+    void partitions_are_complete_after_a_sync_and_selectable_by_keyboard() {
+        // A sync leaves out new chunks, and each server decides at a different moment which ones are new. A round that
+        // runs while chunks reach that age finds differences, even if the round before it found none.
+        NODES.forEach(node -> node.database().execute("UPDATE apidrive.chunk SET stored_at = 'epoch'"));
+        browser.show("partitions");
+        browser.click("Sync now");
+        browser.awaitNotice("comparing its chunks");
+        AdminCaller admin = new AdminCaller(firstNode).signedIn();
+        await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+            admin.send("POST", "network/sync", null);
+            browser.show("partitions");
+            assertThat(browser.text()).contains("1,024 of 1,024 stored here");
+        });
+        assertThat(browser.find(".key").getText()).contains("3 of 3 copies complete: 1,024");
+
+        WebElement field = browser.find("[role=slider]");
+        field.sendKeys(Keys.END);
+        assertThat(field.getDomAttribute("aria-valuetext")).startsWith("Partition 1,024: ")
+                .contains("3 of 3 copies known to be complete",
+                "zone berlin, this server", "zone oslo", "zone porto");
+        field.sendKeys(Keys.ARROW_UP, Keys.ARROW_LEFT);
+        assertThat(field.getDomAttribute("aria-valuenow")).isEqualTo("959");
+        assertThat(browser.find(".part").getText()).contains("Partition 959", "ids from ef8…");
+        browser.find("summary").click();
+        assertThat(browser.find("details tbody").getText()).contains("3 of 3 copies complete", "1,024",
+                Long.toString(firstNode.database().number("SELECT count(*) FROM apidrive.chunk")));
+    }
+
+    @Test
+    void live_updates_preserve_focus_and_scroll_position() {
+        browser.driver.executeScript("document.querySelector('[data-state=draining]').focus(); scrollTo(0, 300);"
+                + "window.marked = document.querySelector('tr[data-key] td'); window.oldScrollY = scrollY;");
+        int used = used();
+        store(CHUNKS, CHUNKS + 5);
+        browser.await("the new number", () -> used() >= used + 5);
+        assertThat(browser.driver.executeScript("return document.activeElement.dataset.state")).isEqualTo("draining");
+        assertThat(browser.driver.executeScript("return scrollY === oldScrollY && marked.isConnected"))
+                .isEqualTo(true);
+        browser.driver.executeScript("scrollTo(0, 0)");
+    }
+
+    @Test
+    void a_state_change_reaches_peers_and_can_be_undone() {
+        browser.click("Read-only");
+        browser.awaitNotice("This server is read-only");
+        browser.await("that it shows", () -> row(firstNode).contains("read-only"));
+        browser.show("overview");
+        assertThat(browser.text()).contains("This server is read-only");
+        browser.signIn(NODES.get(1));
+        browser.show("network");
+        browser.await("that others know", () -> row(firstNode).contains("read-only"));
+        browser.signIn(firstNode);
+        browser.show("network");
+        browser.click("Active");
+        browser.await("that it is active", () -> row(firstNode).contains("active"));
+    }
+
+    @Test
+    void a_draining_server_reports_when_it_may_be_switched_off() {
+        firstNode.database().execute("""
+                INSERT INTO apidrive.piece_data (directory, key, size, data)
+                VALUES (gen_random_uuid(), gen_random_uuid(), 1, 'x')""");
+        browser.click("Drain");
+        browser.awaitNotice("This server is draining");
+        browser.await("that a piece is left", () -> browser.text().contains("1 piece left to move: do not switch"));
+        firstNode.database().execute("DELETE FROM apidrive.piece_data");
+        browser.await("that it is done", () -> browser.text().contains("This server may be switched off"));
+        browser.screenshot("network-drained");
+        browser.click("Active");
+        browser.await("that it is active", () -> row(firstNode).contains("active"));
+        assertThat(browser.text()).doesNotContain("may be switched off");
+    }
+
+    /** Returns this server's used slots as the table shows them. */
+    private static int used() {
+        return Integer.parseInt(browser.find("tr:has(a[href='" + firstNode.uri("") + "']) progress")
+                .getDomAttribute("value"));
+    }
+}

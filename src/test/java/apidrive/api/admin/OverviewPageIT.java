@@ -1,0 +1,136 @@
+package apidrive.api.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+import apidrive.api.accounts.Person;
+import apidrive.app.TestNode;
+import apidrive.common.wire.Document;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The first line of the admin page, what needs attention, and the shares of all people. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class OverviewPageIT {
+    private static final String HEALTHY = " of 66 MB · 1 file · 1 copy · healthy";
+    @TempDir
+    private static Path folder;
+    private static TestNode node;
+    private static AdminBrowser browser;
+    private static AdminCaller admin;
+    private static Person mara;
+
+    @BeforeAll
+    static void start() {
+        browser = new AdminBrowser(folder);
+        node = TestNode.startDurable(Map.of("slots", "1000"));
+        admin = new AdminCaller(node).signedIn();
+        mara = Person.administrator(node).invite("mara");
+        assertThat(mara.write(Person.FILES + "mara/Holiday/plan.txt", "x".repeat(950))).isEqualTo(201);
+        browser.signIn(node);
+    }
+
+    @AfterAll
+    static void stop() {
+        if (browser != null) {
+            browser.close();
+        }
+        if (node != null) {
+            node.close();
+        }
+    }
+
+    @Test
+    void lists_each_problem_until_its_button_has_settled_it() {
+        admin.put("spaces/mara", new Document().with("Quota", 1_000));
+        admin.put("network/state", new Document().with("State", "read-only"));
+
+        browser.show("overview");
+        browser.awaitText("The space “mara” is nearly full");
+        assertThat(browser.text()).contains("This server is read-only").doesNotContain("healthy");
+        assertThat(browser.violations()).isEmpty();
+        browser.screenshot("admin-attention");
+
+        browser.click("Make it active");
+        browser.awaitText("· a space is nearly full");
+        browser.click("Change the limit");
+        browser.await("the dialog", () -> browser.find("[name=quota]").isDisplayed());
+        browser.find("[name=quota]").clear();
+        browser.click("Save");
+        browser.awaitText(HEALTHY);
+    }
+
+    @Test
+    void counts_an_upload_without_a_path_as_a_file() {
+        assertThat(mara.write("/api/drive/object", "an upload")).isBetween(200, 201);
+        try {
+            browser.show("overview");
+            browser.awaitText("· 2 files ·");
+        } finally {
+            node.database().execute("DELETE FROM apidrive.object_pin");
+        }
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)  // the node reports a full disk for some minutes
+    void lists_a_full_disk() {
+        node.database().execute("""
+                CREATE FUNCTION apidrive.fail() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE disk_full; END';
+                CREATE TRIGGER fail BEFORE INSERT ON apidrive.chunk EXECUTE FUNCTION apidrive.fail()""");
+        assertThat(mara.write(Person.FILES + "mara/more.txt", "more")).isEqualTo(507);
+
+        browser.show("overview");
+        browser.awaitText("The disk of this server is full");
+    }
+
+    @Test
+    void is_not_healthy_while_a_chunk_is_damaged() {
+        node.database().execute(
+                "UPDATE apidrive.chunk SET damaged_at = now() WHERE id = (SELECT id FROM apidrive.chunk LIMIT 1)");
+        try {
+            browser.show("overview");
+            browser.awaitText("· damaged data\n1 chunk is damaged on this server");
+        } finally {
+            node.database().execute("UPDATE apidrive.chunk SET damaged_at = NULL");
+        }
+    }
+
+    @Test
+    void is_not_healthy_while_the_server_does_not_answer() {
+        browser.show("overview");
+        browser.awaitText(HEALTHY);
+
+        browser.driver.executeCdpCommand("Network.setBlockedURLs", Map.of("urls", List.of("*/api/*")));
+        try {
+            browser.awaitText("state unknown\nThe state of the drive is not known");
+        } finally {
+            browser.driver.executeCdpCommand("Network.setBlockedURLs", Map.of("urls", List.of()));
+        }
+    }
+
+    @Test
+    void lists_the_link_of_another_person_without_its_secret_and_deletes_it() {
+        String link = URI.create(mara.share("mara/Holiday/").text("Url").orElseThrow()).getPath();
+        assertThat(Person.stranger(node).status("GET", link + "/plan.txt")).isEqualTo(200);
+        assertThat(AdminCaller.text(admin.get("shares"))).contains("Holiday/").doesNotContain(link);
+
+        browser.show("shares");
+        assertThat(browser.text()).contains("Holiday\nin mara", "Anyone with the link");
+        assertThat(browser.violations()).isEmpty();
+        browser.screenshot("admin-shares");
+        browser.find("[aria-label='Delete link: Holiday']").click();
+        browser.click("Delete link");
+
+        browser.awaitText("Nothing is shared");
+        assertThat(Person.stranger(node).status("GET", link + "/plan.txt")).isEqualTo(404);
+    }
+}

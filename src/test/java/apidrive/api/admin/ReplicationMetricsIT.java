@@ -1,0 +1,183 @@
+package apidrive.api.admin;
+
+import static apidrive.api.admin.AdminCaller.document;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+import apidrive.DocumentedCommands;
+import apidrive.app.TestNetwork;
+import apidrive.app.TestNode;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+
+/** The replication status in views and metrics, while a real network loses its servers. */
+@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ReplicationMetricsIT {
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
+    private static final int CHUNKS = 30;
+    private static TestNetwork network;
+    private static TestNode one;
+    private static AdminCaller admin;
+
+    @BeforeAll
+    static void start() throws Exception {
+        network = TestNetwork.start(3,
+                Map.of("allow-private-peers", "true", "gossip-period", "PT0.1S", "pool", "6", "heal-delay", "PT1H"));
+        one = network.node(0);
+        admin = new AdminCaller(one).signedIn();
+        for (int i = 0; i < CHUNKS; i++) {
+            store("?ack=all", i);
+        }
+        store("?copies=1", CHUNKS);
+    }
+
+    @AfterAll
+    static void stop() {
+        network.close();
+    }
+
+    @Test
+    @Order(1)
+    void no_chunk_is_at_risk_while_all_servers_are_up() throws SQLException {
+        long alone = one.database().number("SELECT count(*) FROM apidrive.chunk WHERE copies = 1");
+        soon(() -> {
+            refreshStatus();
+            assertThat(rows("SELECT wanted || '/' || known || ': ' || chunks FROM apidrive_view.copies WHERE wanted "
+                    + "= 3"))
+                    .containsExactly("3/3: " + CHUNKS);
+            assertThat(rows("SELECT state || ' ' || chunks FROM apidrive_view.risk "
+                    + "JOIN apidrive_view.peers USING (url, state) "
+                    + "WHERE NOT is_this_node")).containsExactly("active 0", "active 0");  // may be suspect under load
+        });
+        assertThat(rows("SELECT chunks::text FROM apidrive_view.risk JOIN apidrive_view.peers ON id = server WHERE "
+                + "is_this_node"))
+                .as("chunks that were stored with copies=1").containsExactly(Long.toString(alone));
+        awaitMetric("apidrive_copies_chunks{known=\"3\",wanted=\"3\"}", CHUNKS);
+        assertThat(metric("apidrive_replication_status_age_seconds")).isBetween(0.0, 40.0);
+    }
+
+    @Test
+    @Order(2)
+    void all_partitions_are_complete_after_a_sync() throws SQLException {
+        soon(() -> {
+            admin.send("POST", "network/sync", null);
+            refreshStatus();
+            assertThat(rows("SELECT complete || ' ' || partitions FROM apidrive_view.partitions"))
+                    .containsExactly("3 1024");
+        });
+        assertThat(rows("SELECT COALESCE(error, 'done') || ' ' || (now() - at < interval '1 minute') FROM "
+                + "apidrive_view.comparisons"))
+                .containsExactly("done true", "done true");
+        awaitMetric("apidrive_partitions{complete=\"3\"}", 1_024);
+        awaitMetric("apidrive_compared_servers{outcome=\"failed\"}", 0);
+        assertThat(rows("SELECT sum(chunks)::text FROM apidrive_view.partitions"))
+                .containsExactly(Long.toString(one.database().number("SELECT count(*) FROM apidrive.chunk")));
+    }
+
+    @Test
+    @Order(3)
+    void all_chunks_are_at_risk_on_the_last_server() throws SQLException {
+        long kept = one.database().number("SELECT count(*) FROM apidrive.chunk");
+        network.stop(1);
+        network.stop(2);
+        soon(() -> {
+            refreshStatus();
+            assertThat(rows("SELECT known || ': ' || chunks FROM apidrive_view.copies WHERE wanted = 3"))
+                    .containsExactly("1: " + CHUNKS);
+        });
+        assertThat(rows("SELECT chunks::text FROM apidrive_view.risk WHERE chunks > 0"))
+                .containsExactly(Long.toString(kept));
+        assertThat(rows("SELECT DISTINCT complete::text FROM apidrive_view.partitions")).containsExactly("1");
+        String id = document(admin.get("node")).text("Id").orElseThrow();
+        awaitMetric("apidrive_risk_chunks{server=\"" + id + "\"}", kept);
+        awaitMetric("apidrive_partitions{complete=\"1\"}", 1_024);
+        assertThat(metrics()).noneMatch(line -> line.startsWith("apidrive_partitions{complete=\"3\"}"));
+        assertThat(AdminCaller.text(admin.get("network/risk")))
+                .contains("\"Away\":0", "\"Id\":\"" + id + "\",\"Chunks\":" + kept + "}");
+    }
+
+    @Test
+    @Order(4)
+    void documents_every_metric_and_no_other() throws Exception {
+        Set<String> exported = metrics().stream().filter(line -> line.startsWith("# TYPE apidrive_"))
+                .map(line -> line.split(" ")[2])
+                .filter(name -> !name.endsWith("_max")).collect(Collectors.toCollection(TreeSet::new));
+        String page = DocumentedCommands.page("metrics.md");
+        Set<String> listed = page.lines()
+                .filter(line -> line.startsWith("| `apidrive_")).flatMap(line -> Pattern.compile("`(apidrive_[a-z_]+)")
+                        .matcher(line.split("\\|")[1]).results().map(found -> found.group(1)))
+                .collect(Collectors.toCollection(TreeSet::new));
+        assertThat(listed).isEqualTo(exported);
+        String jobs = page.lines().filter(line -> line.contains("apidrive_job_steps_total")).findFirst().orElseThrow();
+        assertThat(metrics()).filteredOn(line -> line.startsWith("apidrive_job_steps_total{")).isNotEmpty()
+                .allSatisfy(line ->
+                        assertThat(jobs).contains("`" + line.replaceAll(".*job=\"([^\"]*)\".*", "$1") + "`"));
+    }
+
+    /** Triggers the replication status job, which runs asynchronously. */
+    private static void refreshStatus() {
+        assertThat(admin.send("POST", "jobs/replication-status/run", null).statusCode()).isLessThan(300);
+    }
+
+    private static void store(String query, int number) throws Exception {
+        assertThat(HTTP.send(HttpRequest.newBuilder(one.uri("/api/drive/chunk" + query))
+                .PUT(BodyPublishers.ofByteArray(("test chunk " + number).getBytes(UTF_8))).build(),
+                BodyHandlers.discarding()).statusCode()).isEqualTo(200);
+    }
+
+    private static void soon(ThrowingRunnable assertion) {
+        await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(300)).untilAsserted(assertion);
+    }
+
+    /** Waits for the value, because a series disappears briefly during an update. */
+    private static void awaitMetric(String series, double value) {
+        soon(() -> assertThat(metric(series)).isEqualTo(value));
+    }
+
+    private static double metric(String series) {
+        return metrics().stream().filter(line -> line.startsWith(series)).mapToDouble(line ->
+                Double.parseDouble(line.substring(line.lastIndexOf(' ')))).findFirst().orElse(Double.NaN);
+    }
+
+    private static List<String> metrics() {
+        return HTTP.sendAsync(HttpRequest.newBuilder(one.uri("/metrics")).build(), BodyHandlers.ofString()).join()
+                .body().lines().toList();
+    }
+
+    private static List<String> rows(String sql) throws SQLException {
+        try (Connection connection = one.database().runner().getConnection();
+                Statement statement = connection.createStatement();
+             ResultSet rows = statement.executeQuery(sql)) {
+            List<String> values = new ArrayList<>();
+            while (rows.next()) {
+                values.add(rows.getString(1));
+            }
+            return values;
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package apidrive.api.objects;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicLong;
+
+import apidrive.app.launch.WarProcess;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Kills a node with kill -9 while it frees a large deleted object, and restarts it on the same folder. */
+@Timeout(300)
+class KilledFreeingIT {
+    private static final long MIB = 1 << 20;
+    private static final long SIZE = 96 * MIB;
+    private static final long KEPT = 4 * MIB + 77;  // a prefix of the deleted object: shares all but its last chunk
+
+    private final HttpClient http = HttpClient.newHttpClient();
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void frees_the_object_after_restarts_and_keeps_shared_chunks() throws Exception {
+        Counts counts = new Counts(folder.resolve("data"));
+        String kept;
+        long pins;
+        try (WarProcess node = begin("before")) {
+            URI url = node.awaitUrl();
+            kept = store(url, KEPT);
+            pins = counts.number(Counts.PINS);  // one for each chunk
+            String deleted = store(url, SIZE);
+            assertThat(send(url, deleted, "DELETE", BodyPublishers.noBody())).isEqualTo(204);
+            soon().until(() -> counts.number(Counts.DEFERRED_DELETES) > 0);
+            node.kill();
+        }
+        try (WarProcess node = begin("between")) {
+            // until the new PostgreSQL has replaced the old one
+            ConditionFactory starting = soon().ignoreExceptions();
+            AtomicLong left = new AtomicLong();
+            starting.until(() -> {
+                left.set(toBeFreed(counts, pins));
+                return counts.number(Counts.DIFFERENCE) == 0;
+            });
+            assertThat(left).as("killed while freeing").hasPositiveValue();
+            starting.until(() -> toBeFreed(counts, pins) < left.get());
+            node.kill();
+        }
+        try (WarProcess node = begin("after")) {
+            URI url = node.awaitUrl();
+            soon().untilAsserted(() -> {
+                assertThat(counts.number(Counts.PINS)).isEqualTo(pins);
+                assertThat(counts.number(Counts.CHUNKS)).isEqualTo(pins);
+                assertThat(counts.number(Counts.DEFERRED_DELETES)).isZero();
+            });
+            assertThat(counts.number(Counts.DIFFERENCE)).isZero();
+            assertThat(counts.number(Counts.STRAY)).isZero();
+            try (InputStream got = url.resolve(kept).toURL().openStream()) {
+                assertThat(Arrays.equals(got.readAllBytes(), GeneratedBytes.bytes(0, KEPT))).isTrue();
+            }
+        }
+    }
+
+    /** Counts deferred deletes, plus pins other than the {@code kept} ones. */
+    private static long toBeFreed(Counts counts, long kept) throws SQLException {
+        return counts.number(Counts.DEFERRED_DELETES) + counts.number(Counts.PINS) - kept;
+    }
+
+    /** Stores an object and returns its path. */
+    private String store(URI url, long size) throws Exception {
+        HttpResponse<String> answer = http.send(HttpRequest.newBuilder(url.resolve("/api/drive/object?copies=1"))
+                .headers(Web.UPLOADER)
+                .PUT(BodyPublishers.ofInputStream(() -> new GeneratedBytes(size))).build(),
+                HttpResponse.BodyHandlers.ofString());
+        assertThat(answer.statusCode()).isEqualTo(201);
+        return answer.headers().firstValue("Location").orElseThrow();
+    }
+
+    /** Sends a request and returns the status. */
+    private int send(URI url, String path, String method, BodyPublisher body) throws Exception {
+        return http.send(HttpRequest.newBuilder(url.resolve(path)).headers(Web.UPLOADER).method(method, body).build(),
+                HttpResponse.BodyHandlers.discarding()).statusCode();
+    }
+
+    private static ConditionFactory soon() {
+        return Awaitility.await().atMost(Duration.ofSeconds(30)).pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(5));
+    }
+
+    private WarProcess begin(String log) throws IOException {
+        return WarProcess.start(folder.resolve(log), "--port", "0", "--data", folder.resolve("data").toString(),
+                "--cache-bytes", "0");
+    }
+}

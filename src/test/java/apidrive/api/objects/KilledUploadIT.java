@@ -1,0 +1,140 @@
+package apidrive.api.objects;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+
+import apidrive.app.launch.WarProcess;
+import apidrive.common.tree.TreeShape;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Kills a node with kill -9 during an upload, and restarts it on the same folder. */
+@Timeout(300)
+class KilledUploadIT {
+    private static final long MIB = 1 << 20;
+    // beyond one tree node and the last checkpoint
+    private static final long STALL = TreeShape.STANDARD.capacity(1) + 20 * MIB;
+    private static final long SIZE = STALL + 5 * MIB + 77;
+    private static final long MAX_LOST = 18 * MIB;  // 16 MiB between checkpoints, plus bytes in flight
+
+    private final HttpClient http = HttpClient.newHttpClient();
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void resumes_from_the_last_checkpoint_after_a_crash() throws Exception {
+        String upload;
+        CountDownLatch killed = new CountDownLatch(1);
+        try (WarProcess node = begin("before")) {
+            URI url = node.awaitUrl();
+            upload = send(url, "/api/drive/upload", "POST", BodyPublishers.noBody(), "Upload-Length",
+                    Long.toString(SIZE)).headers()
+                    .firstValue("Location").orElseThrow();
+            CompletableFuture<HttpResponse<Void>> part =
+                    http.sendAsync(part(url, upload, 0, new Stalling(new GeneratedBytes(STALL), killed)),
+                    HttpResponse.BodyHandlers.discarding());
+            Counts counts = new Counts(folder.resolve("data"));  // not HEAD, which would save the progress itself
+            Awaitility.await().atMost(Duration.ofSeconds(120)).pollInterval(Duration.ofMillis(500))
+                    .until(() -> counts.number("SELECT received FROM apidrive.upload") > STALL - MAX_LOST);
+            assertThat(part).as("still uploading").isNotDone();
+            node.kill();
+            killed.countDown();
+        }
+        try (WarProcess node = begin("after")) {
+            URI url = node.awaitUrl();
+            long offset = offset(url, upload);
+            assertThat(offset).isBetween(STALL - MAX_LOST, STALL);
+            Awaitility.await("the killed node's lock to expire").atMost(Duration.ofSeconds(90))
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(() -> append(url, upload, offset, InputStream.nullInputStream()) == 204);
+            GeneratedBytes rest = new GeneratedBytes(SIZE);
+            rest.skipNBytes(offset);
+            assertThat(append(url, upload, offset, rest)).isEqualTo(204);
+
+            String object = send(url, upload, "HEAD", BodyPublishers.noBody()).headers().firstValue("Object-Location")
+                    .orElseThrow();
+            HttpResponse<Void> atOnce = send(url, "/api/drive/object", "PUT",
+                    BodyPublishers.ofInputStream(() -> new GeneratedBytes(SIZE)));
+            assertThat(atOnce.headers().firstValue("Location")).as("the same root and digests").hasValue(object);
+            GeneratedBytes whole = new GeneratedBytes(SIZE);
+            try (InputStream got = url.resolve(object).toURL().openStream()) {
+                whole.skipNBytes(SIZE);
+                assertThat(MemoryIT.sha256(got)).isEqualTo(HexFormat.of().formatHex(whole.digest.digest()));
+            }
+        }
+    }
+
+    /** A stream that blocks at its end, and fails when {@code until} opens. */
+    private static final class Stalling extends FilterInputStream {
+        private final CountDownLatch until;
+
+        private Stalling(InputStream in, CountDownLatch until) {
+            super(in);
+            this.until = until;
+        }
+
+        @Override
+        public int read(byte[] into, int offset, int length) throws IOException {
+            int read = super.read(into, offset, length);
+            if (read < 0) {
+                try {
+                    until.await();
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                }
+                throw new IOException("the client disconnected");
+            }
+            return read;
+        }
+    }
+
+    private WarProcess begin(String log) throws IOException {
+        return WarProcess.startOptimized(folder.resolve(log), "--port", "0", "--data",
+                folder.resolve("data").toString(),
+                "--cache-bytes", "0");
+    }
+
+    private long offset(URI url, String upload) throws Exception {
+        return send(url, upload, "HEAD", BodyPublishers.noBody()).headers().firstValueAsLong("Upload-Offset")
+                .orElseThrow();
+    }
+
+    /** Appends bytes and returns the status. */
+    private int append(URI url, String upload, long offset, InputStream bytes) throws Exception {
+        return http.send(part(url, upload, offset, bytes), HttpResponse.BodyHandlers.discarding()).statusCode();
+    }
+
+    private HttpResponse<Void> send(URI url, String path, String method, BodyPublisher body, String... more)
+            throws Exception {
+        HttpRequest.Builder request = HttpRequest.newBuilder(url.resolve(path)).method(method, body)
+                .header("Tus-Resumable", "1.0.0");
+        if (more.length > 0) {
+            request.headers(more);
+        }
+        return http.send(request.build(), HttpResponse.BodyHandlers.discarding());
+    }
+
+    private static HttpRequest part(URI url, String upload, long offset, InputStream bytes) {
+        return HttpRequest.newBuilder(url.resolve(upload)).method("PATCH", BodyPublishers.ofInputStream(() -> bytes))
+                .headers("Tus-Resumable", "1.0.0", "Upload-Offset", Long.toString(offset), "Content-Type",
+                        "application/offset+octet-stream")
+                .build();
+    }
+}

@@ -1,0 +1,332 @@
+package apidrive.api.pages;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+import apidrive.api.accounts.Person;
+import apidrive.api.admin.AdminCaller;
+import apidrive.api.objects.Web;
+import apidrive.api.s3.TestS3;
+import apidrive.app.TestNode;
+import apidrive.legacy.cloudstrype.auth.FormClient;
+import apidrive.testing.Ports;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import software.amazon.awssdk.core.sync.RequestBody;
+
+/** The pages for accounts, people and links in a real browser, on a node that is closed to the public. */
+class AccountPagesIT {
+    private static final String PASSWORD = "blue heron at dawn";
+    private static final String MARKUP = "<img src=x> #1?.txt";
+
+    @TempDir
+    private static Path folder;
+    private static TestNode node;
+    private static PageBrowser browser;
+    private static String mara;
+
+    @BeforeAll
+    static void start() {
+        browser = new PageBrowser(folder);
+        String port = Integer.toString(Ports.next());
+        node = TestNode.start(Map.of("port", port, "url", "http://127.0.0.1:" + port,
+                "public-access", "none", "registration", "true"));
+        mara = register("mara");
+        for (String path : List.of("Plans/2027/%3Cimg%20src=x%3E%20%231%3F.txt", "Inbox/offer.txt", "Team/list.txt")) {
+            assertThat(call(mara, "PUT", "files/mara/" + path, "by Mara").statusCode()).isEqualTo(201);
+        }
+    }
+
+    @AfterAll
+    static void stop() {
+        if (browser != null) {
+            browser.close();
+        }
+        if (node != null) {
+            node.close();
+        }
+    }
+
+    @BeforeEach
+    void forgetSession() {
+        browser.size(1280, 900);
+        browser.driver.executeCdpCommand("Network.clearBrowserCookies", Map.of());
+    }
+
+    @AfterEach
+    void noScriptFailed() {
+        assertThat(browser.consoleWarnings())
+                .allMatch(complaint -> complaint.contains("responded with a status of 4"));
+    }
+
+    @Test
+    void the_owner_sees_an_unfinished_upload_and_discards_it() {
+        String path = "backups/" + MARKUP;
+        try (TestS3 s3 = TestS3.on(node, "sam")) {
+            Person.administrator(node).ok("PUT", "/api/admin/spaces/sam", "Quota", 1_000_000);
+            s3.client().createBucket(request -> request.bucket("backups"));
+            String id = s3.client().createMultipartUpload(start -> start.bucket("backups").key(MARKUP)).uploadId();
+            s3.client().uploadPart(part -> part.bucket("backups").key(MARKUP).uploadId(id).partNumber(1),
+                    RequestBody.fromBytes(new byte[250_000]));
+        }
+        open("/account/#storage");
+        browser.type("name", "sam", Keys.TAB, Person.PASSWORD, Keys.ENTER);
+        browser.awaitText("Unfinished uploads 250");
+        browser.assertFitsAndIsAccessible("account-unfinished-uploads");
+
+        browser.click("Discard: " + path);
+        browser.click("Discard upload");
+
+        browser.awaitText("0 B of 1");
+    }
+
+    @Test
+    void the_first_administrator_creates_an_account_and_manages_people() {
+        open("/admin/#" + new AdminCaller(node).linkToken());
+        browser.click("Create your account");
+        browser.type("name", "ada", Keys.ENTER);
+        browser.type("password", PASSWORD, Keys.ENTER);
+        browser.awaitText("My files");
+        assertThat(browser.driver.getCurrentUrl()).doesNotContain("apidrive_");
+
+        open("/admin/#people");
+        browser.click("Invite a person");
+        browser.type("name", "ben", Keys.ENTER);
+        URI invitation = URI.create(browser.copyFieldValue());
+        browser.click("Done");
+        browser.awaitText("Invited");
+        browser.click("New group");
+        browser.type("member:ben", Keys.SPACE);
+        browser.type("name", "family", Keys.ENTER);
+        browser.click("Edit family");
+        browser.type("quota", "2.5");
+        browser.assertFitsAndIsAccessible("account-people");
+        browser.click("Save");
+        browser.awaitText("are saved");
+
+        browser.clearLogsAndOpen(invitation);
+        browser.type("password", PASSWORD, Keys.ENTER);
+        browser.click("0 B used");
+        browser.awaitText("0 B of 2.5 GB used");
+        browser.assertFitsAndIsAccessible("account-storage");
+        browser.clearLogsAndOpen(invitation);
+        browser.awaitText("This link has ended");
+        open("/admin/#people");
+        browser.awaitText("only for administrators");
+        browser.find("#account").sendKeys("ada", Keys.TAB, PASSWORD, Keys.ENTER);
+        browser.click("Edit ben");
+        browser.type("disabled", Keys.SPACE);
+        browser.click("Save");
+        browser.awaitText("are saved");
+        assertThat(call(null, "POST", "jwt", credentials("ben")).statusCode()).isEqualTo(401);
+    }
+
+    @Test
+    void a_new_account_makes_a_token_and_changes_its_password() {
+        open("/account/#register");
+        browser.type("name", "cleo", Keys.TAB, PASSWORD, Keys.ENTER);
+        browser.click("Your account");
+        browser.click("Apps and keys");
+        assertThat(browser.awaitElement(By.cssSelector("input[readonly]")).getDomProperty("value"))
+                .isEqualTo(node.uri("/dav/").toString());
+        browser.assertFitsAndIsAccessible("account-apps");
+        browser.click("New token");
+        browser.type("name", MARKUP, Keys.ENTER);
+        String token = browser.copyFieldValue();
+        browser.click("Done");
+        browser.awaitText(MARKUP);
+        assertThat(call(token, "GET", "account", null).statusCode()).isEqualTo(200);
+        browser.click("Delete: " + MARKUP);
+        browser.click("Delete");
+        browser.click("Security");
+        assertThat(call(token, "GET", "account", null).statusCode()).isEqualTo(401);
+
+        browser.awaitText("This browser");
+        browser.assertFitsAndIsAccessible("account-security");
+        browser.click("Change password");
+        browser.type("old", PASSWORD, Keys.TAB, PASSWORD + "!", Keys.ENTER);
+        browser.click("Done");
+        browser.click("Sign out");
+        signIn("cleo");
+        browser.awaitText("The name or the password is wrong");
+        browser.assertFitsAndIsAccessible("account-sign-in");
+        browser.type("password", "!", Keys.ENTER);
+        browser.awaitText("My files");
+    }
+
+    @Test
+    void a_link_opens_a_folder_after_its_password() {
+        URI link = link("'Path': 'Plans/', 'Password': '" + PASSWORD + "'");
+        browser.clearLogsAndOpen(link);
+        browser.type("password", PASSWORD + "x", Keys.ENTER);
+        browser.awaitText("That is not the password");
+        browser.type("password", Keys.BACK_SPACE, Keys.ENTER);
+        browser.click("2027");
+        browser.awaitText(MARKUP);
+        browser.assertFitsAndIsAccessible("account-link-folder");
+        browser.click(MARKUP);
+        browser.awaitText("by Mara");
+        browser.driver.get(link + "#%2E%2E/%2E%2E/api/drive/files/public/");
+        browser.awaitText("This is no longer here");
+
+        open("/drive/#shared");
+        signIn("mara");
+        browser.click("Actions: Plans");
+        browser.click("Share");
+        browser.click("Delete link: Plans");
+        browser.click("Delete link");
+        browser.click("Close: Share “Plans”");
+        browser.clearLogsAndOpen(link);
+        browser.awaitText("This link has ended");
+    }
+
+    @Test
+    void opening_a_link_does_not_use_up_its_only_download() {
+        browser.clearLogsAndOpen(link("'Path': 'Inbox/offer.txt', 'MaxDownloads': 1"));
+        browser.awaitText("1 download left");
+        browser.click("Download");
+        assertThat(browser.download("offer.txt")).hasContent("by Mara");
+        browser.click("Download");
+        browser.awaitText("This link has ended");
+    }
+
+    @Test
+    void a_link_collects_files_without_showing_the_folder() throws IOException {
+        browser.clearLogsAndOpen(link("'Path': 'Inbox/', 'Rights': ['add']"));
+        browser.choose("#share-input", Files.writeString(folder.resolve("reply #2.txt"), "by a guest"));
+        browser.awaitState("done");
+
+        assertThat(browser.text()).doesNotContain("offer.txt");
+        assertThat(Web.text(call(mara, "GET", "files/mara/Inbox/reply%20%232.txt", null))).isEqualTo("by a guest");
+        browser.assertFitsAndIsAccessible("account-link-add");
+    }
+
+    @Test
+    void a_shared_file_is_replaced_only_after_confirmation() throws IOException {
+        browser.clearLogsAndOpen(link("'Path': 'Team/', 'Rights': ['read', 'add', 'change']"));
+        browser.awaitText("list.txt");
+        browser.choose("#share-input", Files.writeString(folder.resolve("list.txt"), "by Jonas"));
+        browser.awaitText("already there");
+        assertThat(Web.text(call(mara, "GET", "files/mara/Team/list.txt", null))).isEqualTo("by Mara");
+        browser.press("Replace");
+        browser.awaitState("done");
+        assertThat(Web.text(call(mara, "GET", "files/mara/Team/list.txt", null))).isEqualTo("by Jonas");
+    }
+
+    @Test
+    void a_link_on_a_closed_node_takes_large_files_but_no_objects() throws IOException {
+        call(mara, "PUT", "files/mara/Films/film.bin", "by Mara");
+        URI link = link("'Path': 'Films/', 'Rights': ['see', 'add']");
+        browser.clearLogsAndOpen(link);
+        browser.choose("#share-input", Files.write(folder.resolve("film.bin"), new byte[4_500_000]));
+        browser.press("Keep both");
+
+        browser.awaitText("Added as “film (2).bin”");
+        assertThat(Web.text(call(mara, "GET", "files/mara/Films/film.bin", null))).isEqualTo("by Mara");
+        assertThat(Person.stranger(node).status("PUT", link.getPath() + "/a?root=" + UUID.randomUUID()))
+                .isEqualTo(401);
+    }
+
+    @Test
+    void a_closed_node_uploads_and_shows_files_after_a_sign_in() throws IOException {
+        Path file = Files.writeString(folder.resolve("closed.txt"), "for members");
+        open("/");
+        browser.click("Sign in to upload");
+        signIn("mara");
+        browser.awaitText("Any size.");
+        assertThat(browser.get(browser.put(file), "closed.txt")).hasContent("for members");
+        browser.choose("#share-input", file);
+        browser.awaitState("done");
+
+        forgetSession();
+        browser.clearLogsAndOpen(URI.create(browser.link("closed.txt")));
+        browser.awaitText("Sign in to open this file");
+        browser.find("#sign-in").click();
+        signIn("mara");
+        browser.awaitText("for members");
+    }
+
+    @Test
+    void cs_41_a_person_refuses_connects_and_disconnects_an_application() {
+        String id = new FormClient(Person.stranger(node)).bearer(mara).expect(201, "POST /oauth2/applications/",
+                "name", MARKUP, "redirect_uris", node.uri("/").toString()).get("client_id");
+        String request = "/oauth2/authorize/?response_type=code&state=a/b&client_id=" + id;
+
+        open(request);
+        signIn("mara");
+        browser.awaitText(MARKUP);
+        browser.assertFitsAndIsAccessible("account-consent");
+        browser.click("Cancel");
+        browser.await("a refusal", () -> browser.driver.getCurrentUrl().endsWith("/?error=access_denied&state=a%2Fb"));
+        open(request);
+        browser.click("Allow");
+        browser.await("a code", () -> browser.driver.getCurrentUrl().contains("/?code="));
+
+        open("/account/#apps");
+        browser.click("Delete: " + MARKUP);
+        browser.click("Delete");
+        browser.await("no connected app", () -> !browser.text().contains("Connected apps"));
+    }
+
+    @Test
+    void cs_41_consent_applies_only_to_the_displayed_redirect_uri() {
+        FormClient developer = new FormClient(Person.stranger(node)).bearer(mara);
+        String id = developer.expect(201, "POST /oauth2/applications/", "name", "Bank",
+                "redirect_uris", "https.evil://bank.example/").get("client_id");
+        open("/oauth2/authorize/?response_type=code&REDIRECT_URI=&client_id=" + id);
+        signIn("mara");
+        browser.awaitText("runs at https.evil");
+
+        developer.expect(200, "POST /oauth2/applications/" + id + "/update/", "redirect_uris",
+                node.uri("/").toString());
+        browser.click("Allow");
+
+        browser.awaitText("has not registered this address");
+    }
+
+    private static void open(String path) {
+        browser.clearLogsAndOpen(node.uri(path));
+    }
+
+    private static void signIn(String name) {
+        browser.type("name", name, Keys.TAB, PASSWORD, Keys.ENTER);
+    }
+
+    /** Creates an account and returns a JWT of it. */
+    private static String register(String name) {
+        call(null, "POST", "registration", credentials(name));
+        return Web.document(call(null, "POST", "jwt", credentials(name))).text("AccessToken").orElseThrow();
+    }
+
+    private static String credentials(String name) {
+        return "{'Name': '%s', 'Password': '%s'}".formatted(name, PASSWORD);
+    }
+
+    private static URI link(String members) {
+        HttpResponse<byte[]> answer = call(mara, "POST", "shares", "{'Space': 'mara', " + members + "}");
+        return URI.create(Web.document(answer).text("Url").orElseThrow());
+    }
+
+    /** Calls the API; single quotes in the body stand for double ones. */
+    private static HttpResponse<byte[]> call(String token, String method, String route, String body) {
+        byte[] bytes = body == null ? null : body.replace('\'', '"').getBytes(UTF_8);
+        String[] headers = token == null ? new String[] {"Content-Type", "application/json"}
+                : new String[] {"Content-Type", "application/json", "Authorization", "Bearer " + token};
+        return new Web(node).call(method, "/api/drive/" + route, bytes, headers);
+    }
+}

@@ -1,0 +1,380 @@
+package apidrive.api.pages;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+import apidrive.api.accounts.Person;
+import apidrive.common.wire.Digest;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.interactions.Actions;
+
+/** The Files page, used as a person uses it. Each test has a folder of its own. */
+class DrivePageIT extends PageFixture {
+    private static final String FILES = Person.FILES + "mara/";
+    private static final String ODD_NAME = "<img src=x> #1 & 2+?.txt";
+    private static Person mara;
+    private static Person jonas;
+
+    @BeforeAll
+    static void signInAsANewUser() {
+        Person administrator = Person.administrator(node);
+        mara = administrator.invite("mara");
+        jonas = administrator.invite("jonas");
+        administrator.json("POST", "/api/admin/accounts", "Name", "family", "IsGroup", true);
+        administrator.status("PUT", "/api/admin/accounts/family/members/mara");
+        browser.size(1280, 900);
+        browser.open(node.uri("/account/"));
+        signIn();
+        browser.awaitText("Upload your first files");
+        browser.screenshot("drive-empty");
+    }
+
+    @AfterEach
+    void noScriptFailed() {
+        browser.size(1280, 900);
+        assertThat(browser.consoleWarnings()).allMatch(warning -> warning.contains("responded with a status of 4")
+                || warning.contains("Indexing all PDF objects"));
+    }
+
+    @Test
+    void creates_a_folder_and_uploads_renames_moves_and_copies_files() throws IOException {
+        open("Work", "draft.txt");
+        browser.click("New folder");
+        browser.type("name", "Offers?");
+        browser.awaitText("Windows cannot");
+        browser.screenshot("drive-new-folder");
+        press(Keys.BACK_SPACE, Keys.ENTER);
+        awaitNames("Offers", "draft.txt");
+        browser.choose("#upload-files", Files.writeString(folder.resolve("roof.txt"), "tiles"));
+        browser.awaitText("1 folder · 2 files");
+
+        act("draft.txt", "Rename");
+        press("roof", Keys.ENTER);
+        browser.awaitText("This name is already used");
+        browser.screenshot("drive-rename");
+        press("s", Keys.ENTER);
+        awaitNames("Offers", "roof.txt", "roofs.txt");
+        act("roof.txt", "Copy");
+        browser.awaitText("Copy here");
+        browser.screenshot("drive-copy");
+        browser.click("Copy here");
+        browser.click("Select: roof (2).txt");
+        browser.click("Select: roofs.txt");
+        browser.click("Move");
+        browser.click("Offers");
+        browser.awaitText("Work › Offers");
+        browser.screenshot("drive-move");
+        browser.click("Move here");
+
+        awaitNames("Offers", "roof.txt");
+        assertThat(mara.read(FILES + "Work/Offers/roof%20(2).txt")).isEqualTo("tiles");
+        browser.click("Undo");
+        awaitNames("Offers", "roof (2).txt", "roof.txt", "roofs.txt");
+    }
+
+    @Test
+    void hides_the_files_of_finder() {
+        open("Mac", ".DS_Store", "._a.txt", ".profile", "a.txt");
+
+        awaitNames(".profile", "a.txt");
+    }
+
+    @Test
+    void sorts_files_and_downloads_one_or_several_as_a_zip() throws IOException {
+        open("Bills", "9.txt", "10.txt", "old/1.txt");
+        awaitNames("old", "9.txt", "10.txt");
+        browser.click("Size");
+        awaitNames("old", "10.txt", "9.txt");
+        browser.screenshot("drive-sorted");
+        browser.click("Name");
+        act("9.txt", "Download");
+        assertThat(browser.download("9.txt")).hasContent("text of 9.txt");
+
+        browser.click("Select all");
+        browser.click("Select: 9.txt");
+        browser.assertFitsAndIsAccessible("drive-selected");
+        browser.click("Download");
+
+        try (ZipFile zip = new ZipFile(browser.download("Bills.zip").toFile())) {
+            assertThat(zip.stream().filter(entry -> !entry.isDirectory()).map(ZipEntry::getName))
+                    .containsExactlyInAnyOrder("10.txt", "old/1.txt");
+        }
+    }
+
+    @Test
+    void deleted_files_come_back_by_undo_or_from_the_trash() {
+        open("Notes", "a.txt", "b.txt", "c.txt");
+        act("a.txt", "Delete");
+        awaitNames("b.txt", "c.txt");
+        browser.screenshot("drive-deleted");
+        browser.click("Undo");
+        awaitNames("a.txt", "b.txt", "c.txt");
+        browser.find("a.file-name").sendKeys(Keys.SPACE);
+        press(Keys.DOWN, Keys.SPACE, Keys.DELETE);
+        awaitNames("c.txt");
+
+        browser.click("Trash");
+        awaitNames("a.txt", "b.txt");
+        browser.assertFitsAndIsAccessible("drive-trash");
+        browser.click("Restore: b.txt");
+        awaitNames("a.txt");
+        browser.click("Empty trash");
+        browser.click("Delete forever");
+        browser.awaitText("The trash is empty");
+        browser.driver.navigate().back();
+        awaitNames("b.txt", "c.txt");
+    }
+
+    @Test
+    void moves_files_between_spaces_and_empties_only_one_trash() {
+        open("Taxes", "due.txt");
+        act("due.txt", "Copy");
+        pickTopFolder(2, "family");
+        browser.click("Copy here");
+        browser.awaitText("copied to “family”");
+        act("due.txt", "Delete");
+        awaitNames();
+        browser.click("family");
+        act("due.txt", "Move");
+        pickTopFolder(1, "Public files");
+        browser.awaitText("earlier versions do not move here");
+        browser.screenshot("drive-move-to-another-space");
+        browser.click("Move here");
+        awaitNames();
+        assertThat(jonas.read(Person.FILES + "public/due.txt")).isEqualTo("text of due.txt");
+
+        browser.click("Trash");
+        browser.click("Empty trash");
+        browser.click("Delete forever");
+        browser.awaitText("The trash is empty");
+
+        assertThat(mara.read(Person.FILES + "family/?trash")).contains("due.txt");
+        browser.click("Trash of family");
+        browser.click("Restore: due.txt");
+        awaitNames();
+        assertThat(mara.read(Person.FILES + "family/due.txt")).isEqualTo("text of due.txt");
+    }
+
+    @Test
+    void keys_rename_select_delete_and_undo() {
+        open("Keys", "a.txt", "b.txt", "c.txt");
+        browser.find("a.file-name").sendKeys(Keys.F2);
+        press("d", Keys.ENTER);
+        awaitNames("b.txt", "c.txt", "d.txt");
+        pressWith(Keys.SHIFT, Keys.UP);
+        browser.awaitText("2 selected");
+        pressWith(Keys.CONTROL, "a");
+        press(Keys.DELETE);
+        awaitNames();
+
+        pressWith(Keys.CONTROL, "z");
+
+        awaitNames("b.txt", "c.txt", "d.txt");
+    }
+
+    @Test
+    void a_link_gets_single_rights_an_end_and_a_download_limit() {
+        open("Drafts", "one.txt");
+        browser.click("Share folder");
+        browser.find("[name=rights][value=custom]").click();
+        browser.type("read", Keys.SPACE);
+        browser.type("delete", Keys.SPACE);
+        browser.find("[name=days] [value='7']").click();
+        browser.type("limit", "3");
+        browser.screenshot("drive-share-rights");
+        browser.click("Create link");
+
+        browser.awaitText("0 of 3 downloads used");
+        assertThat(browser.text()).contains("can see, download and delete · until");
+        browser.click("Close: Share “Drafts”");
+    }
+
+    @Test
+    void details_show_checksums_and_restore_an_earlier_version() {
+        mara.write(FILES + "Letters/letter.txt", "first");
+        open("Letters", "letter.txt");
+        act("letter.txt", "Details and versions");
+        browser.click("Restore: version 1");
+
+        browser.awaitText(Digest.of("first".getBytes(UTF_8)).toString());
+        assertThat(mara.read(FILES + "Letters/letter.txt")).isEqualTo("first");
+        assertThat(browser.violations()).isEmpty();
+        browser.screenshot("drive-details");
+    }
+
+    @Test
+    void finds_a_file_whose_bookmark_works_after_a_sign_in() {
+        open("Archive", "2026 #1/" + ODD_NAME);
+        press("/", "IMG src");
+        awaitNames(ODD_NAME);
+        browser.screenshot("drive-search");
+        act(ODD_NAME, "Show in folder");
+        browser.awaitText("1 selected");
+        press(Keys.ENTER);
+        browser.awaitText("text of 2026");
+        URI bookmark = URI.create(browser.driver.getCurrentUrl());
+        browser.driver.navigate().back();
+        browser.click("Your account");
+        browser.click("Sign out");
+        browser.awaitText("Password");
+
+        browser.open(bookmark);
+        signIn();
+
+        browser.awaitText("text of 2026");
+        browser.screenshot("drive-bookmark");
+        browser.click("Close");
+        awaitScript("!location.hash.includes('open')");
+        browser.click("Archive");
+        awaitNames("2026 #1");
+    }
+
+    @Test
+    void shows_thumbnails_and_previews_of_five_kinds_of_files() throws IOException {
+        Map.of("image/png", SampleFiles.picture(), "video/webm", SampleFiles.film(browser, 2, 0),
+                "audio/wav", SampleFiles.sound(1, 8_000), "application/pdf", SampleFiles.pdf())
+                .forEach((type, bytes) -> mara.with("Content-Type", type)
+                        .call("PUT", FILES + "Lake/lake." + type.split("/")[1], bytes));
+        open("Lake", "lake.txt");
+        awaitScript("document.querySelector('#files img').naturalWidth > 0");
+        browser.screenshot("drive-thumbnails");
+
+        browser.click("lake.pdf");
+        awaitPreviewAndGoOn("pdf", "canvas", "textContent === 'Lake house'");
+        awaitPreviewAndGoOn("png", "img", "naturalWidth === 1600");
+        awaitPreviewAndGoOn("txt", "pre", "textContent === 'text of lake.txt'");
+        awaitPreviewAndGoOn("wav", "audio", "duration === 1");
+        awaitPreviewAndGoOn("webm", "video", "videoWidth === 320");
+        press(Keys.ESCAPE);
+        awaitScript("location.hash === '#files/mara/Lake/'");
+    }
+
+    @Test
+    void shares_a_folder_by_link_with_a_password_and_with_a_person() {
+        open("Plans", "floor.txt");
+        browser.click("Share folder");
+        browser.type("password", "blue heron", Keys.ENTER);
+        String file = URI.create(browser.copyFieldValue()).getPath() + "/floor.txt";
+        browser.awaitElement(By.cssSelector(".qr path"));
+        browser.assertFitsAndIsAccessible("drive-share");
+        browser.click("With people");
+        browser.type("name", "jonas", Keys.ENTER);
+        browser.awaitElement(By.cssSelector("[aria-label='Stop sharing: Plans']"));
+        browser.click("Close: Share “Plans”");
+        browser.awaitText("Shared with jonas, anyone with the link");
+        browser.click("Shared by me");
+
+        browser.awaitText("jonas, 1 link");
+        assertThat(mara.signedOut().status("GET", file)).isEqualTo(401);
+        assertThat(mara.signedOut().basic("blue heron").read(file)).isEqualTo("text of floor.txt");
+        assertThat(jonas.read(FILES + "Plans/floor.txt")).isEqualTo("text of floor.txt");
+    }
+
+    @Test
+    void a_phone_offers_only_what_a_received_share_allows() {
+        jonas.write(Person.FILES + "jonas/Private/Recipes/soup.txt", "leeks");
+        jonas.share("jonas/Private/Recipes/", "With", "mara", "Rights", List.of("read"));
+        browser.size(390, 800);
+        browser.open(node.uri("/drive/#files/jonas/Private/"));
+        browser.awaitText("This folder is not here");
+
+        browser.click("Menu");
+        browser.click("Shared with me");
+        browser.click("Recipes");
+        browser.click("Actions: soup.txt");
+
+        assertThat(browser.text()).contains("Download", "Copy").doesNotContain("Rename", "Delete", "Private");
+        assertThat(browser.violations()).isEmpty();
+        browser.screenshot("drive-phone-menu");
+        press(Keys.ESCAPE);
+    }
+
+    @Test
+    void a_long_list_has_only_the_rows_near_the_screen() {
+        IntStream.rangeClosed(1, 80).forEach(day -> mara.status("PUT", FILES + "Diary/" + day + "/"));
+        open("Diary");
+        assertThat(names()).contains("2").doesNotContain("80");
+
+        browser.find("a.file-name").sendKeys(Keys.END);
+        browser.await("the end of the list", () -> names().contains("79") && !names().contains("2"));
+        press(Keys.ENTER);
+        browser.awaitText("This folder is empty");
+        browser.driver.navigate().back();
+
+        browser.await("the same place in the list", () -> names().contains("79"));
+    }
+
+    private static void signIn() {
+        browser.type("name", "mara", Keys.TAB, Person.PASSWORD, Keys.ENTER);
+    }
+
+    /** Writes text files into one of Mara's folders, and opens it. */
+    private static void open(String name, String... files) {
+        for (String file : files) {
+            String path = URLEncoder.encode(file, UTF_8).replace("+", "%20").replace("%2F", "/");
+            assertThat(mara.write(FILES + name + "/" + path, "text of " + file)).isBetween(200, 201);
+        }
+        browser.open(node.uri("/drive/#files/mara/" + name + "/"));
+        browser.await(name, () -> browser.find("h1").getText().equals(name));
+    }
+
+    /** Chooses an action in the menu of a row. */
+    private static void act(String name, String action) {
+        browser.click("Actions: " + name);
+        browser.click(action);
+    }
+
+    /** Goes up in the dialog for moving and copying, and opens the top folder of another space. */
+    private static void pickTopFolder(int stepsUp, String title) {
+        for (int step = 0; step < stepsUp; step++) {
+            WebElement place = browser.awaitElement(By.className("place"));
+            browser.click("Back: the folder above");
+            browser.await("the folder above", () -> !browser.find(".place").equals(place));
+        }
+        browser.click(title);
+    }
+
+    private static void pressWith(Keys modifier, CharSequence key) {
+        new Actions(browser.driver).keyDown(modifier).sendKeys(key).keyUp(modifier).perform();
+    }
+
+    private static void press(CharSequence... keys) {
+        new Actions(browser.driver).sendKeys(keys).perform();
+    }
+
+    private static List<String> names() {
+        return ((String) browser.driver.executeScript(
+                "return Array.from(document.querySelectorAll('.file-name'), (name) => name.textContent).join('\\n')"))
+                .lines().toList();
+    }
+
+    private static void awaitNames(String... names) {
+        browser.await(() -> List.of(names) + " in: " + browser.text(), () -> names().equals(List.of(names)));
+    }
+
+    private static void awaitScript(String condition) {
+        browser.await(condition, () -> (Boolean) browser.driver.executeScript("return " + condition));
+    }
+
+    private static void awaitPreviewAndGoOn(String extension, String element, String condition) {
+        awaitScript("document.querySelector('dialog " + element + "')?." + condition);
+        assertThat(browser.driver.getCurrentUrl()).endsWith("?open=lake." + extension);
+        browser.screenshot("drive-preview-" + extension);
+        press(Keys.RIGHT);
+    }
+}

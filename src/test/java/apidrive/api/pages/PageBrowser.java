@@ -1,0 +1,154 @@
+package apidrive.api.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.Collectors;
+
+import apidrive.testing.Browser;
+import org.openqa.selenium.By;
+import org.openqa.selenium.NoSuchElementException;
+import org.openqa.selenium.StaleElementReferenceException;
+import org.openqa.selenium.WebElement;
+
+/** A browser that uses the pages as a person does. */
+final class PageBrowser extends Browser {
+    private String list = "#upload-rows";
+
+    /** Downloads go to {@code downloads}. */
+    PageBrowser(Path folder) {
+        super(folder);
+    }
+
+    void type(String field, CharSequence... keys) {
+        awaitElement(By.name(field)).sendKeys(keys);
+    }
+
+    /** Clicks the button or link with this text or label, as soon as no dialog or menu covers it. */
+    void click(String label) {
+        await(() -> label + " in: " + text(), () -> {
+            WebElement control = (WebElement) driver.executeScript("""
+                    const top = [...document.querySelectorAll('dialog[open], :popover-open')].at(-1) ?? document;
+                    return [...top.querySelectorAll('a, button, input')].find((one) => one.checkVisibility()
+                        && !one.disabled && [one.ariaLabel, one.textContent.trim()].includes(arguments[0]));
+                    """, label);
+            if (control != null) {
+                control.click();
+            }
+            return control != null;
+        });
+    }
+
+    /** The link or secret that a dialog offers to copy. */
+    String copyFieldValue() {
+        return awaitElement(By.cssSelector("dialog input[readonly]")).getDomProperty("value");
+    }
+
+    WebElement awaitElement(By locator) {
+        await(() -> locator + " in: " + text(), () -> driver.findElement(locator).isDisplayed());
+        return driver.findElement(locator);
+    }
+
+    void awaitText(String words) {
+        await(() -> words + " in: " + text(), () -> text().contains(words));
+    }
+
+    String text() {
+        return (String) driver.executeScript("return document.body?.innerText ?? ''");
+    }
+
+    /** Checks the page in dark colours on a small phone, and in light colours on a wide screen. */
+    void assertFitsAndIsAccessible(String name) {
+        for (int width : List.of(320, 1280)) {
+            size(width, 900);
+            colours(width == 320 ? "dark" : "light");
+            screenshot(name + "-" + width);
+            assertThat((Long) driver.executeScript("return document.documentElement.scrollWidth"))
+                    .as("width of " + name).isEqualTo(width);
+            assertThat(violations()).as("%s at %d", name, width).isEmpty();
+        }
+    }
+
+    /** Chooses files in the field that {@code input} selects. Later calls refer to the newest row of its list. */
+    void choose(String input, Path... files) {
+        list = input.equals("#share-input") ? "#upload-rows" : "#chunk-rows";
+        find(input).sendKeys(Arrays.stream(files).map(file -> file.toAbsolutePath().toString())
+                .collect(Collectors.joining("\n")));
+    }
+
+    /** Clicks the button or link of the newest row that has this label. */
+    void press(String label) {
+        By button = By.cssSelector(list + " > :first-child [aria-label^='" + label + ": ']");
+        await(() -> "a button " + label + ", found: " + row(), () -> {
+            try {
+                driver.findElement(button).click();
+                return true;
+            } catch (NoSuchElementException | StaleElementReferenceException e) {
+                return false;  // the button does not exist yet, or the row is being redrawn
+            }
+        });
+    }
+
+    /** The state of the newest row. */
+    String state() {
+        return (String) driver.executeScript("return document.querySelector(arguments[0])?.dataset.state",
+                list + " > li");
+    }
+
+    /** The text of the newest row. */
+    String row() {
+        return (String) driver.executeScript("return document.querySelector(arguments[0])?.textContent",
+                list + " > li");
+    }
+
+    /** The link to the uploaded file of this name. */
+    String link(String file) {
+        return driver.findElement(By.linkText(file)).getDomProperty("href");
+    }
+
+    void awaitState(String state) {
+        await(() -> "state " + state + ", it is " + state() + ": " + row() + consoleWarnings(),
+                () -> state.equals(state()));
+    }
+
+    /** Waits for the download with this name and returns its path. */
+    Path download(String name) {
+        Path file = downloads().resolve(name);
+        await("a download " + name, () -> Files.exists(file)
+                && !Files.exists(downloads().resolve(name + ".crdownload")));
+        return file;
+    }
+
+    /** Stores a file and returns its manifest. */
+    Path put(Path file) {
+        choose("#put-input", file);
+        awaitState("done");
+        press("Save .apidrive file");
+        return download(file.getFileName() + ".apidrive");
+    }
+
+    /** Gets the file of a manifest. */
+    Path get(Path manifest, String name) {
+        choose("#get-input", manifest);
+        press("Get file");
+        awaitState("done");
+        return download(name);
+    }
+
+    /** Starts recording the downloads that the page offers, because over plain http each needs a confirmation. */
+    void rememberOffers() {
+        driver.executeScript("window.offers = []; const create = URL.createObjectURL;"
+                + "URL.createObjectURL = (offer) => { window.offers.push(offer); return create.call(URL, offer); }");
+    }
+
+    /** Returns the bytes of the last download that the page offered. */
+    byte[] lastOffer() {
+        String url = (String) driver.executeAsyncScript("const end = arguments[0]; const reader = new FileReader();"
+                + "reader.onload = () => end(reader.result); reader.readAsDataURL(window.offers.at(-1))");
+        return Base64.getDecoder().decode(url.substring(url.indexOf(',') + 1));
+    }
+}

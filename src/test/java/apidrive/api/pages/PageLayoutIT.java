@@ -1,0 +1,145 @@
+package apidrive.api.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
+
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.openqa.selenium.By;
+
+/** The layout and the response headers of the pages. Screenshots go to target/screenshots. */
+class PageLayoutIT extends PageFixture {
+    @ParameterizedTest
+    @CsvSource({"wide, light, 1280, 900", "wide, dark, 1280, 900", "phone, light, 390, 844", "phone, dark, 390, 844",
+        "small, light, 320, 640"})
+    void is_accessible_and_never_wider_than_the_screen(String name, String scheme, int width, int height)
+    throws IOException {
+        browser.size(width, height);
+        browser.colours(scheme);
+        browser.open(node.uri("/"));
+        browser.screenshot(name + "-" + scheme);
+        assertFitsAndIsAccessible();
+
+        try (FaultProxy proxy = new FaultProxy(node.uri(""))) {
+            browser.open(proxy.uri("/"));
+            Path film = file("Summer film 2026.mp4", 20_000_000, 1);
+            Path manifest = browser.put(film);
+            browser.choose("#share-input", file("Slides of the summer meeting, final version.pdf", 3_000_000, width));
+            browser.awaitState("done");
+            browser.choose("#get-input", Files.writeString(folder.resolve("holiday.apidrive"), "this is a letter"));
+            browser.awaitState("failed");
+            browser.choose("#get-input", manifest);
+            browser.awaitState("ready");
+            proxy.inject((exchange, body) -> {
+                if (exchange.getRequestURI().getPath().contains("/batch/")) {
+                    delay(500);
+                }
+                boolean isPart = exchange.getRequestMethod().equals("PATCH");
+                if (isPart) {
+                    exchange.getResponseHeaders().set("Retry-After", "30");
+                    FaultProxy.answer(exchange, 503, new byte[0]);
+                }
+                return isPart;
+            });
+            browser.choose("#share-input", file("Waits.iso", 2_000_000, 9));
+            browser.awaitState("waiting");
+            browser.choose("#put-input", file("Letters and drawings.zip", 24_000_000, width + scheme.length()));
+            browser.await("a part is done", () -> browser.row().matches("(?s).*\\d of 24 MB.*MB/s.*"));
+            browser.screenshot(name + "-" + scheme + "-rows");
+            assertFitsAndIsAccessible();
+            browser.press("Cancel");
+            browser.open(node.uri("/"));  // otherwise the page would keep calling the closed proxy
+        }
+        assertThat(browser.consoleWarnings()).allMatch(complaint -> complaint.contains("503 (Service Unavailable)"));
+    }
+
+    @Test
+    void the_choice_of_colours_is_remembered() {
+        browser.colours("light");
+        browser.open(node.uri("/"));
+        String toggle = "[data-theme-toggle]";
+        browser.find(toggle).click();
+        browser.find(toggle).click();
+        assertThat(browser.find(toggle).getText()).contains("Dark");
+        browser.open(node.uri("/"));
+        assertThat(browser.driver.executeScript("return getComputedStyle(document.body).backgroundColor"))
+                .isEqualTo("rgb(17, 23, 26)");
+        browser.find(toggle).click();
+        assertThat(browser.driver.executeScript("return getComputedStyle(document.body).backgroundColor"))
+                .isEqualTo("rgb(246, 245, 241)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/", "/index.html", "/style.css", "/favicon.svg", "/page/page.js", "/view/",
+            "/view/view.js",
+        "/lib/js-sha256.js", "/lib/pdfjs/pdf.mjs", "/lib/pdfjs/pdf.worker.mjs",
+        "/lib/pdfjs/standard_fonts/FoxitSerif.pfb", "/lib/pdfjs/cmaps/H.bcmap"})
+    void static_files_have_security_headers_and_an_etag(String path) throws Exception {
+        HttpResponse<byte[]> first = get(path, null);
+        assertThat(first.statusCode()).isEqualTo(200);
+        assertThat(first.headers().firstValue("Content-Security-Policy").orElse("")).contains("default-src 'none'")
+                .doesNotContain("unsafe");
+        assertThat(first.headers().firstValue("X-Content-Type-Options")).contains("nosniff");
+        assertThat(first.headers().firstValue("Referrer-Policy")).contains("no-referrer");
+        assertThat(first.headers().firstValue("Cache-Control")).contains("no-cache");
+        String tag = first.headers().firstValue("ETag").orElseThrow();
+        assertThat(get(path, tag).statusCode()).isEqualTo(304);
+        assertThat(get(path, "\"other\"").body()).isEqualTo(first.body());
+    }
+
+    @Test
+    void the_not_found_page_links_to_the_start_page() throws Exception {
+        browser.driver.get(node.uri("/no/such/page").toString());
+        assertThat(browser.find("h1").getText()).isEqualTo("Page not found");
+        browser.screenshot("not-found");
+        assertFitsAndIsAccessible();
+        assertThat(browser.consoleWarnings()).singleElement(STRING).contains("404");
+        browser.driver.findElement(By.linkText("Go to the start page")).click();
+        browser.await("the first page", () -> browser.driver.getCurrentUrl().equals(node.uri("/").toString()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/view", "/admin"})
+    void a_page_is_found_without_its_trailing_slash(String path) throws Exception {
+        HttpResponse<byte[]> answer = get(path, null);
+        assertThat(answer.statusCode()).isEqualTo(302);
+        assertThat(node.uri(path).resolve(answer.headers().firstValue("Location").orElseThrow()))
+                .isEqualTo(node.uri(path + "/"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/page/none.js", "/page/", "/WEB-INF/web.xml", "/page/../WEB-INF/web.xml",
+            "/lib/other.js"})
+    void other_paths_are_not_served(String path) throws Exception {
+        assertThat(get(path, null).statusCode()).isIn(400, 404);
+    }
+
+    @Test
+    void api_responses_have_no_content_security_policy() throws Exception {
+        assertThat(get("/api/drive/slots", null).headers().firstValue("Content-Security-Policy")).isEmpty();
+    }
+
+    private static HttpResponse<byte[]> get(String path, String tag) throws Exception {
+        HttpRequest.Builder request = HttpRequest.newBuilder(node.uri(path));
+        if (tag != null) {
+            request.header("If-None-Match", tag);
+        }
+        return HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+    }
+
+    private static void assertFitsAndIsAccessible() {
+        assertThat(browser.driver.executeScript("return document.documentElement.scrollWidth - innerWidth"))
+                .as("sideways scroll")
+                .isEqualTo(0L);
+        assertThat(browser.violations()).isEmpty();
+    }
+}

@@ -1,0 +1,151 @@
+package apidrive.api.pages;
+
+import static apidrive.api.accounts.Person.FILES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.Map;
+
+import apidrive.api.accounts.Person;
+import apidrive.api.objects.Web;
+import apidrive.app.TestNode;
+import apidrive.piece.cloud.TestBucket;
+import apidrive.testing.TestMember;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/** The Storage page and the admin overview in a real browser, with a real member and bucket. */
+class StoragePageIT {
+    @TempDir
+    private static Path folder;
+    private static PageBrowser browser;
+    private static TestNode node;
+    private static TestBucket bucket;
+
+    @BeforeAll
+    static void start() {
+        browser = new PageBrowser(folder);
+        node = TestNode.start(TestMember.nodeSettings(TestBucket.SETTINGS));
+        bucket = new TestBucket(node);
+    }
+
+    @AfterAll
+    static void stop() {
+        if (node != null) {
+            browser.close();
+            bucket.close();
+            node.close();
+        }
+    }
+
+    @AfterEach
+    void noScriptFailed() {
+        assertThat(browser.consoleWarnings()).allMatch(warning -> warning.contains("responded with a status of 4"));
+    }
+
+    @Test
+    void a_person_moves_files_to_a_computer_and_a_bucket_and_sees_the_computer_fail() {
+        Person admin = Person.administrator(node);
+        Person mara = admin.invite("mara");
+        admin.ok("PUT", "/api/admin/accounts/mara", "IsAdministrator", true);
+        mara.call("PUT", FILES + "mara/film.mp4", Web.random(2_400_000));
+        signIn("mara");
+        browser.awaitText("Files are stored as 1 copy on this server.");
+
+        browser.click("Add storage: My files");
+        browser.click("A computer");
+        browser.awaitText("apidrive member --space mara --size");
+        browser.screenshot("storage-add-computer");
+        browser.click("Back");
+        addBucket();
+        try (TestMember laptop = TestMember.register(node, mara, folder.resolve("Laptop"))) {
+            browser.awaitText("1.1 GB free");
+            choosePolicy();
+            browser.awaitText("stored as 2 copies on your computers and in your cloud storage. They survive");
+            browser.screenshot("storage-safe");
+            laptop.close();
+        }
+
+        browser.awaitText("Waiting for repair\n3 parts of files");
+        assertThat(browser.text()).contains("At risk", "Not working").doesNotContain("Safe");
+        browser.assertFitsAndIsAccessible("storage-at-risk");
+        browser.click("Remove: Laptop");
+        browser.awaitText("Too little storage is left without it");
+        browser.click("Cancel");
+        assertAdministratorsSeeTheFailure(admin);
+    }
+
+    @Test
+    void an_administrator_adds_reconnects_and_removes_a_shared_store() {
+        Person admin = Person.administrator(node);
+        String password = admin.invite("root").ok("POST", "/api/drive/account/credentials", "Kind", "app-password",
+                "Name", "store").text("Secret").orElseThrow();
+        admin.ok("PUT", "/api/admin/accounts/root", "IsAdministrator", true);
+        signIn("root");
+
+        browser.click("Add shared storage");
+        browser.click("A WebDAV server");
+        browser.type("Name", "Office", Keys.TAB, node.uri("/dav/root/").toString(), Keys.TAB, "root", Keys.TAB,
+                password, Keys.ENTER);
+        browser.await("a failing store", () -> {  // the first health check may clear the error again
+            node.database().execute("UPDATE apidrive.store SET failing_since = now(), error = 'refused' "
+                    + "WHERE name = 'Office' AND error IS NULL");
+            return browser.text().contains("Sign in again");
+        });
+        browser.click("Sign in again: Office");
+        browser.type("User", "root", Keys.TAB, password, Keys.ENTER);
+        browser.click("Done");
+        browser.click("Remove: Office");
+        browser.click("Remove");
+
+        browser.await("the store is gone", () -> admin.read("/api/drive/storage/shared").equals("[]"));
+    }
+
+    private static void signIn(String name) {
+        browser.size(1280, 900);
+        browser.driver.executeCdpCommand("Network.clearBrowserCookies", Map.of());
+        browser.clearLogsAndOpen(node.uri("/account/#storage"));
+        browser.type("name", name, Keys.TAB, Person.PASSWORD, Keys.ENTER);
+    }
+
+    /** Types a wrong secret first. */
+    private static void addBucket() {
+        browser.click("An S3 bucket");
+        browser.type("Name", "Photos bucket", Keys.TAB, bucket.url(), Keys.TAB, bucket.name(), Keys.TAB, Keys.TAB,
+                bucket.s3().key().accessKeyId(), Keys.TAB, "x", Keys.ENTER);
+        browser.await("an error", () -> !browser.find("dialog .error").getText().isEmpty());
+        browser.assertFitsAndIsAccessible("storage-add-bucket");
+        browser.type("SecretKey", Keys.BACK_SPACE, bucket.s3().key().secretAccessKey(), Keys.ENTER);
+        browser.awaitText("S3 bucket · unused");
+    }
+
+    private static void choosePolicy() {
+        browser.click("Choose where files go: My files");
+        browser.find("[value=external]").click();
+        browser.find("[value=pieces]").click();
+        browser.awaitText("10 GB of files take 15 GB. They survive the loss of any 2 places.");
+        browser.awaitText("This needs 6 places, and there are 2.");
+        browser.assertFitsAndIsAccessible("storage-policy");
+        browser.find("[value=copies]").click();
+        browser.type("copies", Keys.ARROW_DOWN);
+        browser.awaitText("10 GB of files take 20 GB.");
+        browser.click("Save");
+    }
+
+    private static void assertAdministratorsSeeTheFailure(Person admin) {
+        browser.open(node.uri("/admin/#overview"));
+        browser.awaitText("3 parts of files lack a copy or piece");
+        assertThat(browser.text()).contains("· pieces missing", "1 store does not work", "“Laptop” of mara");
+        browser.screenshot("admin-stores");
+        assertThat(admin.ok("GET", "/api/admin/store-problems").number("FailingStores")).hasValue(1);
+        assertThat(admin.read("/metrics")).contains("apidrive_stores_failing 1.0", "apidrive_stripes_degraded 3.0",
+                "apidrive_stripes_unreadable 0.0");
+        assertThat(node.database()
+                .texts("SELECT name || ' ' || pieces FROM apidrive_view.stores WHERE space = 'mara'"))
+                .containsExactlyInAnyOrder("Laptop 3", "Photos bucket 3");
+    }
+}

@@ -1,0 +1,217 @@
+package apidrive.app;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+
+import apidrive.api.admin.AdminCaller;
+import apidrive.api.objects.Web;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The chunks of deleted files and objects are deleted on all nodes, unless they are still in use. */
+@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class DeletionIT {
+    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final int NODES = 3;
+    private static final String FILES = "/api/drive/files/public/";
+    private static final String OBJECT = "/api/drive/object";
+    private static final String[] SECRET = {"Apidrive-Secret", "a-secret-that-is-long-enough-for-this-test-0"};
+
+    @TempDir
+    private static Path folder;
+    private static TestNetwork network;
+
+    private long before;  // chunks that an earlier test left
+
+    @BeforeAll
+    static void start() throws Exception {
+        Path key = Files.writeString(folder.resolve("key"),
+                "a key that the nodes of this test share, and long enough");
+        network = TestNetwork.start(NODES, TestNetwork.closed(key));
+    }
+
+    @AfterAll
+    static void stop() {
+        network.close();
+    }
+
+    @BeforeEach
+    void begin() {
+        before = chunks(0);
+        awaitChunks(0);
+    }
+
+    @Test
+    void an_object_that_is_deleted_through_another_node_is_gone_on_all() {
+        String root = store(0, Web.random(300_000));
+        awaitChunks(6);
+        assertThat(sum("SELECT count(*) FROM apidrive.pin")).isEqualTo(6 * NODES);
+
+        assertThat(web(1).call("DELETE", OBJECT + "/" + root, null, SECRET).statusCode()).isEqualTo(204);
+        awaitChunks(0);
+        assertThat(sum("SELECT sum(used) - (SELECT count(*) FROM apidrive.chunk) FROM apidrive.slot_shard")).isZero();
+        Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(
+                sum("SELECT count(*) - (SELECT count(*) FROM apidrive.chunk) FROM apidrive.chunk_data")).isZero());
+        assertThat(web(2).call("GET", OBJECT + "/" + root, null).statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void keeps_chunks_that_another_file_or_client_needs() {
+        byte[] one = Web.random(200_000);
+        byte[] other = Arrays.copyOf(one, 65_536 + 10);
+        byte[] leaf = Arrays.copyOf(one, 65_536);
+        write(0, "one", one);
+        write(0, "other", other);
+        assertThat(web(2).call("PUT", "/api/drive/chunk", Arrays.copyOfRange(one, 65_536, 131_072)).statusCode())
+                .isIn(200, 201);
+        awaitChunks(4 + 1 + 2);  // leaves and root of the first, last leaf and root of the second
+
+        delete(0, "one");
+        awaitChunks(3 + 1);
+        assertThat(web(0).call("GET", FILES + "other", null).body()).isEqualTo(other).startsWith(leaf);
+        delete(0, "other");
+        awaitChunks(1);
+    }
+
+    @Test
+    void blocking_and_unblocking_an_object_applies_to_all_nodes() throws Exception {
+        byte[] bytes = Web.random(1_000);
+        String root = store(0, bytes);
+        assertThat(admin(0).send("PUT", "blocks/" + root, null).statusCode()).isEqualTo(204);
+        for (int node = 0; node < NODES; node++) {
+            assertThat(web(node).call("GET", OBJECT + "/" + root, null).statusCode()).isEqualTo(403);
+        }
+
+        assertThat(admin(1).delete("blocks/" + root).statusCode()).isEqualTo(204);
+        for (int node = 0; node < NODES; node++) {
+            assertThat(web(node).call("GET", OBJECT + "/" + root, null).body()).isEqualTo(bytes);
+        }
+        web(1).call("DELETE", OBJECT + "/" + root, null, SECRET);
+        awaitChunks(0);
+    }
+
+    @Test
+    void an_object_expires_unless_another_client_also_stored_it() throws Exception {
+        byte[] kept = Web.random(2_000);
+        String root = store(1, kept);
+        assertThat(web(0).call("PUT", OBJECT + "?lifetime=1", kept).statusCode()).isEqualTo(201);
+        assertThat(web(0).call("PUT", OBJECT + "?lifetime=1", Web.random(3_000)).statusCode()).isEqualTo(201);
+        awaitChunks(2);
+        Awaitility.await().atMost(SOON).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+            admin(0).send("POST", "jobs/objects/run", null);
+            assertThat(chunks(0)).isEqualTo(before + 1);
+        });
+
+        assertThat(web(2).call("GET", OBJECT + "/" + root, null).body()).isEqualTo(kept);
+        web(2).call("DELETE", OBJECT + "/" + root, null, SECRET);
+        awaitChunks(0);
+    }
+
+    @Test
+    void a_returning_node_applies_missed_deletes_but_keeps_reuploaded_objects() {
+        byte[] again = Web.random(150_000);
+        String deleted = store(0, Web.random(100_000));
+        String stored = store(0, again);
+        awaitChunks(3 + 4);
+        network.stop(2);
+        for (String root : new String[] {deleted, stored}) {
+            assertThat(web(0).call("DELETE", OBJECT + "/" + root, null, SECRET).statusCode()).isEqualTo(204);
+        }
+        Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(chunks(0)).isEqualTo(before));
+        assertThat(store(1, again)).isEqualTo(stored);
+        network.restart(2);
+        network.awaitAllActive();
+
+        Awaitility.await().atMost(SOON.multipliedBy(3)).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+            admin(2).send("POST", "network/sync", null);
+            assertThat(chunks(2)).isEqualTo(before + 4);
+            assertThat(network.node(2).database().number("SELECT count(DISTINCT pin) FROM apidrive.pin")).isOne();
+        });
+        assertThat(web(2).call("GET", OBJECT + "/" + stored, null).body()).isEqualTo(again);
+        web(0).call("DELETE", OBJECT + "/" + stored, null, SECRET);
+        awaitChunks(0);
+    }
+
+    @Test
+    void an_aborted_or_refused_upload_leaves_no_chunks() throws Exception {
+        try (Socket socket = beginUpload(Web.random(700_000))) {
+            Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(chunks(0)).isGreaterThan(before));
+        }
+        awaitChunks(0);
+        assertThat(web(1).call("PUT", OBJECT, Web.random(200_000), "Content-Digest",
+                "sha-256=:AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=:").statusCode()).isEqualTo(422);
+        write(0, "mine", Web.random(10));
+        assertThat(web(0).call("PUT", FILES + "mine", Web.random(60_000)).statusCode()).isEqualTo(403);
+        delete(0, "mine");
+        awaitChunks(0);
+    }
+
+    /** Begins to upload an object that is longer than these bytes; closing the socket aborts the upload. */
+    private static Socket beginUpload(byte[] bytes) throws IOException {
+        Socket socket = new Socket("127.0.0.1", network.node(0).uri("").getPort());
+        OutputStream out = socket.getOutputStream();
+        out.write("PUT /api/drive/object HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9000000\r\n\r\n"
+                .getBytes(UTF_8));
+        out.write(bytes);
+        out.flush();
+        return socket;
+    }
+
+    private static String store(int node, byte[] bytes) {
+        HttpResponse<byte[]> put = web(node).call("PUT", OBJECT, bytes, SECRET);
+        assertThat(put.statusCode()).as(Web.text(put)).isEqualTo(201);
+        return Web.document(put).text("Root").orElseThrow();
+    }
+
+    private static void write(int node, String path, byte[] bytes) {
+        HttpResponse<byte[]> put = web(node).call("PUT", FILES + path, bytes, SECRET);
+        assertThat(put.statusCode()).as(Web.text(put)).isEqualTo(201);
+    }
+
+    private static void delete(int node, String path) {
+        assertThat(web(node).call("DELETE", FILES + path, null, SECRET).statusCode()).isEqualTo(204);
+    }
+
+    private static Web web(int node) {
+        return new Web(network.node(node));
+    }
+
+    private static AdminCaller admin(int node) throws Exception {
+        return new AdminCaller(network.node(node)).signedIn();
+    }
+
+    /** Waits until the chunk count of every node exceeds its count at the start of the test by {@code more}. */
+    private void awaitChunks(int more) {
+        Awaitility.await().atMost(SOON).pollInterval(Duration.ofMillis(100)).untilAsserted(() -> {
+            for (int node = 0; node < NODES; node++) {
+                assertThat(chunks(node)).as("chunks on node %d", node).isEqualTo(before + more);
+            }
+        });
+    }
+
+    private static long chunks(int node) {
+        return network.node(node).database().number("SELECT count(*) FROM apidrive.chunk");
+    }
+
+    private static long sum(String sql) {
+        long sum = 0;
+        for (int node = 0; node < NODES; node++) {
+            sum += network.node(node).database().number(sql);
+        }
+        return sum;
+    }
+}

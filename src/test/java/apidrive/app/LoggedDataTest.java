@@ -1,0 +1,38 @@
+package apidrive.app;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.Connection;
+import java.sql.Statement;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+import apidrive.api.objects.Web;
+import apidrive.testing.LogRecorder;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What a node logs when its database fails. */
+@Timeout(60)
+class LoggedDataTest {
+    @Test
+    void logs_no_values_of_a_statement_that_was_interrupted() throws Exception {
+        LogRecorder log = new LogRecorder();
+        try (log; TestNode node = TestNode.start(); Connection lock = node.database().superuser().getConnection();
+             Statement statement = lock.createStatement()) {
+            lock.setAutoCommit(false);
+            statement.execute("LOCK TABLE apidrive.chunk_data");
+            CompletableFuture<Integer> store = CompletableFuture.supplyAsync(() ->
+                    new Web(node).call("PUT", "/api/drive/chunk", "a secret".getBytes(UTF_8)).statusCode());
+            Awaitility.await()
+                    .until(() -> node.database().number("SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity"
+                    + " WHERE wait_event_type = 'Lock' AND query LIKE 'INSERT INTO apidrive.chunk_data%'") > 0);
+
+            assertThat(store.get(20, TimeUnit.SECONDS)).isEqualTo(503);
+        }
+        assertThat(log.lines()).anyMatch(line -> line.contains("terminating connection"))
+                .noneMatch(line -> line.contains("INSERT"));
+    }
+}

@@ -1,0 +1,190 @@
+package apidrive.app;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.STORE_FULL;
+import static apidrive.common.problem.Problem.TOO_LARGE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.UUID;
+
+import apidrive.api.admin.AdminCaller;
+import apidrive.chunk.LeaseClock;
+import apidrive.cluster.membership.member.LoadReport;
+import apidrive.common.config.NodeConfig;
+import apidrive.common.config.Settings;
+import apidrive.common.problem.Problem;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.DatabaseClock;
+import apidrive.common.sql.ExternalDisk;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.common.wire.NodeId;
+import apidrive.directory.store.StoreAddress;
+import apidrive.directory.store.StoreKind;
+import apidrive.piece.ByteStore;
+import apidrive.piece.ByteStoreContract;
+import apidrive.piece.server.PieceTable;
+import apidrive.piece.server.ServerInfo;
+import apidrive.piece.server.ServerStores;
+import apidrive.testing.TestDatabase;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three nodes share a key, but have a directory each. The first stores pieces on the second; the third is off. */
+class ServerStoresIT extends ByteStoreContract {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final List<MembershipModule> OPENED = new ArrayList<>();
+
+    private static Path keyFile;
+    private static TestNetwork network;
+    private static ServerStores ofFirst;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws IOException {
+        keyFile = Files.writeString(folder.resolve("network.key"), "0123456789abcdef".repeat(4));
+        network = TestNetwork.start(3, TestNetwork.closed(keyFile));
+        await().atMost(TIMEOUT).until(() -> database(0).number("SELECT count(*) FROM apidrive.peer") == 3);
+        ofFirst = storesOf(0, true);
+        network.stop(2);
+    }
+
+    @AfterAll
+    static void stop() {
+        OPENED.forEach(MembershipModule::close);
+        network.close();
+    }
+
+    @Override
+    protected ByteStore store() {
+        return ofFirst.open(address(1));
+    }
+
+    @Override
+    protected ByteStore unreachableStore() {
+        return ofFirst.open(address(2));
+    }
+
+    @Test
+    void lists_all_servers_only_in_a_closed_network() {
+        assertThat(ofFirst.servers()).extracting(ServerInfo::id, ServerInfo::zone).containsExactlyInAnyOrder(
+                tuple(address(0).id(), "zone-0"), tuple(address(1).id(), "zone-1"), tuple(address(2).id(), "zone-2"));
+        assertThat(storesOf(0, false).servers()).extracting(ServerInfo::id).containsExactly(address(0).id());
+    }
+
+    @Test
+    void a_directory_cannot_see_or_delete_the_pieces_of_another() {
+        ByteStore ofSecond = storesOf(1, true).open(address(1));
+        UUID key = UUID.randomUUID();
+        store().put(key, bytes(7));
+
+        assertThat(keys(ofSecond)).isEmpty();
+        assertThat(ofSecond.get(key)).isEmpty();
+        ofSecond.delete(key);
+
+        assertThat(store().get(key)).contains(bytes(7));
+    }
+
+    @Test
+    void a_drain_refuses_new_pieces_and_waits_for_the_last_one() {
+        AdminCaller admin = new AdminCaller(network.node(1)).signedIn();
+        keys(store()).forEach(store()::delete);
+        admin.put("network/state", new Document().with("State", "draining"));
+        try {
+            await().atMost(TIMEOUT).until(() -> drain(admin).get("Done", Boolean.class).orElseThrow());
+            assertThatThrownBy(() -> store().put(UUID.randomUUID(), bytes(7))).isInstanceOfSatisfying(
+                    ProblemException.class, refused -> assertThat(refused.problem()).isEqualTo(STORE_FULL));
+            assertThat(storesOf(1, true).servers().get(0)).returns(true, ServerInfo::isLeaving)
+                    .returns(false, ServerInfo::acceptsPieces);
+            UUID key = UUID.randomUUID();
+            storesOf(1, true).open(address(1)).put(key, bytes(7));  // its table ignores the state
+
+            assertThat(drain(admin).get("Done", Boolean.class)).contains(false);
+            assertThat(drain(admin).number("PiecesLeft")).hasValue(1);
+
+            storesOf(1, true).open(address(1)).delete(key);
+            await().atMost(TIMEOUT).until(() -> drain(admin).get("Done", Boolean.class).orElseThrow());
+        } finally {
+            admin.put("network/state", new Document().with("State", "active"));
+        }
+    }
+
+    @Test
+    void refuses_calls_that_are_too_short_or_too_long() {
+        for (String route : List.of("put-piece", "get-piece", "delete-piece", "list-pieces", "piece-usage")) {
+            assertThat(refusal(route, 15)).as(route).isEqualTo(MALFORMED);
+        }
+        assertThat(refusal("put-piece", 32)).as("no data").isEqualTo(MALFORMED);
+        assertThat(refusal("get-piece", 33)).isEqualTo(TOO_LARGE);
+    }
+
+    @Test
+    void a_node_of_an_open_network_has_no_routes_for_pieces() throws Exception {
+        try (TestNode open = TestNode.start()) {
+            assertThat(post(open.uri("/api/peer/put-piece"))).isEqualTo(404);
+        }
+        assertThat(post(network.node(1).uri("/api/peer/put-piece"))).isEqualTo(403);
+    }
+
+    /** Returns the problem with which the second node answers a signed call of this size. */
+    private static Problem refusal(String route, int bytes) {
+        return catchThrowableOfType(ProblemException.class, () -> OPENED.get(0).client().call(
+                new NodeId(address(1).id()), network.node(1).uri(""), "/api/peer/" + route,
+                List.of(ByteBuffer.allocate(bytes)), TIMEOUT, 0)).problem();
+    }
+
+    private static int post(URI url) throws IOException, InterruptedException {
+        return HttpClient.newHttpClient().send(HttpRequest.newBuilder(url).POST(HttpRequest.BodyPublishers.noBody())
+                .build(), HttpResponse.BodyHandlers.discarding()).statusCode();
+    }
+
+    private static Document drain(AdminCaller admin) {
+        return Format.JSON.readDocument(admin.send("GET", "network/repair", null).body())
+                .get("Drain", Document.class).orElseThrow();
+    }
+
+    /** Returns the stores as another WAR on the database of this node would see them now. */
+    private static ServerStores storesOf(int node, boolean isClosed) {
+        NodeConfig config = NodeConfig.of(Settings.of(new Properties(), Map.of("APIDRIVE_ZONE", "zone-" + node,
+                "APIDRIVE_ALLOW_PRIVATE_PEERS", "true",
+                "APIDRIVE_NETWORK_KEY_FILE", isClosed ? keyFile.toString() : "")));
+        Database database = new Database(database(node).runner());
+        NodeContext context = new NodeContext(config, database, database, new ExternalDisk(),
+                new DatabaseClock(database), new LeaseClock(database),
+                new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
+        MembershipModule peers = new MembershipModule(context, "test", () -> LoadReport.NONE);
+        OPENED.add(peers);
+        return new ServerStores(new PieceTable(database, context.disk(), config.chunks().slots(), () -> true),
+                database, peers.membership(), peers.view(), peers.client());
+    }
+
+    private static StoreAddress address(int node) {
+        UUID id = UUID.fromString(database(node).texts("SELECT id FROM apidrive.node").get(0));
+        return new StoreAddress(id, StoreKind.SERVER, Map.of());
+    }
+
+    private static TestDatabase database(int node) {
+        return network.node(node).database();
+    }
+}

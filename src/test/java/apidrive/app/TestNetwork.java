@@ -1,0 +1,121 @@
+package apidrive.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import apidrive.common.wire.Format;
+import apidrive.testing.Ports;
+import apidrive.testing.TestDatabase;
+import org.awaitility.Awaitility;
+
+/** A network of real nodes in this JVM, each with its own database and zone. */
+public final class TestNetwork implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final List<TestDatabase> databases = new ArrayList<>();
+    private final List<Map<String, String>> settings = new ArrayList<>();
+    private final List<TestNode> nodes = new ArrayList<>();
+
+    /** Starts {@code size} nodes with the {@code common} settings; returns when all know each other. */
+    public static TestNetwork start(int size, Map<String, String> common) {
+        TestNetwork network = new TestNetwork();
+        try {
+            network.startNodes(size, common, false);
+            return network;
+        } catch (RuntimeException | Error e) {
+            network.close();
+            throw e;
+        }
+    }
+
+    /** Starts nodes that share a key; the first has the directory, and the others forward requests to it. */
+    public static TestNetwork startWithDirectory(int size, Path keyFile) {
+        TestNetwork network = new TestNetwork();
+        try {
+            network.startNodes(size, closed(keyFile), true);
+            return network;
+        } catch (RuntimeException | Error e) {
+            network.close();
+            throw e;
+        }
+    }
+
+    /** Settings of a network whose nodes share this key. */
+    public static Map<String, String> closed(Path keyFile) {
+        return Map.of("network-key-file", keyFile.toString(), "gossip-period", "PT0.5S", "allow-private-peers",
+                "true");
+    }
+
+    public int size() {
+        return nodes.size();
+    }
+
+    public TestNode node(int number) {
+        return nodes.get(number);
+    }
+
+    /** Stops a node and keeps its database. */
+    public void stop(int number) {
+        nodes.get(number).close();
+    }
+
+    /** Restarts a node with the same database and address. Does not wait until it has found its peers. */
+    public void restart(int number) {
+        nodes.set(number, TestNode.start(databases.get(number), settings.get(number)));
+    }
+
+    /** Returns when every node lists every other as active. */
+    public void awaitAllActive() {
+        for (TestNode node : nodes) {
+            Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(50))
+                    .untilAsserted(() -> assertThat(active(node)).as("servers that %s knows", node.uri(""))
+                            .isEqualTo(nodes.size()));
+        }
+    }
+
+    @Override
+    public void close() {
+        nodes.forEach(TestNode::close);
+        databases.forEach(TestDatabase::close);
+    }
+
+    private void startNodes(int size, Map<String, String> common, boolean hasDirectory) {
+        List<Integer> ports = IntStream.range(0, size).map(number -> Ports.next()).boxed().toList();
+        List<String> urls = ports.stream().map(port -> "http://127.0.0.1:" + port).toList();
+        for (int number = 0; number < size; number++) {
+            String own = urls.get(number);
+            Map<String, String> all =
+                    new HashMap<>(Map.of("port", Integer.toString(ports.get(number)), "url", own, "zone",
+                    "zone-" + number, "join",
+                    urls.stream().filter(url -> !url.equals(own)).collect(Collectors.joining(","))));
+            all.putAll(common);
+            if (hasDirectory && number > 0) {
+                all.put("directory-node", urls.get(0));
+            }
+            settings.add(all);
+            databases.add(TestDatabase.withPartitions());
+            nodes.add(TestNode.start(databases.get(number), all));
+        }
+        awaitAllActive();
+    }
+
+    private long active(TestNode node) throws IOException, InterruptedException {
+        HttpResponse<byte[]> answer = http.send(HttpRequest.newBuilder(node.uri("/api/drive/servers"))
+                .header("Accept", Format.JSON_TYPE).build(), HttpResponse.BodyHandlers.ofByteArray());
+        return Format.JSON.readDocuments(answer.body()).stream()
+                .filter(server -> server.text("State").filter("active"::equals).isPresent()).count();
+    }
+}

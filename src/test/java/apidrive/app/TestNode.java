@@ -1,0 +1,152 @@
+package apidrive.app;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+
+import apidrive.common.config.NodeConfig;
+import apidrive.common.config.Settings;
+import apidrive.http.route.Protocol;
+import apidrive.testing.Ports;
+import apidrive.testing.TestDatabase;
+import org.eclipse.jetty.ee10.servlet.DefaultServlet;
+import org.eclipse.jetty.ee10.servlet.ServletContextHandler;
+import org.eclipse.jetty.http.UriCompliance;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+
+/** A whole node in this JVM: real HTTP on loopback, real PostgreSQL, least-privileged role. */
+public final class TestNode implements AutoCloseable {
+    private final TestDatabase database;
+    private final boolean ownsDatabase;
+    private final Server server;
+    private final NodeFilter filter;
+    private final Map<String, LongAdder> requests = new ConcurrentHashMap<>();
+
+    /** Starts a node with its own database and default settings. */
+    public static TestNode start() {
+        return start(Map.of());
+    }
+
+    /**
+     * Starts a node with its own database and settings such as {@code Map.of("slots", "10")}. It listens on a free
+     * port unless {@code port} is set. With {@code allow-private-peers}, it announces its real URL.
+     */
+    public static TestNode start(Map<String, String> settings) {
+        return new TestNode(settings.containsKey("lifetime") ? TestDatabase.migrated() : TestDatabase.withPartitions(),
+                true,
+                settings, true);
+    }
+
+    /** Starts a node with its own {@link TestDatabase#durable} database, so that the admin page can be "healthy". */
+    public static TestNode startDurable(Map<String, String> settings) {
+        return new TestNode(TestDatabase.durable(), true, settings, true);
+    }
+
+    /** Starts a node on a database that other nodes may share. Closing the node does not drop it. */
+    public static TestNode start(TestDatabase database, Map<String, String> settings) {
+        return new TestNode(database, false, settings, true);
+    }
+
+    /** Deploys a node like a shared container does: returns even if the node has not started yet, or cannot. */
+    static TestNode startLater(TestDatabase database) {
+        return new TestNode(database, false, Map.of(), false);
+    }
+
+    private TestNode(TestDatabase database, boolean ownsDatabase, Map<String, String> settings, boolean isFailFast) {
+        this.database = database;
+        this.ownsDatabase = ownsDatabase;
+        Map<String, String> environment = new HashMap<>();
+        environment.put("APIDRIVE_DATA", Path.of("target", "no-embedded-database").toString());
+        environment.put("APIDRIVE_JDBC_URL", database.jdbcUrl());
+        environment.put("APIDRIVE_JDBC_USER", TestDatabase.RUNNER);
+        environment.put("APIDRIVE_JDBC_OWNER", TestDatabase.OWNER);
+        environment.put("APIDRIVE_RESTORE_WINDOW", "PT0S");
+        server = new Server();
+        int port = settings.containsKey("port") ? Integer.parseInt(settings.get("port")) : Ports.next();
+        addConnector(port);
+        if (settings.containsKey("allow-private-peers")) {
+            environment.put("APIDRIVE_URL", "http://127.0.0.1:" + port);
+        }
+        settings.forEach((key, value) -> environment.put(  // a key in upper case is the name of a variable
+                key.matches("[A-Z_]+") ? key : "APIDRIVE_" + key.toUpperCase().replace('-', '_'), value));
+        NodeConfig config = NodeConfig.of(Settings.of(new Properties(), environment));
+        config.protocols().ports().keySet().forEach(this::addConnector);
+
+        ServletContextHandler context = new ServletContextHandler();
+        context.setContextPath("/");
+        context.getServletHandler().setDecodeAmbiguousURIs(true);
+        context.setBaseResourceAsPath(Path.of("webapp").toAbsolutePath());
+        context.setInitParameter(NodeListener.FAIL_FAST, Boolean.toString(isFailFast));
+        NodeListener listener = new NodeListener(() -> config, Duration.ofSeconds(1));
+        context.addEventListener(listener);
+        filter = listener.filter();
+        context.addServlet(DefaultServlet.class, "/");
+        server.setHandler(context);
+        server.setRequestLog((request, response) ->
+                requests.computeIfAbsent(request.getHttpURI().getPath(), path -> new LongAdder())
+                .increment());
+        try {
+            server.start();
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private void addConnector(int port) {
+        HttpConfiguration http = new HttpConfiguration();
+        http.setRequestHeaderSize(32 * 1024);
+        http.setMaxResponseHeaderSize(40 * 1024);
+        http.setUriCompliance(UriCompliance.from(
+                "DEFAULT,AMBIGUOUS_PATH_ENCODING,AMBIGUOUS_PATH_SEPARATOR,AMBIGUOUS_EMPTY_SEGMENT"));
+        ServerConnector connector = new ServerConnector(server, new HttpConnectionFactory(http));
+        connector.setHost("127.0.0.1");
+        connector.setPort(port);
+        connector.setAcceptQueueSize(1024);
+        server.addConnector(connector);
+    }
+
+    /** The node's address without a trailing slash; {@code path} begins with one. */
+    public URI uri(String path) {
+        return URI.create("http://127.0.0.1:" + ((ServerConnector) server.getConnectors()[0]).getLocalPort() + path);
+    }
+
+    /** Returns the servlets and protocols, and the resources and providers of the JAX-RS application. */
+    public List<Object> resources() {
+        return filter.parts();
+    }
+
+    /** Returns the protocols besides the native API. */
+    public List<Protocol> protocols() {
+        return filter.parts().stream().filter(Protocol.class::isInstance).map(Protocol.class::cast).toList();
+    }
+
+    /** Returns the number of requests for this path that the node has answered. */
+    public long requests(String path) {
+        return requests.getOrDefault(path, new LongAdder()).sum();
+    }
+
+    public TestDatabase database() {
+        return database;
+    }
+
+    @Override
+    public void close() {
+        try {
+            server.stop();
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
+        if (ownsDatabase) {
+            database.close();
+        }
+    }
+}

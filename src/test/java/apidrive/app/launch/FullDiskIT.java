@@ -1,0 +1,192 @@
+package apidrive.app.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node with its embedded PostgreSQL on a small file system that really fills up. Each test continues the last. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class FullDiskIT {
+    private static final String FILES = "/api/drive/files/public/";
+    private static final String SECRET = "0123456789abcdef".repeat(4);
+    private static final int FILE_BYTES = 4 << 20;
+    private static final int MAX_FILES = 100;  // more than the disk holds
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
+
+    @TempDir
+    private static Path folder;
+    private static Path disk;
+    private static WarProcess node;
+    private static URI url;
+
+    @BeforeAll
+    static void mountAndStart() throws Exception {
+        Path mountPoint = Files.createDirectory(folder.resolve("disk"));
+        assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=380m", "tmpfs", mountPoint.toString()) == 0,
+                "mounting needs root");
+        disk = mountPoint;
+        start();
+    }
+
+    @AfterAll
+    static void stopAndUnmount() throws Exception {
+        if (node != null) {
+            node.close();
+        }
+        if (disk != null) {
+            assertThat(run("umount", "--lazy", disk.toString())).isZero();
+        }
+    }
+
+    @Test
+    @Order(1)
+    void refuses_uploads_before_they_fill_the_disk() throws Exception {
+        AtomicInteger next = new AtomicInteger();
+        soon().untilAsserted(() -> {  // a checkpoint may free some space after the first refusal
+            HttpResponse<String> answer;
+            do {
+                answer = upload(next.getAndIncrement());
+            } while (answer.statusCode() == 201 && next.get() < MAX_FILES);
+
+            assertThat(answer.statusCode()).as(answer.body()).isEqualTo(507);
+            assertThat(answer.body()).contains("disk", "delete files");
+            assertThat(get("/health/ready")).contains("\"Status\":\"up\"", "\"Disk\":\"full\"");
+            assertThat(node.output()).contains("The disk of the data folder is full");
+        });
+        assertThat(get("/metrics")).contains("apidrive_disk_low 1");
+        assertThat(node.output()).doesNotContain("PostgreSQL has ended");
+        assertReadable(0);
+    }
+
+    @Test
+    @Order(2)
+    void accepts_uploads_again_after_files_are_deleted() throws Exception {
+        replace(1, 2);
+    }
+
+    @Test
+    @Order(3)
+    void deletes_and_uploads_after_another_program_fills_the_disk() throws Exception {
+        node.signal("STOP");  // or the other program might use up the reserve too
+        fillDisk();
+        node.signal("CONT");
+        node.awaitOutput("freed reserved space");
+        soon().until(() -> upload(ThreadLocalRandom.current().nextInt()).statusCode() == 507);
+
+        replace(3, 4);
+    }
+
+    @Test
+    @Order(4)
+    void starts_after_a_crash_on_a_disk_without_a_free_byte() throws Exception {
+        node.kill();
+        Path pidFile = disk.resolve("data/pgdata-15/postmaster.pid");
+        run("kill", "-QUIT", Files.readAllLines(pidFile).get(0));  // ends without a checkpoint
+        soon().until(() -> Files.notExists(pidFile));
+        fillDisk();
+
+        start();
+
+        assertReadable(0);
+        assertReadable(-3);
+        replace(5, 6);
+    }
+
+    @Test
+    @Order(5)
+    void restores_its_reserve_when_the_disk_is_enlarged() throws Exception {
+        assertThat(run("mount", "-o", "remount,size=1g", disk.toString())).isZero();
+
+        soon().untilAsserted(() -> {
+            assertThat(get("/health/ready")).contains("\"Disk\":\"ok\"");
+            assertThat(disk.resolve("data/reserve-running")).isNotEmptyFile();
+            assertThat(disk.resolve("data/reserve-start")).isNotEmptyFile();
+        });
+        assertThat(upload(Integer.MAX_VALUE).statusCode()).isEqualTo(201);
+    }
+
+    private static void start() throws Exception {
+        node = WarProcess.start(folder.resolve("log"), "--port", "0", "--data", disk.resolve("data").toString(),
+                "--cache-bytes", "0", "--restore-window", "PT0S");
+        url = node.awaitUrl();
+    }
+
+    /** Deletes two files, and uploads the file {@code -first} into their space. */
+    private static void replace(int first, int second) throws Exception {
+        for (int file : List.of(first, second)) {
+            assertThat(HTTP.send(request(FILES + file).DELETE().build(), BodyHandlers.ofString()).statusCode())
+                    .isEqualTo(204);
+        }
+        soon().untilAsserted(() -> assertThat(get("/health/ready")).contains("\"Disk\":\"low\""));
+        soon().untilAsserted(() -> assertThat(upload(-first).statusCode()).isEqualTo(201));
+        assertReadable(-first);
+    }
+
+    private static void fillDisk() throws IOException {
+        try (OutputStream out = Files.newOutputStream(Files.createTempFile(disk, "other", null))) {
+            byte[] block = new byte[FILE_BYTES];
+            assertThatThrownBy(() -> {
+                for (int i = 0; i < MAX_FILES; i++) {
+                    out.write(block);
+                }
+            }).hasMessageContaining("No space left");
+        }
+    }
+
+    private static void assertReadable(int file) throws Exception {
+        assertThat(HTTP.send(request(FILES + file).build(), BodyHandlers.ofByteArray()).body()).isEqualTo(bytes(file));
+    }
+
+    private static HttpResponse<String> upload(int file) throws Exception {
+        return HTTP.send(request(FILES + file).PUT(BodyPublishers.ofByteArray(bytes(file))).build(),
+                BodyHandlers.ofString());
+    }
+
+    private static String get(String path) throws Exception {
+        return HTTP.send(request(path).build(), BodyHandlers.ofString()).body();
+    }
+
+    private static HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(url.resolve(path)).header("Apidrive-Secret", SECRET);
+    }
+
+    private static byte[] bytes(int file) {
+        byte[] bytes = new byte[FILE_BYTES];
+        new Random(file).nextBytes(bytes);
+        return bytes;
+    }
+
+    private static ConditionFactory soon() {
+        return Awaitility.await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(300));
+    }
+
+    private static int run(String... command) throws Exception {
+        return new ProcessBuilder(command).start().waitFor();
+    }
+}

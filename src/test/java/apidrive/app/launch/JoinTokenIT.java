@@ -1,0 +1,72 @@
+package apidrive.app.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+
+import apidrive.testing.Ports;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node joins a network with only a join token. */
+@Timeout(240)
+class JoinTokenIT {
+    private final HttpClient http = HttpClient.newHttpClient();
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void a_node_joins_with_a_token_and_sees_all_folders() throws Exception {
+        Path key = Files.writeString(folder.resolve("network.key"), "a key that all nodes of this network share");
+        int port = Ports.next();
+        String[] first = {"--port", Integer.toString(port), "--url", "http://127.0.0.1:" + port, "--data",
+            folder.resolve("first").toString(), "--network-key-file", key.toString()};
+        try (WarProcess one = WarProcess.start(folder.resolve("first.log"), first)) {
+            URI url = one.awaitUrl();
+            int next = Ports.next();
+            try (WarProcess other = WarProcess.start(folder.resolve("other.log"), "--port", Integer.toString(next),
+                    "--url",
+                    "http://127.0.0.1:" + next, "--data", folder.resolve("other").toString(), "--join",
+                    token(first))) {
+                URI otherUrl = other.awaitUrl();
+                Awaitility.await().atMost(60, TimeUnit.SECONDS).until(() ->
+                        send(otherUrl, "PUT", "notes/hello").statusCode() == 201);
+                assertThat(send(url, "GET", "notes/hello").body()).isEqualTo("notes/hello");
+                assertThat(send(otherUrl, "GET", "").body()).isEqualTo(send(url, "GET", "").body()).contains("notes");
+                assertThat(send(otherUrl, "HEAD", "").headers().firstValue("Content-Length"))
+                        .isEqualTo(send(url, "HEAD", "").headers().firstValue("Content-Length"));
+                HttpRequest part = HttpRequest.newBuilder(
+                        otherUrl.resolve("/api/drive/files/public/notes/hello?info=false"))
+                        .header("Range", "bytes=0-4").build();
+                assertThat(http.send(part, HttpResponse.BodyHandlers.ofString()).body()).isEqualTo("notes");
+            }
+        }
+    }
+
+    private String token(String... settings) throws Exception {
+        String[] command = new String[settings.length + 4];
+        System.arraycopy(new String[] {Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-jar",
+            System.getProperty("apidrive-test.war"), "join-token"}, 0, command, 0, 4);
+        System.arraycopy(settings, 0, command, 4, settings.length);
+        Process process = new ProcessBuilder(command).redirectError(folder.resolve("token.log").toFile()).start();
+        String token = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        assertThat(process.waitFor()).as(Files.readString(folder.resolve("token.log"))).isZero();
+        return token;
+    }
+
+    private HttpResponse<String> send(URI url, String method, String path) throws Exception {
+        return http.send(HttpRequest.newBuilder(url.resolve("/api/drive/files/public/" + path))
+                .method(method, method.equals("PUT") ? HttpRequest.BodyPublishers.ofString(path)
+                        : HttpRequest.BodyPublishers.noBody()).build(), HttpResponse.BodyHandlers.ofString());
+    }
+}

@@ -1,0 +1,49 @@
+package apidrive.app.launch;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ProgramTest {
+    @Test
+    void help_groups_commands_and_options_by_purpose(@TempDir Path folder) {
+        assertThat(output(folder, "help")).containsSubsequence("Files:", "  cp ", "Server:", "  serve ", "Network:",
+                "  join ", "Repair:", "  fsck ", "Other:", "  version ");
+        assertThat(output(folder, "help", "serve")).startsWith("Usage: apidrive serve [OPTIONS]")
+                .containsSubsequence("Basics:", "--port=", "--data=", "Database:", "--jdbc-url=", "Network:",
+                        "--join=", "Protocols of other systems:", "--dtfc-couchdb=");
+        assertThat(output(folder, "help", "get"))
+                .containsSubsequence("Options:", "--out=", "Connection:", "--timeout=", "Output:", "--json");
+    }
+
+    @Test
+    void directory_without_a_subcommand_is_a_usage_error(@TempDir Path folder) {
+        PrintStream standardError = System.err;
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(printed, true));
+        try {
+            assertThat(Program.run(folder.resolve("apidrive.war"), folder, new String[] {"directory"})).isEqualTo(2);
+        } finally {
+            System.setErr(standardError);
+        }
+        assertThat(printed.toString(UTF_8)).contains("Missing required subcommand", "apidrive directory --help");
+    }
+
+    private static String output(Path folder, String... arguments) {
+        PrintStream standardOutput = System.out;
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(printed, true));
+        try {
+            assertThat(Program.run(folder.resolve("apidrive.war"), folder, arguments)).isZero();
+        } finally {
+            System.setOut(standardOutput);
+        }
+        return printed.toString(UTF_8);
+    }
+}

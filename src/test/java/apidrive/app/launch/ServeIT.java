@@ -1,0 +1,198 @@
+package apidrive.app.launch;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+import apidrive.testing.Ports;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code serve} from the packaged WAR. */
+class ServeIT {
+    private static final Path SETPRIV = Path.of("/usr/bin/setpriv");
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void reports_all_invalid_settings_and_exits_with_2() throws Exception {
+        Path file = Files.writeString(folder.resolve("apidrive.properties"), "slotz = 3\nlifetime = tomorrow\n");
+        try (WarProcess node = WarProcess.start(folder.resolve("log"), "--config", file.toString(), "--port", "99999",
+                "--slots", "many", "--data", folder.resolve("data").toString())) {
+            assertThat(node.awaitExit()).isEqualTo(2);
+            assertThat(node.output())
+                    .contains("4 errors", "slotz", "APIDRIVE_LIFETIME", "APIDRIVE_PORT", "APIDRIVE_SLOTS")
+                    .doesNotContain("\tat ");
+        }
+        assertThat(folder.resolve("data")).doesNotExist();
+    }
+
+    @Test
+    void an_unknown_option_gives_exit_code_2() throws Exception {
+        try (WarProcess node = WarProcess.start(folder.resolve("log"), "--sloots", "3")) {
+            assertThat(node.awaitExit()).isEqualTo(2);
+            assertThat(node.output()).contains("--sloots", "--slots");
+        }
+    }
+
+    @Test
+    void refuses_a_second_node_in_its_folder_and_stops_in_order() throws Exception {
+        String data = folder.resolve("data").toString();
+        try (Clients clients = new Clients();
+             WarProcess first = WarProcess.start(folder.resolve("first"), "--port", "0", "--data", data)) {
+            URI url = first.awaitUrl();
+            try (WarProcess second = WarProcess.start(folder.resolve("second"), "--port", "0", "--data", data)) {
+                assertThat(second.awaitExit()).isEqualTo(1);
+                assertThat(second.output()).contains("Another node is running on the folder " + data, "APIDRIVE_DATA");
+            }
+            assertThat(servers(data)).as("PostgreSQL of the first").isNotEmpty();
+            assertStores(clients, url);
+
+            assertFinishesUploadAfterSigterm(first, url);
+            assertThat(first.awaitExit()).isEqualTo(143);
+            assertThat(servers(data)).as("PostgreSQL left behind").isEmpty();
+            try (Stream<Path> left = Files.list(folder)) {
+                assertThat(left.filter(path -> path.getFileName().toString().startsWith("apidrive-")))
+                        .as("unpacked libraries left behind").isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void an_extra_port_serves_only_its_own_protocols() throws Exception {
+        int port = Ports.next();
+        try (WarProcess node = WarProcess.start(folder.resolve("log"), "--port", "0", "--data",
+                folder.resolve("data").toString(),
+                "--port-protocols", port + "=sos-blob,")) {
+            URI url = node.awaitUrl();
+            assertThat(node.awaitOutput("Port ")).contains("Port " + port + ": sos-blob");
+            assertThat(get(url + "/alive")).isEqualTo("200 alive");
+            assertThat(get("http://127.0.0.1:" + port + "/alive")).isEqualTo("200 alive");
+            assertThat(get("http://127.0.0.1:" + port + "/health/ready"))
+                    .isEqualTo("404 404 - content is not hosted here.");
+        }
+    }
+
+    @Test
+    void the_war_fits_the_documented_upload_limit_and_serves_its_libraries() throws Exception {
+        assertThat(Files.size(Path.of(System.getProperty("apidrive-test.war")))).isLessThan(80 << 20);
+        try (WarProcess node = WarProcess.start(folder.resolve("log"), "--port", "0", "--data",
+                folder.resolve("data").toString())) {
+            URI url = node.awaitUrl();
+            for (String file : List.of("chart.js", "js-sha256.js", "pdfjs/pdf.mjs", "pdfjs/pdf.worker.mjs",
+                    "pdfjs/standard_fonts/FoxitSerif.pfb", "pdfjs/cmaps/H.bcmap",
+                    "pdfjs/wasm/openjpeg_nowasm_fallback.js")) {
+                assertThat(get(url + "/lib/" + file)).as(file).startsWith("200 ");
+            }
+        }
+    }
+
+    @Test
+    void an_unreachable_database_gives_exit_code_1() throws Exception {
+        try (WarProcess node = WarProcess.start(folder.resolve("log"), "--port", "0", "--data", folder.toString(),
+                "--jdbc-url", "jdbc:postgresql://127.0.0.1:1/none", "--database-wait", "PT0S")) {
+            assertThat(node.awaitExit()).isEqualTo(1);
+            assertThat(node.output()).contains("The database did not answer within");
+        }
+    }
+
+    @Test
+    void sos_38_and_dt_34_it_serves_as_a_plain_user() throws Exception {
+        assumeTrue("root".equals(System.getProperty("user.name")),
+                "the tests run as a plain user, so every other test of this class shows it");
+        assumeTrue(Files.isExecutable(SETPRIV), "there is no setpriv to change the user with");
+        Path home = Files.createTempDirectory("apidrive-plain-user");
+        try {
+            Path war = Files.copy(Path.of(System.getProperty("apidrive-test.war")), home.resolve("apidrive.war"));
+            Files.setPosixFilePermissions(war, PosixFilePermissions.fromString("rw-r--r--"));
+            Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxrwxrwx"));
+            try (Clients clients = new Clients();
+                 WarProcess node = WarProcess.start(List.of(SETPRIV.toString(), "--reuid", "nobody",
+                         "--regid=nogroup", "--clear-groups"), home.resolve("log"), war, "--port", "0", "--data",
+                         home.resolve("data").toString())) {
+                assertStores(clients, node.awaitUrl());
+                assertThat(Files.getOwner(home.resolve("data")).getName()).isEqualTo("nobody");
+            }
+            assertThat(servers(home.toString())).isEmpty();
+        } finally {
+            delete(home);
+        }
+    }
+
+    /** Returns the status and the body. */
+    private static String get(String url) throws Exception {
+        HttpResponse<String> answer = HttpClient.newHttpClient()
+                .send(HttpRequest.newBuilder(URI.create(url)).build(), BodyHandlers.ofString());
+        return answer.statusCode() + " " + answer.body();
+    }
+
+    /** The node and its unpacked libraries must outlast a running request. */
+    private void assertFinishesUploadAfterSigterm(WarProcess node, URI url) throws Exception {
+        try (Socket socket = new Socket(url.getHost(), url.getPort())) {
+            socket.setSoTimeout(60_000);
+            OutputStream out = socket.getOutputStream();
+            BufferedReader in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+            out.write(("PUT /api/drive/chunk HTTP/1.1\r\nHost: 127.0.0.1\r\nExpect: 100-continue\r\n"
+                    + "Transfer-Encoding: chunked\r\n\r\n").getBytes(UTF_8));
+            assertThat(in.readLine()).contains(" 100 ");
+
+            node.signal("TERM");
+            Awaitility.await().during(Duration.ofSeconds(1)).untilAsserted(() -> {
+                out.write("1\r\nx\r\n".getBytes(UTF_8));
+                assertThat(folder).isDirectoryContaining(path -> Files.exists(path.resolve("webapp")));
+            });
+            out.write("0\r\n\r\n".getBytes(UTF_8));
+
+            assertThat(in.lines().filter(line -> line.startsWith("HTTP/")).findFirst()).hasValue("HTTP/1.1 200 OK");
+        }
+    }
+
+    private static void assertStores(Clients clients, URI url) throws Exception {
+        clients.start(url);
+        Awaitility.await().until(() -> clients.acknowledged() > 50);
+        clients.stop();
+        assertThat(clients.missing(url)).isEmpty();
+    }
+
+    /** The processes of PostgreSQL whose data is below {@code folder}. */
+    private static List<Long> servers(String folder) {
+        return ProcessHandle.allProcesses().filter(process -> commandLine(process).contains(folder))
+                .filter(process -> commandLine(process).contains("bin/postgres")).map(ProcessHandle::pid).toList();
+    }
+
+    private static String commandLine(ProcessHandle process) {
+        try {
+            return Files.readString(Path.of("/proc", Long.toString(process.pid()), "cmdline"));
+        } catch (IOException e) {
+            return "";  // it has just ended
+        }
+    }
+
+    private static void delete(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package apidrive.cluster.repair;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+
+import apidrive.chunk.ChunkService;
+import apidrive.chunk.Lease;
+import apidrive.chunk.MemoryBlockList;
+import apidrive.chunk.MemoryChunkStore;
+import apidrive.chunk.Put;
+import apidrive.cluster.replication.MemoryHealQueue;
+import apidrive.cluster.replication.SmallNetwork;
+import apidrive.cluster.replication.replica.ReplicaStore;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.IdPrefix;
+import apidrive.common.wire.NodeId;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Cases that the simulations rarely reach. */
+class SyncJobTest {
+    private static final Lease MONTH = new Lease(Duration.ofDays(30));
+    private static final Instant NOON = Instant.parse("2030-01-01T12:00:00Z");
+
+    private final SmallNetwork network = new SmallNetwork();
+    private final MemoryChunkStore store = new MemoryChunkStore(10);
+    private final ChunkService service = new ChunkService(store, store, new MemoryBlockList(), () -> NOON, MONTH,
+            new ChunkService.Limits(1, 10, Duration.ofSeconds(5), 1, 1, 10, 1_000_000), new SimpleMeterRegistry());
+    private final Set<NodeId> listed = new TreeSet<>();
+
+    @AfterEach
+    void close() {
+        service.close();
+    }
+
+    @Test
+    void compares_all_leases_within_two_days_despite_daily_restarts() {
+        service.store(Put.leased(Chunk.of(new byte[] {1}), 3, List.of())).join();
+        run(NOON, Duration.ofDays(1).minusMinutes(1));
+        run(NOON.plus(Duration.ofDays(1)), Duration.ofDays(1).minusMinutes(1));
+
+        assertThat(listed).containsExactlyInAnyOrderElementsOf(network.ranking());
+    }
+
+    /** Runs a new job for some time. All summaries are equal, so only the lease comparison lists ids. */
+    private void run(Instant from, Duration time) {
+        SyncJob sync = new SyncJob(network, this::replicaStore, service, new MemoryHealQueue(), MONTH, new Random(1));
+        for (Instant now = from; now.isBefore(from.plus(time)); now = now.plusSeconds(30)) {
+            sync.step(now);
+        }
+    }
+
+    private ReplicaStore replicaStore(NodeId node) {
+        return (ReplicaStore) Proxy.newProxyInstance(ReplicaStore.class.getClassLoader(),
+                new Class<?>[] {ReplicaStore.class}, (proxy, method, arguments) -> {
+            switch (method.getName()) {
+                case "summaries":
+                    return store.summaries(List.of(IdPrefix.ALL), (int) arguments[1], NOON, NOON.plusSeconds(1));
+                case "list":
+                    listed.add(node);
+                    return List.of();
+                case "blocks":
+                    return List.of();
+                default:
+                    return null;
+            }
+        });
+    }
+}

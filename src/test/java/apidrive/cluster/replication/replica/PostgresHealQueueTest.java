@@ -1,0 +1,93 @@
+package apidrive.cluster.replication.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+import apidrive.common.sql.Database;
+import apidrive.testing.TestDatabase;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class PostgresHealQueueTest extends HealQueueContract {
+    private static final int WARM_UP_RUNS = 10;  // enough executions for PostgreSQL to cache a generic plan
+
+    private TestDatabase database;
+
+    @Override
+    public HealQueue emptyQueue() {
+        database = TestDatabase.migrated();
+        return new PostgresHealQueue(new Database(database.runner()), SELF);
+    }
+
+    @AfterEach
+    void close() {
+        database.close();
+    }
+
+    @Test
+    void concurrent_wars_claim_each_task_exactly_once() throws Exception {
+        HealQueue queue = new PostgresHealQueue(new Database(database.runner()), SELF);
+        queue.add(IntStream.range(0, 1_000).mapToObj(i -> need("chunk " + i, node(i % 3), node(9 + i % 2))).toList(),
+                NOON);
+        ExecutorService wars = Executors.newFixedThreadPool(4);
+        Callable<List<HealQueue.Task>> war = () -> {
+            HealQueue own = new PostgresHealQueue(new Database(database.runner()), SELF);
+            List<HealQueue.Task> taken = new ArrayList<>();
+            for (List<HealQueue.Task> some = own.claim(NOON, 17, Duration.ofHours(1)); !some.isEmpty();
+                    some = own.claim(NOON, 17, Duration.ofHours(1))) {
+                taken.addAll(some);
+                own.remove(some.stream().map(HealQueue.Task::hint).limit(5).toList());
+            }
+            return taken;
+        };
+        List<HealQueue.Task> all = new ArrayList<>();
+        for (Future<List<HealQueue.Task>> one : wars.invokeAll(List.of(war, war, war, war), 60, TimeUnit.SECONDS)) {
+            all.addAll(one.get());
+        }
+        wars.shutdown();
+
+        assertThat(all).hasSize(1_000).doesNotHaveDuplicates().allMatch(task -> task.attempts() == 1);
+    }
+
+    @Test
+    void uses_the_index_after_the_queue_was_long_empty() {
+        database.execute("ALTER TABLE apidrive.heal SET (autovacuum_enabled = false)");
+        Database own = new Database(database.runner());
+        HealQueue queue = new PostgresHealQueue(own, SELF);
+        process(queue, 1);
+        database.execute("VACUUM ANALYZE apidrive.heal");
+        for (int i = 0; i < WARM_UP_RUNS; i++) {
+            assertThat(process(queue, 0)).isZero();
+        }
+        queue.add(IntStream.range(0, 1_000).mapToObj(i -> need("chunk " + i, node(i % 3), node(9 + i % 2))).toList(),
+                NOON);
+        long read = rowsRead(own);
+
+        assertThat(process(queue, 0)).isEqualTo(100);
+        assertThat(rowsRead(own) - read).isLessThan(1_000);
+    }
+
+    /** Adds tasks, then claims, postpones and completes up to 100; returns how many it claimed. */
+    private static int process(HealQueue queue, int added) {
+        queue.add(IntStream.range(0, added).mapToObj(i -> need("new " + i, node(0), node(9))).toList(), NOON);
+        List<HealQueue.Hint> taken = queue.claim(NOON, 100, Duration.ofHours(1)).stream()
+                .map(HealQueue.Task::hint).toList();
+        queue.retryLater(taken, "away", NOON);
+        queue.remove(taken);
+        return taken.size();
+    }
+
+    private long rowsRead(Database own) {
+        own.autocommit(connection -> connection.createStatement().execute("SELECT pg_stat_force_next_flush()"));
+        return database.number("SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_user_tables WHERE relname = 'heal'");
+    }
+}

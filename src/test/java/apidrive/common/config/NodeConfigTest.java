@@ -1,0 +1,251 @@
+package apidrive.common.config;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NodeConfigTest {
+    @TempDir
+    private Path folder;
+
+    private final Properties options = new Properties();
+
+    @BeforeEach
+    void start() {
+        options.setProperty("apidrive.data", folder.toString());
+    }
+
+    @Test
+    void uses_the_defaults_if_nothing_is_set() {
+        NodeConfig config = NodeConfig.of(Settings.of(options, Map.of()));
+
+        assertThat(config.serve().host()).isEqualTo("127.0.0.1");
+        assertThat(config.serve().port()).isEqualTo(8080);
+        assertThat(config.serve().accessLog()).isEmpty();
+        assertThat(config.url()).isEqualTo(URI.create("http://localhost:8080"));
+        assertThat(config.zone()).isEqualTo("default");
+        assertThat(config.postgres().jdbc()).isEmpty();
+        assertThat(config.postgres().startTimeout()).isEqualTo(Duration.ofSeconds(30));
+        assertThat(config.postgres().pool()).isEqualTo(12);
+        assertThat(config.chunks().slots()).isEqualTo(327_680);
+        assertThat(config.chunks().lifetime()).isEqualTo(Duration.ofDays(30));
+        assertThat(config.chunks().cacheBytes()).isEqualTo(64L << 20);
+        assertThat(config.chunks().store()).isEqualTo(new NodeConfig.Store(3, 1_024, Duration.ofSeconds(10)));
+        assertThat(config.chunks().read().queue()).isEqualTo(256);
+        assertThat(config.chunks().read().readers()).isBetween(2, 7);
+        assertThat(config.objects()).isEqualTo(new NodeConfig.Objects(1L << 40, 16, 32, 64, Duration.ofDays(1)));
+        assertThat(config.protocols()).isEqualTo(new NodeConfig.Protocols(
+                Set.of(ProtocolName.values()), Map.of(), true, Optional.empty(),
+                new NodeConfig.Dtfc(false, false, 32, List.of(), Optional.empty(), Optional.empty())));
+        assertThat(config.access())
+                .isEqualTo(new NodeConfig.Access(PublicAccess.WRITE, false, Optional.empty(), Optional.empty(),
+                        Set.of()));
+        assertThat(config.clients().rateChunks()).isEqualTo(1_000_000);
+        assertThat(config.clients().ratePeriod()).isEqualTo(Duration.ofDays(1));
+        assertThat(config.clients().trustedProxies()).isEmpty();
+        assertThat(config.network()).isEqualTo(new NodeConfig.Network("default", Optional.empty(), List.of(),
+                Optional.empty(), false, "default", 327_680, false, Duration.ofSeconds(2), Duration.ofMinutes(10), 3,
+                2, 10, 32L << 20));
+    }
+
+    @Test
+    void an_option_beats_the_environment_which_beats_the_file() throws IOException {
+        Files.writeString(folder.resolve("apidrive.properties"), "slots = 1\nzone = file\nport = 1001\n");
+        options.setProperty("apidrive.port", "1003");
+        Settings settings = Settings.of(options, Map.of("APIDRIVE_PORT", "1002", "APIDRIVE_ZONE", "environment"));
+        NodeConfig config = NodeConfig.of(settings);
+
+        assertThat(config.serve().port()).isEqualTo(1003);
+        assertThat(config.zone()).isEqualTo("environment");
+        assertThat(config.chunks().slots()).isEqualTo(1);
+        assertThat(settings.value(Setting.SLOTS).origin()).isEqualTo(Settings.Origin.FILE);
+        assertThat(settings.value(Setting.ZONE).origin()).isEqualTo(Settings.Origin.ENVIRONMENT);
+        assertThat(settings.value(Setting.PORT).origin()).isEqualTo(Settings.Origin.OPTION);
+        assertThat(settings.value(Setting.HOST).origin()).isEqualTo(Settings.Origin.DEFAULT);
+    }
+
+    @Test
+    void reports_all_invalid_and_unknown_settings_at_once() throws IOException {
+        Files.writeString(folder.resolve("apidrive.properties"), "colour = blue\n");
+        options.setProperty("apidrive.shape", "round");
+        Map<String, String> environment = Map.of("APIDRIVE_SMELL", "sweet", "APIDRIVE_PORT", "65536",
+                "APIDRIVE_SLOTS", "many", "APIDRIVE_LIFETIME", "3 days", "APIDRIVE_URL", "ftp://example.org",
+                "APIDRIVE_TRUSTED_PROXIES", "10.0.0.0/8, example.org", "APIDRIVE_CACHE_BYTES", "5 apples",
+                "APIDRIVE_JDBC_URL", "jdbc:mysql://db", "APIDRIVE_JDBC_PASSWORD_FILE",
+                folder.resolve("none").toString());
+
+        assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, environment)))
+                .isInstanceOfSatisfying(ConfigException.class, failure -> {
+                    assertThat(failure.errors()).hasSize(11);
+                    assertThat(failure.getMessage()).contains("colour", "apidrive.shape", "APIDRIVE_SMELL",
+                            "APIDRIVE_PORT", "APIDRIVE_SLOTS", "APIDRIVE_LIFETIME", "APIDRIVE_URL", "example.org",
+                            "APIDRIVE_CACHE_BYTES", "APIDRIVE_JDBC_URL", "APIDRIVE_JDBC_PASSWORD_FILE");
+                });
+    }
+
+    @Test
+    void refuses_a_repair_rate_that_would_stop_repair() {
+        assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_REPAIR_RATE", "0"))))
+                .hasMessageContainingAll("APIDRIVE_REPAIR_RATE", "at least 65536 bytes");
+        assertThat(NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_REPAIR_RATE", "64KiB"))).network().repairRate())
+                .isEqualTo(65_536);
+    }
+
+    @Test
+    void validates_the_ranges_of_object_limits() {
+        NodeConfig config =
+                NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "64KiB", "APIDRIVE_READ_AHEAD", "2",
+                "APIDRIVE_UPLOADS", "1", "APIDRIVE_DOWNLOADS", "2", "APIDRIVE_UPLOAD_LIFETIME", "PT1S")));
+        assertThat(config.objects()).isEqualTo(new NodeConfig.Objects(65_536, 2, 1, 2, Duration.ofSeconds(1)));
+
+        assertThatThrownBy(() ->
+                NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "63KiB", "APIDRIVE_READ_AHEAD", "1",
+                "APIDRIVE_UPLOADS", "0", "APIDRIVE_DOWNLOADS", "many", "APIDRIVE_UPLOAD_LIFETIME", "P1Y"))))
+                .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(5));
+        assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "a lot"))))
+                .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(1));
+    }
+
+    @Test
+    void parses_and_validates_the_dtfc_settings() {
+        NodeConfig config = NodeConfig.of(Settings.of(options,
+                Map.of("APIDRIVE_DTFC_HTTPS", "true", "APIDRIVE_DTFC_PERMANENT_DELETES", "true",
+                "APIDRIVE_DTFC_TRANSFERS", "0", "APIDRIVE_DTFC_COPIES", "video/*=2, *.log = 1",
+                "APIDRIVE_DTFC_PEER_FILE", "/etc/peers",
+                "APIDRIVE_DTFC_COUCHDB", "https://couch.example.org/db/", "APIDRIVE_ACCESS_LOG",
+                "/var/log/apidrive/yyyy_mm_dd.log")));
+        assertThat(config.protocols().dtfc()).isEqualTo(new NodeConfig.Dtfc(true, true, 0,
+                List.of(new NodeConfig.CopyRule("video/*", 2), new NodeConfig.CopyRule("*.log", 1)),
+                Optional.of(Path.of("/etc/peers")), Optional.of(URI.create("https://couch.example.org/db"))));
+        assertThat(config.serve().accessLog()).contains(Path.of("/var/log/apidrive/yyyy_mm_dd.log"));
+
+        assertThatThrownBy(() ->
+                NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_DTFC_COPIES", "*.log,*.txt=9,=1,a b=1",
+                "APIDRIVE_DTFC_COUCHDB", "couch"))))
+                .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(5));
+    }
+
+    @Test
+    void assigns_protocols_to_ports_and_rejects_unknown_ones() {
+        NodeConfig config =
+                NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_PROTOCOLS", "sos-blob", "APIDRIVE_PORT_PROTOCOLS",
+                "9991=sos-upload, 9992 = sos-download,3001=sos-blob,9991=sos-blob", "APIDRIVE_SOS_STRICT", "false")));
+        assertThat(config.protocols()).isEqualTo(new NodeConfig.Protocols(Set.of(ProtocolName.SOS_BLOB),
+                Map.of(3001, Set.of(ProtocolName.SOS_BLOB),
+                9991, Set.of(ProtocolName.SOS_UPLOAD, ProtocolName.SOS_BLOB), 9992, Set.of(ProtocolName.SOS_DOWNLOAD)),
+                false, Optional.empty(),
+                new NodeConfig.Dtfc(false, false, 32, List.of(), Optional.empty(), Optional.empty())));
+        assertThat(NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_PROTOCOLS", "none"))).protocols()
+                .open()).isEmpty();
+
+        assertThatThrownBy(() ->
+                NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_PROTOCOLS", "sos-", "APIDRIVE_PORT_PROTOCOLS",
+                "0=sos,65536=sos,sos,8080=sos,1=ftp,1=", "APIDRIVE_SOS_STRICT", "yes"))))
+                .isInstanceOfSatisfying(ConfigException.class, failure -> {
+                    assertThat(failure.errors()).hasSize(8);
+                    assertThat(failure.getMessage())
+                            .contains("called sos-", "called ftp", "must not name APIDRIVE_PORT", "65536");
+                });
+    }
+
+    @Test
+    void reads_a_password_from_a_file_and_hides_it() throws IOException {
+        Path file = Files.writeString(folder.resolve("password"), "s3cret\n");
+        NodeConfig config = NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_JDBC_URL", "jdbc:postgresql://db/x",
+                "APIDRIVE_JDBC_PASSWORD_FILE", file.toString())));
+
+        assertThat(config.postgres().jdbc().orElseThrow().runner().password()).isEqualTo("s3cret");
+        assertThat(config.toString()).doesNotContain("s3cret");
+    }
+
+    @Test
+    void reads_the_network_key_and_the_join_urls() throws IOException {
+        Path file = Files.writeString(folder.resolve("key"), "0123456789abcdef\n");
+        NodeConfig config = NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_NETWORK_KEY_FILE", file.toString(),
+                "APIDRIVE_JOIN", "http://one.example:8080/, https://two.example/drive", "APIDRIVE_WEIGHT", "7")));
+
+        assertThat(config.network().key().orElseThrow().bytes()).asString().isEqualTo("0123456789abcdef");
+        assertThat(config.toString()).doesNotContain("0123456789abcdef");
+        assertThat(config.network().join())
+                .containsExactly(URI.create("http://one.example:8080"), URI.create("https://two.example/drive"));
+        assertThat(config.network().weight()).isEqualTo(7);
+
+        Files.writeString(file, "0123456789abcde\n");
+        assertThatThrownBy(() ->
+                NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_NETWORK_KEY_FILE", file.toString(),
+                "APIDRIVE_JOIN", "one.example", "APIDRIVE_ALLOW_PRIVATE_PEERS", "yes", "APIDRIVE_NETWORK", "a b"))))
+                .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(4));
+    }
+
+    @Test
+    void a_join_token_configures_the_network_and_stays_hidden() {
+        URI first = URI.create("http://10.0.0.1:8080");
+        String token = new JoinToken(first, first, new NodeConfig.Key("0123456789abcdef\nghi".getBytes(UTF_8))).text();
+        NodeConfig config = NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_JOIN", token)));
+
+        assertThat(config.network().join()).containsExactly(first);
+        assertThat(config.network().key().orElseThrow().bytes()).asString().isEqualTo("0123456789abcdef\nghi");
+        assertThat(config.network().allowPrivatePeers()).isTrue();
+        assertThat(config.directory().node()).contains(first);
+        assertThat(NodeConfig.of(Settings.of(options,
+                Map.of("APIDRIVE_JOIN", token, "APIDRIVE_URL", first.toString())))
+                .directory().node())
+                .isEmpty();
+        assertThat(JoinToken.redact("http://a," + token + ",http://b")).isEqualTo("http://a,apidrive-join-…,http://b");
+        assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_JOIN", "apidrive-join-AAAA"))))
+                .hasMessageContaining("APIDRIVE_JOIN");
+    }
+
+    @Test
+    void opens_no_port_for_members_unless_one_is_set() {
+        MemberConfig set = NodeConfig.of(Settings.of(options,
+                Map.of("APIDRIVE_MEMBER_TLS_PORT", "8766", "APIDRIVE_URL", "https://[::1]/drive"))).members();
+
+        assertThat(NodeConfig.of(Settings.of(options, Map.of())).members().hasPort()).isFalse();
+        assertThat(set.urlsFor("other")).hasToString("[ssl://[::1]:8766]");
+        assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_MEMBER_PORT", "8765",
+                "APIDRIVE_DIRECTORY_NODE", "http://a", "APIDRIVE_MEMBER_URLS", "ssl://a,https://b",
+                "APIDRIVE_MEMBER_KEY_FILE", "key.pem"))))
+                .hasMessageContainingAll("belong on the node that hosts", "ssl://HOST:PORT", "must be set together");
+    }
+
+    @Test
+    void rejects_a_password_in_the_jdbc_url() {
+        assertThatThrownBy(() -> NodeConfig.of(Settings.of(options,
+                Map.of("APIDRIVE_JDBC_URL", "jdbc:postgresql://db/x?password=s3cret"))))
+                .hasMessageContaining("must not contain a password");
+    }
+
+    @Test
+    void an_address_range_holds_the_addresses_that_share_its_prefix() throws IOException {
+        AddressRange range = AddressRange.parse("10.32.0.0/11").orElseThrow();
+        assertThat(range.contains(InetAddress.getByName("10.63.255.255"))).isTrue();
+        assertThat(range.contains(InetAddress.getByName("10.64.0.0"))).isFalse();
+        assertThat(range.contains(InetAddress.getByName("::1"))).isFalse();
+        assertThat(AddressRange.parse("2001:db8::/33").orElseThrow()
+                .contains(InetAddress.getByName("2001:db8:7fff::1")))
+                .isTrue();
+        assertThat(AddressRange.parse("192.0.2.7").orElseThrow()
+                .contains(InetAddress.getByName("192.0.2.7"))).isTrue();
+        for (String wrong : new String[] {"example.org", "10.0.0.0/33", "10.0.0/8", "::/129", "", "10.0.0.0/",
+                "1.2.3.999"}) {
+            assertThat(AddressRange.parse(wrong)).as(wrong).isEmpty();
+        }
+    }
+}

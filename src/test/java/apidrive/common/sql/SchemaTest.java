@@ -1,0 +1,208 @@
+package apidrive.common.sql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+import apidrive.testing.TestDatabase;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Migration of the schema, and the privileges of the node's role. */
+class SchemaTest {
+    private TestDatabase database = TestDatabase.migrated();
+
+    @AfterEach
+    void close() {
+        database.close();
+    }
+
+    @Test
+    void every_table_view_and_column_has_a_comment() {
+        assertThat(database.texts("""
+                SELECT format('%s %s', pg_class.oid::regclass, attname)
+                  FROM pg_class JOIN pg_attribute ON attrelid = pg_class.oid AND attnum > 0 AND NOT attisdropped
+                 WHERE relnamespace::regnamespace::text LIKE 'apidrive%' AND relkind IN ('r', 'p', 'v')
+                   AND NOT relispartition
+                   AND (col_description(attrelid, attnum) IS NULL
+                        OR obj_description(attrelid, 'pg_class') IS NULL)"""))
+                   .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "CREATE TABLE apidrive.mine (id integer)",
+        "CREATE TABLE public.mine (id integer)",
+        "CREATE SCHEMA mine",
+        "DROP TABLE apidrive.chunk",
+        "DROP SCHEMA apidrive CASCADE",
+        "TRUNCATE apidrive.chunk",
+        "TRUNCATE apidrive.chunk_data",
+        "ALTER TABLE apidrive.chunk ADD COLUMN mine integer",
+        "ALTER TABLE apidrive.chunk_data SET UNLOGGED",
+        "CREATE INDEX ON apidrive.chunk (size)",
+        "UPDATE apidrive.chunk_data SET data = ''",
+        "DELETE FROM apidrive.slot_shard",
+        "TRUNCATE apidrive.heal",
+        "DROP TABLE apidrive.block_list",
+        "DELETE FROM apidrive.expiry_partition",
+        "UPDATE apidrive.node SET id = gen_random_uuid()",
+        "UPDATE apidrive.node SET key = NULL",
+        "DELETE FROM apidrive.flyway_schema_history",
+        "SELECT rolpassword FROM pg_authid",
+        "CREATE ROLE mine",
+        "SET ROLE test_owner",
+        "COPY apidrive.chunk TO PROGRAM 'cat'"})
+    void the_runner_is_denied_privileged_statements(String sql) {
+        assertThatThrownBy(() -> run(sql)).isInstanceOfSatisfying(SqlFailure.class,
+                failure -> assertThat(failure.is("42501")).as("%s: %s", sql, failure.getMessage()).isTrue());
+    }
+
+    @Test
+    void the_runner_can_create_and_drop_only_expiry_partitions() {
+        long expiryPartition =
+                database.number("SELECT COALESCE(max(expiry_partition), 0) FROM apidrive.expiry_partition");
+        run("SELECT apidrive.create_expiry_partition('2030-01-01Z', '2030-01-02Z')");
+        long opened = database.number("SELECT max(expiry_partition) FROM apidrive.expiry_partition");
+        assertThat(opened).isGreaterThan(expiryPartition);
+        run("INSERT INTO apidrive.chunk_data_" + opened + " VALUES (gen_random_uuid(), " + opened + ", 'x')");
+        run("SELECT apidrive.drop_expiry_partition(" + opened + ")");
+
+        assertThat(database.number("SELECT count(*) FROM apidrive.expiry_partition WHERE expiry_partition = "
+                + opened)).isZero();
+        assertThatThrownBy(() -> run("DROP TABLE apidrive.chunk_data")).isInstanceOf(SqlFailure.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"heal, attempts", "block_list, version", "object, file_name", "object_pin, ends_at",
+            "upload, expires_at", "pin, chunk", "released_pin, is_sent", "pending_release, due_at",
+            "unknown_pin, since", "unreachable_owner, since", "deferred_delete, expiry_partition",
+        "dtfc_tombstone, status", "dtfc_name, sha512"})
+    void the_runner_can_read_and_write_its_tables(String table, String column) {
+        run("SELECT * FROM apidrive." + table);
+        run("INSERT INTO apidrive." + table + " OVERRIDING SYSTEM VALUE SELECT * FROM apidrive." + table);
+        run("UPDATE apidrive." + table + " SET " + column + " = " + column);
+        run("DELETE FROM apidrive." + table);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 9, -1})
+    void refuses_copy_counts_outside_one_to_eight(int copies) {
+        assertThatThrownBy(() -> run("""
+                INSERT INTO apidrive.chunk (id, stored_at, leased_until, expiry_partition, size, digest, copies)
+                VALUES (gen_random_uuid(), now(), now(), 1, 1, sha256('x'), %d)""".formatted(copies)))
+                .isInstanceOfSatisfying(SqlFailure.class, failure -> assertThat(failure.is("23514")).isTrue());
+    }
+
+    @Test
+    void a_chunk_has_three_copies_by_default() {
+        run("""
+                INSERT INTO apidrive.chunk (id, stored_at, leased_until, expiry_partition, size, digest)
+                VALUES (gen_random_uuid(), now(), now(), 1, 1, sha256('x'))""");
+
+        assertThat(database.number("SELECT copies FROM apidrive.chunk")).isEqualTo(3);
+    }
+
+    @Test
+    void a_partition_that_a_chunk_still_needs_is_not_dropped() {
+        run("SELECT apidrive.create_expiry_partition('2030-01-01Z', '2030-01-02Z')");
+        database.execute("""
+                INSERT INTO apidrive.chunk (id, stored_at, leased_until, expiry_partition, size, digest)
+                SELECT gen_random_uuid(), now(), now(), max(expiry_partition), 1, sha256('x')
+                FROM apidrive.expiry_partition""");
+        run("SELECT apidrive.drop_expiry_partition((SELECT max(expiry_partition) FROM apidrive.expiry_partition))");
+
+        assertThat(database.number(
+                "SELECT count(*) FROM apidrive.expiry_partition WHERE ends_at = '2030-01-02Z'")).isOne();
+    }
+
+    @Test
+    void refuses_a_newer_database_without_changing_it() {
+        database.execute("""
+                INSERT INTO apidrive.flyway_schema_history
+                       (installed_rank, version, description, type, script, checksum, installed_by,
+                        execution_time, success)
+                SELECT max(installed_rank) + 1, '999', 'from the future', 'SQL', 'V999__from_the_future.sql',
+                       1, 'x', 1, true
+                  FROM apidrive.flyway_schema_history""");
+        long before = database.number("SELECT count(*) FROM apidrive.flyway_schema_history");
+
+        assertThatThrownBy(() -> Schema.migrate(database.owner(), database.runner()))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContainingAll("newer than this build", "999", "from the future", "nothing was changed");
+        assertThat(database.number("SELECT count(*) FROM apidrive.flyway_schema_history")).isEqualTo(before);
+    }
+
+    @Test
+    void refuses_a_migration_edited_after_it_ran() {
+        database.execute("UPDATE apidrive.flyway_schema_history SET checksum = 1 WHERE version = '001'");
+
+        assertThatThrownBy(() -> Schema.migrate(database.owner(), database.runner()))
+                .isInstanceOf(IllegalStateException.class).hasMessageContaining("checksum");
+    }
+
+    @Test
+    void nodes_that_migrate_one_database_at_once_take_turns() throws Exception {
+        useEmpty();
+        ExecutorService nodes = Executors.newFixedThreadPool(4);
+        CountDownLatch start = new CountDownLatch(1);
+        List<Future<?>> migrations = java.util.stream.IntStream.range(0, 4).<Future<?>>mapToObj(
+                node -> nodes.submit(() -> {
+                    start.await();
+                    Schema.migrate(database.owner(), database.runner());
+                    return null;
+                })).toList();
+        start.countDown();
+        for (Future<?> migration : migrations) {
+            migration.get(60, TimeUnit.SECONDS);
+        }
+        nodes.shutdown();
+
+        assertThat(database.number(
+                "SELECT count(*) FROM apidrive.flyway_schema_history WHERE version = '001'")).isOne();
+        assertThat(database.number("SELECT count(*) FROM apidrive.node")).isOne();
+    }
+
+    @Test
+    void on_a_migrated_database_the_runner_alone_is_enough() {
+        Schema.migrate(database.runner(), database.runner());
+        run("SELECT count(*) FROM apidrive.chunk");
+    }
+
+    @Test
+    @Timeout(6)  // at once: Flyway would have tried for nine seconds
+    void explains_that_the_runner_cannot_migrate_an_empty_database() {
+        useEmpty();
+
+        assertThatThrownBy(() -> Schema.migrate(database.runner(), database.runner()))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContainingAll("APIDRIVE_JDBC_OWNER", "may create tables");
+        assertThat(database.number("SELECT count(*) FROM pg_namespace WHERE nspname = 'apidrive'")).isZero();
+    }
+
+    private void useEmpty() {
+        database.close();
+        database = TestDatabase.empty();
+    }
+
+    private void run(String sql) {
+        new Database(database.runner()).autocommit(connection -> {
+            try (var statement = connection.createStatement()) {
+                return statement.execute(sql);
+            } catch (SQLException e) {
+                throw new SqlFailure(e);
+            }
+        });
+    }
+}

@@ -1,0 +1,378 @@
+package apidrive.http.auth;
+
+import static apidrive.api.accounts.Person.FILES;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
+
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import apidrive.api.accounts.Person;
+import apidrive.api.objects.Web;
+import apidrive.app.TestNode;
+import apidrive.common.config.ProtocolName;
+import apidrive.common.config.PublicAccess;
+import apidrive.directory.right.Right;
+import apidrive.directory.right.Rights;
+import apidrive.drive.Pictures;
+import apidrive.legacy.cloudstrype.CloudstrypeProtocol;
+import apidrive.testing.OpenApi;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Every right against every route and protocol. A route without a row in these tables fails a test. */
+@Timeout(240)
+class RightsTableIT {
+    /** The rights that a request in a shared folder needs. Each request has a file or folder of its own. */
+    private static final List<Row> BY_PATH = rows("""
+            see                     | GET ?recursive, GET file?versions
+            read                    | GET file, HEAD file, GET file?info, GET file?version=1
+            read                    | GET folder/?zip, HEAD ?zip, POST ?zip, GET picture?thumbnail=96
+            add                     | PUT new, PUT new-folder/, PUT checked?check
+            read add                | POST file?copy=~copy, POST folder/?copy=~copy/
+            change                  | POST renamed?move=~other-name
+            change read delete add  | POST moved?move=~folder/
+            read change             | POST file?copy=~replaced&overwrite
+            read change delete      | POST consumed?move=~replaced&overwrite
+            delete                  | POST trashed?trash, DELETE deleted, DELETE gone/?recursive""");
+    private static final List<Row> BY_LINK = rows("""
+            see                     | GET ?recursive
+            read                    | GET file, HEAD file, GET folder/?zip, GET picture?thumbnail=96
+            add                     | PUT new, PUT new-folder/
+            delete                  | DELETE deleted, DELETE gone/""");
+    /** WebDAV; the destination follows {@code >}. */
+    private static final List<Row> BY_DAV = rows("""
+            see                     | PROPFIND file, PROPFIND folder/
+            read                    | GET file, HEAD file
+            add                     | PUT new, MKCOL new-folder/
+            read add                | COPY file>copy, COPY folder/>folder-copy/
+            change                  | MOVE renamed>other-name, PROPPATCH file, LOCK picture
+            change read delete add  | MOVE moved>folder/moved
+            read change             | COPY file>replaced
+            read change delete      | MOVE consumed>replaced
+            delete                  | DELETE deleted, DELETE gone/""");
+    private static final Map<String, String> BODIES = Map.of(
+            "POST ?zip", "{\"Names\":[\"file\"]}",
+            "PROPPATCH file", "<propertyupdate xmlns='DAV:'><set><prop><a xmlns='a:'/></prop></set></propertyupdate>",
+            "LOCK picture", "<lockinfo xmlns='DAV:'><lockscope><shared/></lockscope><locktype><write/></locktype>"
+                    + "</lockinfo>");
+    /** The rights that Cloudstrype requests need; its clients name a shared file by its uid. */
+    private static final List<Row> BY_UID = rows("""
+            see                     | GET /api/filesystem/info/~, GET /api/v1/me/files/by-uid:~:
+            read                    | GET /api/filesystem/data/~, GET /api/v1/me/files/by-uid:~:/data/
+            change                  | POST /api/filesystem/info/~, PUT /api/filesystem/file/~/
+            change                  | DELETE /api/v1/me/files/by-uid:~:/tags/a/
+            delete                  | DELETE /api/v1/me/files/by-uid:~:""");
+    /** What other routes need; paths are relative to {@code /api/drive/}. All of {@code /api/admin} needs admin. */
+    private static final List<Row> ROUTES = rows("""
+            nothing | GET /health/live, GET /health/ready, GET /metrics, GET openapi.json, GET session
+            nothing | GET storage/providers, GET /accounts/login, GET /accounts/login/{provider}
+            secret  | GET /accounts/login/{provider}/complete
+            secret  | POST session, POST jwt, POST registration, POST password-link, POST password-link/check
+            secret  | POST /api/admin/session, DELETE session, GET /s/{secret}/{path}, HEAD /s/{secret}/{path}
+            secret  | PUT /s/{secret}/{path}, POST /s/{secret}/{path}, DELETE /s/{secret}/{path}
+            read    | POST retrieve, POST batch/retrieve, POST batch/renew, GET chunk/{id}, HEAD chunk/{id}
+            read    | GET object/{root}, HEAD object/{root}, GET object/{root}.apidrive
+            read    | GET slots, GET network, GET load, GET servers, GET search
+            read    | GET files/{space}/{path}, HEAD files/{space}/{path}
+            read    | OPTIONS upload, OPTIONS upload/{id}, HEAD upload/{id}
+            write   | POST store, POST batch/store, PUT chunk, POST chunk, PUT chunk/{id}, POST shares/qr
+            write   | PUT object, POST object, DELETE object/{root}, POST upload, PATCH upload/{id}, DELETE upload/{id}
+            write   | PUT files/{space}/{path}, POST files/{space}/{path}, DELETE files/{space}/{path}
+            account | GET account, GET people, GET shares, POST shares, GET shares/received, DELETE shares/{id}
+            account | GET account/spaces/{name}, PUT account/spaces/{name}
+            account | POST storage/clouds, PUT storage/clouds/{id}/credentials
+            account | GET encryption, POST encryption/key
+            session | PUT encryption/key, DELETE encryption/key
+            account | PUT encryption/spaces/{name}, DELETE encryption/spaces/{name}
+            account | GET encryption/spaces/{name}/members, PUT encryption/spaces/{name}/members/{member}
+            account | GET account/uploads, DELETE account/uploads/{id}
+            account | POST storage/members
+            account | GET storage/spaces/{space}, PUT storage/spaces/{space}/policy
+            account | DELETE storage/spaces/{space}/stores/{id}, POST storage/spaces/{space}/stores/{id}/verify
+            admin   | GET storage/shared, DELETE storage/shared/{id}, POST storage/shared/{id}/verify
+            session | PUT account/password, GET account/sessions, DELETE account/sessions/{id}
+            session | GET account/credentials, POST account/credentials, DELETE account/credentials/{id}""");
+    private static final Map<ProtocolName, List<Row>> PROTOCOLS = Map.of(
+            ProtocolName.CLOUDSTRYPE_AUTH, rows("""
+                    nothing | GET /oauth2/authorize/
+                    secret  | POST /api/auth/login, POST /api/auth/refresh, POST /api/auth/logout
+                    secret  | POST /api/rest-auth/login/, POST /api/rest-auth/logout/
+                    secret  | POST /api/rest-auth/password/reset/, POST /api/rest-auth/password/reset/confirm/
+                    secret  | POST /oauth2/token/, POST /oauth2/revoke_token/, POST /oauth2/introspect/
+                    account | GET /api/v1/me/, GET /api/auth/me, GET /api/auth/user/me, GET /api/rest-auth/user/
+                    account | GET /api/auth/validate, GET /api/auth/authorize?path=/
+                    account | GET /api/auth/group/, GET /api/auth/group/{id}
+                    session | PATCH /api/auth/user/me, DELETE /api/auth/user/{id}, PATCH /api/rest-auth/user/
+                    session | POST /api/rest-auth/password/change/, POST /oauth2/authorize/
+                    session | GET /oauth2/applications/, POST /oauth2/applications/, GET /oauth2/applications/{id}/
+                    session | POST /oauth2/applications/{id}/update/, POST /oauth2/applications/{id}/delete/
+                    session | GET /oauth2/authorized_tokens/, POST /oauth2/authorized_tokens/{id}/delete/
+                    admin   | GET /api/auth/user/, PUT /api/auth/user/, GET /api/auth/user/owner
+                    admin   | PATCH /api/auth/user/owner, DELETE /api/auth/user/owner
+                    admin   | PUT /api/auth/group/, DELETE /api/auth/group/{id}
+                    admin   | PUT /api/auth/group/{id}/user/guest, DELETE /api/auth/group/{id}/user/guest"""),
+            ProtocolName.S3, rows("key | GET /s3/, PUT /s3/abc, GET /s3/abc/a, PUT /s3/abc/a, DELETE /s3/abc/a"),
+            ProtocolName.DAV, rows("""
+                    nothing | OPTIONS /dav/, OPTIONS /dav/owner/
+                    read    | GET ~, HEAD ~, PROPFIND ~
+                    sign-in | GET /dav/, PROPFIND /dav/owner/{id}, PUT ~, MKCOL ~, DELETE ~, COPY ~, MOVE ~
+                    sign-in | PROPPATCH ~, LOCK ~, UNLOCK ~""".replace("~", "/dav/public/{id}")),
+            ProtocolName.SOS_UPLOAD, rows("write | POST /upload, POST /sos/upload"),
+            ProtocolName.SOS_DOWNLOAD, rows("read | GET /fetch/a, HEAD /fetch/a"),
+            ProtocolName.SOS_BLOB,
+            rows("read | GET /blob/a, HEAD /blob/a, GET /blobs, GET /alive\nwrite | POST /blob/a"),
+            ProtocolName.CLOUDSTRYPE_FILES, rows("""
+                    nothing | GET /app/
+                    read    | GET /api/v1/clouds/
+                    account | POST /api/chunk/, PUT /api/chunk/chunk/, GET /api/chunk/{id}, DELETE /api/chunk/{id}
+                    account | POST /api/array/{id}, PUT /api/array/chunk/, GET /api/array/{id}, DELETE /api/array/{id}
+                    account | POST /api/cloud/{id}, PUT /api/cloud/chunk/, GET /api/cloud/{id}, DELETE /api/cloud/{id}
+                    account | GET /api/filesystem/info, GET /api/filesystem/info/{id}, POST /api/filesystem/info/{id}
+                    account | POST /api/filesystem/data, GET /api/filesystem/data/{id}, PUT /api/filesystem/file/{id}/
+                    account | GET ~dirs/by-path:/:, POST ~dirs/by-path:/d:, DELETE ~dirs/by-uid:a:, GET ~dirs/by-tag:a:
+                    account | GET ~files/by-uid:a:, DELETE ~files/by-path:/a:, GET ~files/by-path:/a:/data/
+                    account | POST ~files/by-path:/a:/data/, GET ~files/by-uid:a:/data/a/, POST ~files/by-uid:a:/move/
+                    account | POST ~files/by-uid:a:/copy/, POST ~files/by-uid:a:/share/, POST ~files/by-uid:a:/trash/
+                    account | POST ~files/by-uid:a:/tags/, DELETE ~files/by-uid:a:/tags/a/
+                    account | GET ~tags/, POST ~tags/, GET ~tags/a/, PUT ~tags/a/, DELETE ~tags/a/
+                    account | GET ~shares/, GET ~shares/received/, DELETE ~shares/{id}/
+                    account | GET ~trash/, POST ~trash/1/restore/, DELETE ~trash/1/
+                    account | GET ~options/, POST ~options/, GET ~clouds/""".replace("~", "/api/v1/me/")),
+            ProtocolName.HIFADHI, rows("""
+                    read | GET /hifadhi/, GET /api/v1/health, GET /api/v1/download/K@a, GET /api/v1/stream/K@a
+                    key  | POST /api/v1/store, POST /api/v1/delete, GET /api/v1/shard_download/K@a
+                    key  | GET /api/v1/presign/K@a, DELETE /api/v1/presign, GET /api/v1/information
+                    key  | GET /api/v1/pre-sign/K@a, DELETE /api/v1/pre-sign, GET /api/v1/logs, DELETE /api/v1/logs
+                    key  | GET /api/v1/ipv4access/K@a, DELETE /api/v1/ipv4access/K@a, POST /api/v1/fail-over
+                    key  | POST /api/v1/cache, POST /api/v1/shard_cache, POST /api/v1/delete_cache
+                    key  | POST /api/v1/register, GET /api/v1/registered_instances
+                    key  | GET /api/v1/get_registered_instances
+                    key  | GET /api/v1/shard_instance?instance_name=K, POST /api/v1/shard_instance?instance_name=K"""),
+            ProtocolName.DTFC, rows("""
+                    read  | GET /{sha512}, HEAD /{sha512}, GET /dtfc/a.txt/sha512, GET /{sha512}/ffmetadata
+                    write | PUT /a.txt, DELETE /{sha512}, PUT /refreshpeers.html"""));
+
+    private record Row(List<String> needs, String method, String path) {
+        /** Sends the request for a folder, which has this URL and this path in its space. */
+        HttpResponse<byte[]> send(Person client, String url, String folder) {
+            String[] names = path.replace("~", folder).split(">");
+            return (names.length == 1 ? client : client.with("Destination", url + names[1])).with("Depth",
+                    method.equals("PROPFIND") ? "1" : "infinity").call(method, url + names[0],
+                    BODIES.getOrDefault(method + " " + path, "").getBytes(UTF_8));
+        }
+
+        String route() {
+            return path.startsWith("/") ? path : "/api/drive/" + path;
+        }
+
+        /** Returns the route with values for its parameters. */
+        String example() {
+            return route().replace("{space}", "public").replace("{sha512}", "0".repeat(128))
+                    .replaceAll("\\{\\w+}", UUID.randomUUID().toString());
+        }
+    }
+
+    private static TestNode node;
+    private static Person owner;
+    private static Person guest;
+    private static Person guestsProgram;
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start();
+        owner = Person.administrator(node).invite("owner");
+        guest = Person.administrator(node).invite("guest");
+        guestsProgram = guest.signedOut().basic(guest.ok("POST", "/api/drive/account/credentials",
+                "Kind", "app-password", "Name", "a").text("Secret").orElseThrow());
+        Stream.of("file", "folder/a", "renamed", "moved", "replaced", "consumed", "trashed", "deleted", "gone/a")
+                .forEach(name -> owner.write(FILES + "owner/template/" + name, "original"));
+        owner.call("PUT", FILES + "owner/template/picture", Pictures.of("png", 2, 2));
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @Test
+    void every_route_and_protocol_has_a_row() {
+        assertThat(routes().map(row -> row.method() + " " + row.route()))
+                .containsExactlyInAnyOrderElementsOf(OpenApi.routes());
+        assertThat(PROTOCOLS).containsOnlyKeys(ProtocolName.values());
+    }
+
+    @Test
+    void every_webdav_method_has_a_row() {
+        assertThat(PROTOCOLS.get(ProtocolName.DAV).stream().map(Row::method))
+                .contains(Web.header(guest.call("OPTIONS", "/dav/", null), "Allow").split(", "));
+    }
+
+    @Test
+    void every_cloudstrype_route_has_a_row() {
+        List<CloudstrypeProtocol> protocols = node.protocols().stream().filter(CloudstrypeProtocol.class::isInstance)
+                .map(CloudstrypeProtocol.class::cast).toList();
+
+        assertThat(protocols).hasSize(2).allSatisfy(protocol -> assertThat(protocol.routes().stream()
+                .filter(route -> PROTOCOLS.get(protocol.name()).stream().noneMatch(row ->
+                        route.methods().contains(row.method())
+                                && route.path().matcher(row.example().split("\\?")[0]).matches()))
+                .map(route -> route.methods() + " " + route.path())).isEmpty());
+    }
+
+    @Test
+    void every_hifadhi_route_has_a_row() {
+        List<String> rows = PROTOCOLS.get(ProtocolName.HIFADHI).stream()
+                .map(row -> row.method() + " " + row.path().replaceAll("/api/v1/|K@a|\\?.*", "")).toList();
+
+        assertThat(node.protocols()).filteredOn(protocol -> protocol.name() == ProtocolName.HIFADHI).singleElement()
+                .extracting("routes", MAP).values().flatMap(routes -> (List<?>) routes).extracting("method", "path")
+                .map(route -> route.toList().get(0) + " " + route.toList().get(1)).isNotEmpty().isSubsetOf(rows);
+    }
+
+    /** AccountsTest, LinksTest and SignInTest cover the routes that authenticate by a secret in the request. */
+    @ParameterizedTest
+    @EnumSource(PublicAccess.class)
+    void each_route_admits_exactly_the_clients_of_its_row(PublicAccess access) {
+        Person stranger = Person.stranger(node);
+        Map<String, Person> clients = Map.of(
+                "nothing" + List.of("", " read", " read write").get(access.ordinal()), stranger,
+                "nothing read write sign-in", stranger.bearer(Person.administrator(node)
+                        .ok("POST", "/api/admin/tokens", "Name", "a", "Kind", "writer").text("Token").orElseThrow()),
+                "nothing read write sign-in account", guestsProgram,
+                "nothing read write sign-in account session", guest);
+        List<Row> rows = Stream.concat(routes(), PROTOCOLS.values().stream().flatMap(List::stream))
+                .filter(row -> !row.needs().contains("secret")).toList();
+        try (TestNode other = TestNode.start(node.database(), Map.of("public-access", access.text(),
+                "hifadhi-instance-name", "K", "hifadhi-shard-key", "right"))) {
+            clients.forEach((has, client) -> {
+                Person there = client.at(other).with("SHARD-KEY", "wrong");
+                for (Row row : rows) {
+                    int status = there.status(row.method(), row.example());
+
+                    assertThat(status).as("%s", row).isLessThan(500);
+                    assertThat(status != 401 && status != 403).as("%s for '%s': %d", row, has, status)
+                            .isEqualTo(has.contains(row.needs().get(0)));
+                }
+            });
+        }
+    }
+
+    @Test
+    void each_request_in_a_shared_folder_needs_exactly_the_rights_of_its_row() {
+        IntStream.range(1, 32).mapToObj(bits -> new Rights(Stream.of(Right.values())
+                .filter(right -> (bits >> right.ordinal() & 1) == 1).collect(Collectors.toSet())).texts())
+                .distinct().forEach(rights -> {
+                    String direct = copyOfTemplate();
+                    owner.share("owner/" + direct, "With", "guest", "Rights", rights);
+                    check(BY_PATH, rights, guest, FILES + "owner/" + direct, direct);
+                    String linked = copyOfTemplate();
+                    check(BY_LINK, rights, guest.signedOut(), owner.link("owner/" + linked, "Rights", rights) + "/",
+                            linked);
+                    String mounted = copyOfTemplate();
+                    owner.share("owner/" + mounted, "With", "guest", "Rights", rights);
+                    check(BY_DAV, rights, guestsProgram, "/dav/owner/" + mounted, mounted);
+                });
+    }
+
+    @ParameterizedTest
+    @EnumSource(value = Right.class, names = "ADD", mode = EnumSource.Mode.EXCLUDE)
+    void each_request_by_uid_needs_exactly_the_right_of_its_row(Right right) {
+        String folder = copyOfTemplate();
+        String uid = Web.document(owner.call("GET", "/api/filesystem/info?path=" + folder + "file", null)).text("id")
+                .orElseThrow();
+        assertThat(BY_UID).allMatch(row -> guest.status(row.method(), row.path().replace("~", uid)) == 404);
+
+        owner.share("owner/" + folder, "With", "guest", "Rights", List.of(right.text()));
+
+        for (Row row : BY_UID) {
+            assertThat(guest.status(row.method(), row.path().replace("~", uid))).as("%s", row)
+                    .isEqualTo(List.of("see", right.text()).containsAll(row.needs()) ? 200 : 403);
+        }
+    }
+
+    @Test
+    void unauthorized_clients_cannot_tell_which_files_exist() {
+        List<Row> rows = Stream.concat(BY_PATH.stream(), rows("""
+                any | PUT file, PUT folder/, GET ?trash, POST ?restore=1, DELETE ?trash=1""").stream()).toList();
+        Supplier<List<String>> answers = () -> Stream.of(guest, guest.signedOut(), guest.with("If-Match", "\"x\""))
+                .flatMap(client -> rows.stream().map(row -> client.call(row.method(),
+                        FILES + "later/a/" + row.path().replace("~", "a/"), null)))
+                .map(answer -> answer + Web.text(answer)).toList();
+        List<String> withoutSpace = answers.get();
+
+        Person admin = Person.administrator(node);
+        admin.invite("later");
+        admin.ok("POST", FILES + "owner/template/?copy=a/&space=later");
+
+        assertThat(answers.get()).isEqualTo(withoutSpace);
+    }
+
+    @Test
+    void a_closed_node_refuses_disguised_paths_strangers_and_other_nodes() {
+        String root = new Web(node).store("treasure".getBytes(UTF_8));
+        try (TestNode closed = TestNode.start(node.database(), Map.of("public-access", "none"))) {
+            Person stranger = Person.stranger(closed);
+            String object = "/api/drive/object/" + root;
+
+            assertThat(guest.at(closed).read(object)).isEqualTo("treasure");
+            assertThat(Stream.of(object, object.toUpperCase(Locale.ROOT), "/health/.." + object, "/s/x/../.." + object,
+                    "/api/drive/session/../object/" + root, "/api/drive/files/%2E%2E/object/" + root,
+                    "/api/drive/files;/../object/" + root, "/admin/..;" + object).map(stranger::read))
+                    .noneMatch(text -> text.contains("treasure"));
+            assertThat(stranger.with("Apidrive-Forwarded", "true").status("GET", object)).isEqualTo(403);
+            assertThat(stranger.json("POST", "/api/drive/registration", "Name", "a", "Password", Person.PASSWORD)
+                    .statusCode()).isEqualTo(403);
+            assertThat(guest.at(closed).read("/api/drive/network")).contains("Closed\":true");
+        }
+    }
+
+    private static void check(List<Row> rows, List<String> rights, Person client, String url, String folder) {
+        for (Row row : rows) {
+            HttpResponse<byte[]> answer = row.send(client, url, folder);
+            List<String> missing = row.needs().stream().filter(right -> !rights.contains(right)).toList();
+            String what = row + " with " + rights + ": " + Web.text(answer);
+            if (missing.isEmpty()) {
+                assertThat(answer.statusCode()).as(what).isBetween(200, 207);
+            } else if (!rights.contains("see") || row.method().equals("HEAD")) {
+                assertThat(answer.statusCode()).as(what).isIn(403, 404);
+            } else {
+                assertThat(answer.statusCode()).as(what).isEqualTo(403);
+                assertThat(missing).as(what).anyMatch(right -> Web.text(answer).contains("'" + right + "'"));
+            }
+        }
+        client.write(url + "file", "changed");
+        assertThat(owner.read(FILES + "owner/" + folder + "file"))
+                .isEqualTo(rights.contains("change") ? "changed" : "original");
+    }
+
+    private static String copyOfTemplate() {
+        String folder = UUID.randomUUID() + "/";
+        owner.ok("POST", FILES + "owner/template/?copy=" + folder);
+        return folder;
+    }
+
+    private static Stream<Row> routes() {
+        return Stream.concat(ROUTES.stream(), OpenApi.routes().stream()
+                .filter(route -> route.contains(" /api/admin/") && !route.equals("POST /api/admin/session"))
+                .flatMap(route -> rows("admin | " + route).stream()));
+    }
+
+    private static List<Row> rows(String table) {
+        return table.lines().map(line -> line.split(" +\\| ")).flatMap(cells -> Stream.of(cells[1].split(", "))
+                .map(request -> request.split(" "))
+                .map(request -> new Row(List.of(cells[0].split(" ")), request[0], request[1]))).toList();
+    }
+}

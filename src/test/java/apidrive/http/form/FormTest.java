@@ -1,0 +1,99 @@
+package apidrive.http.form;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+
+import apidrive.api.objects.Web;
+import apidrive.common.problem.ProblemException;
+import org.junit.jupiter.api.Test;
+
+class FormTest {
+    private static final String MULTIPART = "multipart/form-data; boundary=edge";
+    private static final String FIELD = "--edge\r\nContent-Disposition: form-data; name=\"mode\"\r\n\r\nprivate\r\n";
+    private static final String END = "--edge--\r\n";
+
+    @Test
+    void reads_fields_after_the_file_when_it_ends() throws IOException {
+        Form form = read(MULTIPART, file("gr\u00c3\u00bcn.eml", "Subject: x\r\n\r\ny") + FIELD + END);
+
+        assertThat(form.file().orElseThrow().fileName()).contains("grün.eml");
+        assertThat(bytes(form)).isEqualTo("Subject: x\r\n\r\ny");
+        assertThat(form.text("mode")).contains("private");
+    }
+
+    @Test
+    void keeps_every_byte_of_a_file() throws IOException {
+        for (String end : List.of("", "\r", "\n", "\r\n", "\r\n--edg", "\0")) {
+            for (int size = 0; size < 9_000; size += size % 4_096 < 3_900 ? 100 : 1) {
+                String data = new String(Web.random(size), ISO_8859_1) + end;
+                assertThat(bytes(read(MULTIPART, file("a", data) + END))).isEqualTo(data);
+            }
+        }
+    }
+
+    @Test
+    void refuses_a_body_that_ends_early_at_any_byte() {
+        String body = FIELD + file("a", "bytes") + FIELD + END.strip();
+        for (int length = 0; length < body.length(); length++) {
+            String half = body.substring(0, length);
+            assertThatThrownBy(() -> bytes(read(MULTIPART, half)), "%s", half).isInstanceOf(ProblemException.class);
+        }
+    }
+
+    @Test
+    void refuses_two_files_and_too_many_or_too_large_fields() {
+        String file = file("a".repeat(8_000), "1");
+        for (String parts : List.of(file, FIELD.repeat(101), FIELD.replace("private", "x".repeat(40_000)).repeat(2))) {
+            assertThatThrownBy(() -> bytes(read(MULTIPART, parts + file + END))).isInstanceOf(ProblemException.class);
+        }
+    }
+
+    @Test
+    void reads_the_variant_of_cloudstrype() throws IOException {
+        for (String newline : List.of("\n", "\r\n")) {
+            Form form = read("multipart/form-data; boundary=\"--b\"",
+                    "--b\nContent-Disposition: name=durability\n\nraid1(2)\n\n--b\n".replace("\n", newline) + "\r\nx");
+
+            assertThat(form.text("durability")).contains("raid1(2)");
+            assertThat(bytes(form)).isEqualTo("\r\nx");
+        }
+    }
+
+    @Test
+    void reads_json_and_url_encoded_fields() throws IOException {
+        assertThat(read("application/json", "{\"a\": 3}").text("a")).contains("3");
+        assertThat(read("application/x-www-form-urlencoded", "b&a=x+%C3%BC").text("a")).contains("x ü");
+    }
+
+    @Test
+    void a_damaged_form_is_read_or_refused_as_a_problem() {
+        String body = FIELD + file("a", "bytes") + END;
+        for (String damage : List.of("", ":", ";", " ", "\"", "\r", "\n", "\n ", "\0", "\u00ff")) {
+            for (int at = 0; at < body.length(); at++) {
+                String damaged = body.substring(0, at) + damage + body.substring(at + 1);
+                assertThat(Stream.ofNullable(catchThrowable(() -> read(MULTIPART, damaged)))).as("%s", damaged)
+                        .allMatch(ProblemException.class::isInstance);
+            }
+        }
+    }
+
+    private static String file(String name, String data) {
+        return "--edge\r\nContent-Disposition: form-data; name=\"upload\"; filename=\"" + name
+                + "\"\r\nContent-Type: message/rfc822\r\n\r\n" + data + "\r\n";
+    }
+
+    private static Form read(String type, String body) throws IOException {
+        return Form.read(type, new ByteArrayInputStream(body.getBytes(ISO_8859_1)));
+    }
+
+    private static String bytes(Form form) throws IOException {
+        return new String(form.file().orElseThrow().bytes().readAllBytes(), ISO_8859_1);
+    }
+}

@@ -1,0 +1,283 @@
+package apidrive.http.route;
+
+import static apidrive.api.objects.Web.document;
+import static apidrive.api.objects.Web.header;
+import static apidrive.api.objects.Web.problem;
+import static apidrive.api.objects.Web.random;
+import static apidrive.api.objects.Web.text;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+import apidrive.DocumentedCommands;
+import apidrive.api.admin.AdminCaller;
+import apidrive.api.objects.Web;
+import apidrive.app.TestNode;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.Document;
+import apidrive.directory.secret.Secret;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** DT-25 and C9a: one setting requires a token for every write in every protocol. */
+@Timeout(120)
+class WriteTokensTest {
+    private static final String ENTRIES = "SELECT count(*) FROM apidrive.entry";
+    private static final byte[] DATA = random(3_000);
+    private static final String CHUNK = "/api/drive/chunk/" + Chunk.of(DATA).id();
+    private static final String UNKNOWN_TOKEN = "apidrive_" + "0".repeat(32) + "_" + "a".repeat(43);
+    private static TestNode node;
+    private static Web web;
+    private static AdminCaller admin;
+    private static String writer;
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start(Map.of("public-access", "read", "cors-origins", "*"));
+        web = new Web(node);
+        admin = new AdminCaller(node).signedIn();
+        writer = admin.token("writer");
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource(nullValues = "-", value = {"PUT,/api/drive/chunk,-", "POST,/api/drive/chunk,-",
+            "POST,/api/drive/store,-",
+        "POST,/api/drive/batch/store,-", "PUT,/api/drive/object,-", "POST,/api/drive/object,-",
+        "DELETE,/api/drive/object/abc,-",
+        "PUT,/api/drive/files/public/a,-", "DELETE,/api/drive/files/public/a,-",
+        "POST,/api/drive/upload,-", "PATCH,/api/drive/upload/x,-", "DELETE,/api/drive/upload/x,-",
+        "PUT,/API/Drive/Chunk/,-", "PROPPATCH,/api/drive/slots,-",
+        "POST,/upload,{\"error\":\"upload failed\"}", "POST,/sos/upload,{\"error\":\"upload failed\"}",
+        "POST,/blob/abc,sign in", "POST,/sos/blob/abc,sign in", "PUT,/a.txt,401 Unauthorized.",
+        "PUT,/dtfc/a.txt,401 Unauthorized.", "DELETE,/dtfc/a.txt,401 Unauthorized.",
+        "PUT,/refreshpeers.html,401 Unauthorized."})
+    void each_protocol_refuses_anonymous_writes_in_its_own_format(String method, String path, String expectedText) {
+        HttpResponse<byte[]> refused = web.call(method, path, DATA);
+        assertThat(refused.statusCode()).isEqualTo(401);
+        assertThat(header(refused, "WWW-Authenticate")).startsWith("Basic realm=").contains("Bearer realm=");
+        if (expectedText == null) {
+            assertThat(header(refused, "Content-Type")).startsWith("application/problem+json");
+            assertThat(problem(refused)).isEqualTo("unauthenticated");
+        } else {
+            assertThat(header(refused, "Content-Type")).isEqualToIgnoringWhitespace("text/plain; charset=utf-8");
+            assertThat(text(refused)).startsWith(expectedText);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Bearer", "bearer", "Basic"})
+    void a_writer_token_works_in_every_protocol(String scheme) {
+        String[] authorization = {"Authorization", authorization(scheme, writer)};
+        byte[] data = random(2_000 + scheme.hashCode() % 100);
+        assertThat(web.call("PUT", "/api/drive/chunk", data, authorization).statusCode()).isEqualTo(200);
+        assertThat(web.call("POST", "/upload", data, authorization).statusCode()).isEqualTo(200);
+        assertThat(web.call("POST", "/sos/blob/abc", data, authorization).statusCode()).isEqualTo(200);
+        assertThat(web.call("PUT", "/a.txt", data, authorization).statusCode()).isEqualTo(200);
+        HttpResponse<byte[]> file = web.call("PUT", "/api/drive/files/public/a", data, authorization);
+        assertThat(file.statusCode()).isEqualTo(201);
+        assertThat(web.call("DELETE", "/api/drive/files/public/a", null, "Authorization", authorization[1],
+                "Apidrive-Secret",
+                document(file).text("Secret").orElseThrow()).statusCode()).isEqualTo(204);
+        String hash = document(web.call("PUT", "/dtfc/b.txt", data, authorization)).text("sha512").orElseThrow();
+        assertThat(web.call("DELETE", "/" + hash, null, authorization).statusCode()).isEqualTo(200);
+        HttpResponse<byte[]> upload = web.call("POST", "/api/drive/upload", null, "Authorization", authorization[1],
+                "Tus-Resumable", "1.0.0",
+                "Upload-Length", "5");
+        assertThat(upload.statusCode()).isEqualTo(201);
+        assertThat(web.call("DELETE", header(upload, "Location"), null, "Authorization", authorization[1],
+                "Tus-Resumable", "1.0.0").statusCode())
+                .isEqualTo(204);
+    }
+
+    @Test
+    void reads_need_no_token() {
+        web.call("PUT", "/api/drive/chunk", DATA, "Authorization", authorization("Bearer", writer));
+        String root = document(web.call("PUT", "/api/drive/object", DATA, "Authorization",
+                authorization("Bearer", writer))).text("Root")
+                .orElseThrow();
+        String id = Chunk.of(DATA).id().toString();
+        assertThat(web.call("GET", CHUNK, null).body()).isEqualTo(DATA);
+        assertThat(web.call("GET", "/api/drive/object/" + root, null).body()).isEqualTo(DATA);
+        assertThat(web.call("HEAD", CHUNK, null).statusCode()).isEqualTo(200);
+        assertThat(web.call("POST", "/api/drive/retrieve", ("{\"Id\":\"" + id + "\"}").getBytes(UTF_8), "Content-Type",
+                "application/json")
+                .statusCode()).isEqualTo(200);
+        assertThat(web.call("POST", "/API/Drive/Retrieve/", ("{\"Id\":\"" + id + "\"}").getBytes(UTF_8),
+                "Content-Type", "application/json")
+                .statusCode()).isEqualTo(200);
+        for (String many : List.of("retrieve", "renew")) {
+            assertThat(web.call("POST", "/api/drive/batch/" + many, new byte[0], "Content-Type",
+                    "application/bson").statusCode())
+                    .isEqualTo(200);
+        }
+        assertThat(web.call("GET", "/blobs", null).statusCode()).isEqualTo(200);
+        assertThat(web.call("GET", "/health.html", null).statusCode()).isEqualTo(200);
+        assertThat(web.call("OPTIONS", "/api/drive/upload", null).statusCode()).isEqualTo(204);
+        assertThat(web.call("POST", "/api/peer/nothing", DATA).statusCode()).as("peers authenticate differently")
+                .isEqualTo(404);
+    }
+
+    @Test
+    void admin_tokens_can_write_but_writer_tokens_cannot_administer() {
+        String token = admin.token("token");
+        assertThat(web.call("PUT", "/api/drive/chunk", DATA, "Authorization", authorization("Bearer", token))
+                .statusCode()).isEqualTo(200);
+        assertThat(web.call("GET", "/api/admin/tokens", null, "Authorization", authorization("Bearer", token))
+                .statusCode()).isEqualTo(200);
+        assertThat(web.call("GET", "/api/admin/tokens", null, "Authorization",
+                authorization("Bearer", writer)).statusCode())
+                .isEqualTo(403);
+        byte[] signIn = ("{\"Token\":\"" + writer + "\"}").getBytes(UTF_8);
+        assertThat(web.call("POST", "/api/admin/session", signIn, "Content-Type", "application/json").statusCode())
+                .isEqualTo(401);
+        admin.signedIn();
+    }
+
+    @Test
+    void a_revoked_token_is_refused_within_seconds() {
+        String token = admin.token("writer");
+        assertThat(web.call("PUT", "/api/drive/chunk", DATA, "Authorization", authorization("Bearer", token))
+                .statusCode()).isEqualTo(200);
+        String id = UUID.fromString(token.substring(9, 41)
+                .replaceFirst("(.{8})(.{4})(.{4})(.{4})(.{12})", "$1-$2-$3-$4-$5")).toString();
+        assertThat(admin.delete("tokens/" + id).statusCode()).isEqualTo(204);
+        Awaitility.await().atMost(Duration.ofSeconds(20)).pollInterval(Duration.ofSeconds(3))
+                .untilAsserted(() -> assertThat(
+                web.call("PUT", "/api/drive/chunk", DATA, "Authorization", authorization("Bearer", token))
+                .statusCode()).isEqualTo(401));
+        admin.signedIn();
+    }
+
+    @Test
+    void stores_only_the_hash_of_a_token() {
+        String secret = writer.substring(42);
+        assertThat(node.database().number("SELECT count(*) FROM apidrive.credential"
+                + " WHERE NOT administers AND hash = '" + Secret.hash(secret) + "'")).isPositive();
+        assertThat(node.database()
+                .number("SELECT count(*) FROM apidrive.credential t WHERE t::text LIKE '%" + secret + "%'")).isZero();
+        assertThat(node.database()
+                .number("SELECT count(*) FROM apidrive.audit a WHERE a::text LIKE '%" + secret + "%'")).isZero();
+    }
+
+    @Test
+    void locks_out_guessing_but_not_concurrent_valid_requests() {
+        try (TestNode other = TestNode.start(Map.of("public-access", "read"))) {
+            String good = new AdminCaller(other).signedIn().token("writer");
+            try (TestNode sibling = TestNode.start(other.database(), Map.of("public-access", "read"))) {
+                Web there = new Web(sibling);
+                List<CompletableFuture<Integer>> many = IntStream.range(0, 24)
+                        .mapToObj(i -> CompletableFuture.supplyAsync(() ->
+                        there.call("PUT", "/api/drive/chunk", random(100 + i), "Authorization",
+                                authorization("Bearer", good)).statusCode()))
+                        .toList();
+                assertThat(many.stream().map(CompletableFuture::join)).containsOnly(200);
+                for (int i = 0; i < 5; i++) {
+                    assertThat(there.call("PUT", "/a.txt", DATA, "Authorization",
+                            authorization("Basic", UNKNOWN_TOKEN)).statusCode()).isEqualTo(401);
+                }
+                HttpResponse<byte[]> locked = there.call("POST", "/upload", DATA, "Authorization",
+                        authorization("Bearer", UNKNOWN_TOKEN));
+                assertThat(locked.statusCode()).isEqualTo(429);
+                assertThat(header(locked, "Retry-After")).isNotNull();
+                assertThat(there.call("PUT", "/api/drive/chunk", DATA, "Authorization",
+                        authorization("Bearer", good)).statusCode())
+                        .as("a token verified earlier still works").isEqualTo(200);
+            }
+        }
+    }
+
+    @Test
+    void refuses_basic_credentials_from_another_origin() throws IOException {
+        String basic = "Authorization: " + authorization("Basic", writer);
+        String authority = "127.0.0.1:" + node.uri("/").getPort();
+        assertThat(raw("POST /blob/page HTTP/1.1\r\n" + basic + "\r\nOrigin: https://evil.example\r\n"))
+                .startsWith("HTTP/1.1 403 ");
+        assertThat(raw("POST /blob/page HTTP/1.1\r\n" + basic + "\r\nOrigin: null\r\n")).startsWith("HTTP/1.1 403 ");
+        assertThat(raw("POST /blob/page HTTP/1.1\r\n" + basic + "\r\nOrigin: http://" + authority + "\r\n"))
+                .startsWith("HTTP/1.1 200 ");
+        assertThat(raw("POST /blob/page HTTP/1.1\r\nAuthorization: " + authorization("Bearer", writer)
+                + "\r\nOrigin: https://evil.example\r\n"))
+                .as("browsers never add a bearer token automatically").startsWith("HTTP/1.1 200 ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/api/drive/files/public/../../../admin/x", "/api/drive/files/public/../../../peer/x",
+        "/api/admin/../drive/files/public/x", "/api/admin/..;/drive/files/public/x",
+        "/api/drive/files/public/x/../../../../../api/drive/retrieve", "//api/drive/files/public/x",
+        "/api/drive/files/public/%2e%2e/%2e%2e/%2e%2e/admin/x", "/api/admin/%2e%2e/drive/chunk",
+        "/api/drive;x/files/public/x",
+        "/api/drive/retrieve/../chunk"})
+    void path_tricks_do_not_bypass_the_token_check(String path) throws IOException {
+        long before = node.database().number(ENTRIES);
+        assertThat(raw("PUT " + path + " HTTP/1.1\r\n")).matches("(?s)HTTP/1.1 4\\d\\d .*").doesNotContain("\"Root\"");
+        assertThat(node.database().number(ENTRIES)).isEqualTo(before);
+    }
+
+    @Test
+    void accepts_a_token_imported_from_another_node() {
+        try (TestNode other = TestNode.start(Map.of("public-access", "read"))) {
+            Web there = new Web(other);
+            AdminCaller itsAdmin = new AdminCaller(other).signedIn();
+            assertThat(there.call("PUT", "/api/drive/chunk", DATA, "Authorization", authorization("Bearer", writer))
+                    .statusCode()).isEqualTo(401);
+            Document imported = new Document().with("Name", "from there").with("Kind", "writer").with("Token", writer);
+            assertThat(itsAdmin.send("POST", "tokens", imported).statusCode()).isEqualTo(200);
+            assertThat(there.call("PUT", "/api/drive/chunk", DATA, "Authorization", authorization("Bearer", writer))
+                    .statusCode()).isEqualTo(200);
+
+            assertThat(itsAdmin.send("POST", "tokens", imported).statusCode()).as("twice").isEqualTo(400);
+            for (Document wrong : List.of(new Document().with("Name", "x").with("Kind", "token").with("Token", writer),
+                    new Document().with("Name", "x").with("Kind", "writer").with("Token", "guess"),
+                    new Document().with("Name", "x").with("Kind", "link"))) {
+                assertThat(itsAdmin.send("POST", "tokens", wrong).statusCode()).isEqualTo(400);
+            }
+        }
+    }
+
+    @Test
+    void documented_commands_write_with_a_token(@TempDir Path folder) throws Exception {
+        String out = DocumentedCommands.run(folder, "url=" + node.uri(""), "token=" + admin.token("token"),
+                DocumentedCommands.blocks("write-access.md").get(0));
+
+        assertThat(out).contains("\"Root\":", "\"status\":\"OK\"", "\"filename\":\"note.txt\"").endsWith("401\n");
+        assertThat(folder.resolve("refused.txt")).hasContent("401 Unauthorized.\n");
+    }
+
+    private static String authorization(String scheme, String token) {
+        return scheme + " " + (scheme.equals("Basic")
+                ? Base64.getEncoder().encodeToString(("user:" + token).getBytes(UTF_8)) : token);
+    }
+
+    /** Sends these headers with a two-byte body, and returns the raw answer. */
+    private static String raw(String header) throws IOException {
+        try (Socket socket = new Socket("127.0.0.1", node.uri("/").getPort())) {
+            socket.getOutputStream().write((header + "Host: 127.0.0.1:" + node.uri("/").getPort()
+                    + "\r\nContent-Length: 2\r\nConnection: close\r\n\r\nxy").getBytes(StandardCharsets.US_ASCII));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
+        }
+    }
+}

@@ -1,0 +1,198 @@
+package apidrive.legacy.cloudstrype.files;
+
+import static apidrive.api.accounts.Person.FILES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+import apidrive.api.accounts.Person;
+import apidrive.api.objects.Web;
+import apidrive.app.TestNode;
+import apidrive.legacy.cloudstrype.files.Client.Reply;
+import apidrive.piece.cloud.TestBucket;
+import apidrive.testing.TestMember;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Cloudstrype's array and cloud services, RAID options and statistics, with real members and buckets. */
+class CloudstrypeStoresIT {
+    private static final byte[] DATA = Web.random(70_000);
+    private static final byte[] OTHER = Web.random(1_000);
+    private static final Map<String, Client> USERS = new HashMap<>();
+    private static final Map<String, TestMember> MEMBERS = new HashMap<>();
+
+    @TempDir
+    private static Path folder;
+    private static TestNode node;
+    private static TestBucket bucket;
+    private static Client ada;
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start(TestMember.nodeSettings(TestBucket.SETTINGS));
+        bucket = new TestBucket(node);
+        Map.of("ada", 1, "ben", 2, "cleo", 2, "dora", 1, "finn", 3, "hal", 1).forEach(CloudstrypeStoresIT::addUser);
+        ada = USERS.get("ada");
+        bucket.addTo(ada.person(), "ada", "ada-bucket");
+        // A member prints that it is connected before the node has recorded this.
+        await(() -> assertThat(node.database().texts("SELECT name FROM apidrive.store WHERE kind = 'member' "
+                + "AND (capacity IS NULL OR failing_since IS NOT NULL)")).isEmpty());
+    }
+
+    @AfterAll
+    static void stop() {
+        MEMBERS.values().forEach(TestMember::close);
+        bucket.close();
+        node.close();
+    }
+
+    @Test
+    void cs_09_10_stores_replicas_on_members_and_reads_from_one_that_is_left() {
+        Client ben = USERS.get("ben");
+
+        ben.call("POST", "/api/array/a?replicas=2", DATA).is(201);
+
+        assertThat(TestMember.pieces(folder.resolve("ben-1"))).hasSize(1);
+        assertThat(TestMember.pieces(folder.resolve("ben-2"))).hasSize(1);
+        MEMBERS.get("ben-1").close();
+        assertThat(ben.get("/api/array/a").is(200).http().body()).isEqualTo(DATA);
+        MEMBERS.get("ben-2").close();
+        ben.get("/api/array/a").is(503);
+    }
+
+    @Test
+    void cs_09_a_failed_write_neither_leaves_nor_replaces_a_chunk() {
+        Client cleo = USERS.get("cleo");
+        cleo.call("POST", "/api/array/a?replicas=3", DATA).is(409);
+        MEMBERS.get("cleo-2").close();
+        cleo.call("POST", "/api/array/a", DATA).is(201);
+
+        cleo.call("POST", "/api/array/a?replicas=2", OTHER).is(503);
+        cleo.call("POST", "/api/array/b?replicas=2", OTHER).is(503);
+        cleo.call("POST", "/api/array/b?replicas=0", OTHER).is(400);
+
+        assertThat(cleo.get("/api/array/a").http().body()).isEqualTo(DATA);
+        assertThat(cleo.get(FILES + "cleo/.cloudstrype/array/").all("Entries.Name")).containsExactly("a");
+    }
+
+    @Test
+    void cs_11_deletes_a_chunk_and_its_piece() {
+        Client dora = USERS.get("dora");
+        String chunk = "/api/array/chunk/" + dora.call("PUT", "/api/array/chunk/", DATA).one("chunk_id") + "/";
+
+        dora.delete(chunk).is(204);
+
+        dora.get(chunk).is(404);
+        dora.delete(chunk).is(404);
+        await(() -> assertThat(dora.get("clouds/").all("chunks")).containsExactly("0", "0"));
+    }
+
+    @Test
+    void cs_14_stores_replicas_in_clouds_and_hides_a_failure_of_one() {
+        Client eve = Client.create(node, "eve");
+        try (TestBucket one = new TestBucket(node); TestBucket two = new TestBucket(node)) {
+            one.addTo(eve.person(), "eve", "one");
+            two.addTo(eve.person(), "eve", "two");
+
+            assertThat(eve.call("POST", "/api/cloud/a?replicas=2", DATA).is(201).one("replicas")).isEqualTo("2");
+
+            assertThat(one.objects()).hasSize(1);
+            assertThat(two.objects()).hasSize(1);
+            one.setDisabled(true);
+            assertThat(eve.get("/api/cloud/a").http().body()).isEqualTo(DATA);
+            eve.call("POST", "/api/cloud/b?replicas=2", DATA).is(503);
+            eve.get("/api/cloud/b").is(404);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/api/array/", "/api/cloud/", "/cloudstrype/api/array/"})
+    void cs_24_serves_both_spellings_of_each_service_to_the_owner_only(String service) {
+        String id = ada.call("POST", service + "chunk/", DATA).is(201).one("chunk_id");
+        assertThat(ada.get(service + id).http().body()).isEqualTo(DATA);
+
+        ada.form(service + id, OTHER).is(201);
+        assertThat(ada.get(service + "chunk/" + id + "/").http().body()).isEqualTo(OTHER);
+        ada.call("PUT", service + "empty", new byte[0]).is(201);
+        assertThat(ada.get(service + "empty").is(200).body()).isEmpty();
+
+        ada.call("POST", service + "a.b", DATA).is(404);
+        assertThat(Person.stranger(node).status("GET", service + id)).isEqualTo(401);
+    }
+
+    @Test
+    void cs_20_33_raid_level_3_codes_files_so_that_they_survive_a_lost_member() {
+        Client finn = USERS.get("finn");
+        finn.person().ok("PUT", "/api/drive/storage/spaces/finn/policy", "Location", "members", "Copies", 1);
+        finn.post("options/", "{'raid_level': 3, 'raid_replicas': 2}").is(409);
+        byte[] large = Web.random(2_000_000);
+
+        assertThat(finn.post("options/", "{'raid_level': 3}").body())
+                .isEqualTo("{\"raid_level\":3,\"raid_replicas\":1}");
+        finn.form("files/by-path:/large:/data/", large).is(200);
+
+        await(() -> assertThat(finn.get("files/by-path:/large:").body())
+                .contains("\"chunks\":{\"finn-1\":1,\"finn-2\":1,\"finn-3\":1}"));
+        assertThat(finn.get("clouds/").all("used").stream().mapToLong(Long::parseLong).sum())
+                .isBetween(3_000_000L, 3_010_000L);
+        MEMBERS.get("finn-1").close();
+        assertThat(finn.get("files/by-path:/large:/data/").http().body()).isEqualTo(large);
+    }
+
+    @Test
+    void cs_33_raid_levels_0_and_1_set_the_copies_of_the_policy() {
+        Client gus = Client.create(node, "gus");
+        List.of("a", "b", "c").forEach(name -> bucket.addTo(gus.person(), "gus", name));
+        String status = "/api/drive/storage/spaces/gus";
+        gus.person().ok("PUT", status + "/policy", "Location", "clouds", "Copies", 2);
+
+        gus.post("options/", "{'raid_level': 1, 'raid_replicas': 2}").is(200);
+        assertThat(gus.get(status).one("Summary")).contains("3 copies in your cloud storage");
+        gus.post("options/", "{'raid_level': 0, 'raid_replicas': 3}").is(409);
+        assertThat(gus.get("options/").one("raid_level")).isEqualTo("1");
+
+        assertThat(gus.post("options/", "{'raid_level': 0}").body())
+                .isEqualTo("{\"raid_level\":0,\"raid_replicas\":0}");
+        assertThat(gus.get(status).one("Summary")).contains("1 copy in your cloud storage");
+    }
+
+    @Test
+    void cs_34_shows_the_statistics_of_each_store_to_its_owner_only() {
+        Client hal = USERS.get("hal");
+        hal.call("POST", "/api/array/a", DATA).is(201);
+        String path = "files/by-path:/.cloudstrype/array/a:";
+
+        await(() -> assertThat(hal.get("clouds/").body())
+                .containsPattern("\"used\":0,\"chunks\":0},\\{\"name\":\"hal-1\",\"size\":1073741824,"
+                        + "\"used\":70\\d\\d\\d,\"chunks\":1}]"));
+        Reply file = hal.get(path);
+        assertThat(file.body()).contains("\"chunks\":{\"hal-1\":1}");
+        hal.post(path + "/share/", "{'username': 'ada'}").is(201);
+        assertThat(ada.get("files/by-uid:" + file.one("uid") + ":").is(200).body()).doesNotContain("hal-1");
+        assertThat(ada.get("clouds/").all("name")).containsExactly("API Drive", "ada-1", "ada-bucket");
+        assertThat(ada.get("/api/v1/clouds/").all("name")).containsExactly("API Drive");
+    }
+
+    /** Creates a user whose members are named NAME-1, NAME-2 and so on. */
+    private static void addUser(String name, int members) {
+        Client user = Client.create(node, name);
+        USERS.put(name, user);
+        IntStream.rangeClosed(1, members).mapToObj(number -> name + "-" + number).forEach(member ->
+                MEMBERS.put(member, TestMember.register(node, user.person(), folder.resolve(member))));
+    }
+
+    private static void await(ThrowingRunnable assertion) {
+        Awaitility.await().atMost(Duration.ofSeconds(90)).untilAsserted(assertion);
+    }
+}

@@ -1,0 +1,57 @@
+package apidrive.piece;
+
+import static apidrive.piece.StoredFiles.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import apidrive.api.accounts.Person;
+import apidrive.api.objects.Web;
+import apidrive.app.TestNetwork;
+import apidrive.app.TestNode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Erasure coding in a network of six nodes. {@code ops/erasure/try} does the same with processes and 10 GB. */
+class PiecesOnServersIT {
+    private static final int NODES = 6;
+    private static final int MIB = 1 << 20;
+    private static final String PIECES = "SELECT count(*) FROM apidrive.piece_data";
+
+    @Test
+    void four_plus_two_survives_two_lost_nodes_and_a_drain_moves_pieces(@TempDir Path folder) throws IOException {
+        Path key = Files.writeString(folder.resolve("key"), "0123456789abcdef0123456789abcdef");
+        try (TestNetwork network = TestNetwork.startWithDirectory(NODES, key)) {
+            TestNode[] nodes = IntStream.range(0, NODES).mapToObj(network::node).toArray(TestNode[]::new);
+            Person admin = Person.administrator(nodes[0]);
+            StoredFiles files = new StoredFiles(admin.invite("ada").at(nodes[1]), "ada");
+            await().atMost(TIMEOUT)
+                    .until(() -> nodes[0].database().number("SELECT count(*) FROM apidrive.store") == NODES);
+
+            files.setPolicy("Location", "servers", "DataPieces", 4, "ParityPieces", 2, "MinAge", "PT0S");
+            files.put("film", Web.random(4 * MIB));
+            files.awaitNoChunks(nodes);
+            assertThat(nodes).allSatisfy(node -> assertThat(
+                    node.database().number("SELECT used FROM apidrive_view.slots")).isBetween(16L, 17L));
+
+            network.stop(4);
+            network.stop(5);
+            files.assertAllReadable();
+
+            files.setPolicy("Location", "servers", "Copies", 3);
+            await().atMost(TIMEOUT).until(() -> nodes[0].database()
+                    .texts("SELECT data_pieces FROM apidrive.piece_set").equals(List.of("1")));
+            TestNode drained = Stream.of(nodes[2], nodes[3]).filter(node -> node.database().number(PIECES) >= 4)
+                    .findFirst().orElseThrow();
+            Person.administrator(drained).ok("PUT", "/api/admin/network/state", "State", "draining");
+            await().atMost(TIMEOUT).until(() -> drained.database().number(PIECES) == 0);
+            files.assertAllReadable();
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package apidrive.piece;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+import apidrive.api.accounts.Person;
+import apidrive.app.TestNode;
+
+/** The files that a test has stored in one space of a running node. */
+final class StoredFiles {
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final String PINS = """
+            SELECT content FROM apidrive.content JOIN apidrive.space USING (space) WHERE name = '%1$s'
+             UNION ALL SELECT pin FROM apidrive.part JOIN apidrive.space USING (space) WHERE name = '%1$s'""";
+
+    private final Person owner;
+    private final String space;
+    private final Map<String, byte[]> files = new LinkedHashMap<>();
+
+    StoredFiles(Person owner, String space) {
+        this.owner = owner;
+        this.space = space;
+    }
+
+    void setPolicy(Object... members) {
+        owner.ok("PUT", "/api/drive/storage/spaces/" + space + "/policy", members);
+    }
+
+    void put(String path, byte[] data) {
+        assertThat(owner.call("PUT", url(path), data).statusCode()).isEqualTo(201);
+        expect(path, data);
+    }
+
+    /** Adds a file that the test has stored in another way. */
+    void expect(String path, byte[] data) {
+        files.put(path, data);
+    }
+
+    /** Waits until none of the nodes has a chunk of the space. The first node has the directory. */
+    void awaitNoChunks(TestNode... nodes) {
+        String pins = "'" + String.join("', '", nodes[0].database().texts(PINS.formatted(space))) + "'";
+        await().atMost(TIMEOUT).until(() -> Arrays.stream(nodes).allMatch(node ->
+                node.database().number("SELECT count(*) FROM apidrive.pin WHERE pin IN (" + pins + ")") == 0));
+    }
+
+    /** Reads each file as a whole, and its second half as a range. */
+    void assertAllReadable() {
+        files.forEach((path, data) -> {
+            assertThat(owner.call("GET", url(path), null).body()).as(path).isEqualTo(data);
+            assertThat(owner.with("Range", "bytes=" + data.length / 2 + "-").call("GET", url(path), null).body())
+                    .as(path).isEqualTo(Arrays.copyOfRange(data, data.length / 2, data.length));
+        });
+    }
+
+    String url(String path) {
+        return Person.FILES + space + "/" + path;
+    }
+}

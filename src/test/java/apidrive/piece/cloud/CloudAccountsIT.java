@@ -1,0 +1,424 @@
+package apidrive.piece.cloud;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import apidrive.api.accounts.Person;
+import apidrive.api.objects.Web;
+import apidrive.app.TestNode;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.http.auth.AuthHeaders;
+import apidrive.testing.Browser;
+import apidrive.testing.Ports;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
+
+/**
+ * Connects cloud accounts and signs in with them, as a browser does. The node calls itself localhost and the providers
+ * are at 127.0.0.1, so that they are different sites.
+ */
+class CloudAccountsIT {
+    private static final String NEXT = "/account/#storage";
+    private static final String TEXT = "a file in a cloud";
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Map<String, String> SETTINGS = new HashMap<>(TestBucket.SETTINGS);
+
+    /** A browser on its way back from a provider. It has the cookie of the request, and none of a session. */
+    private record Return(Person browser, String path) {
+        HttpResponse<byte[]> complete() {
+            return browser.call("GET", path, null);
+        }
+    }
+
+    private static final TestDropbox DROPBOX = new TestDropbox();
+    private static final TestGoogleDrive GOOGLE = new TestGoogleDrive();
+    private static final TestBox BOX = new TestBox();
+    private static final List<TestProvider> PROVIDERS = List.of(DROPBOX, new TestOneDrive(), GOOGLE, BOX);
+    private static TestNode node;
+    private static TestNode withRegistration;
+    private static String url;
+    private static Person administrator;
+    private static Person visitor;
+    private static int people;
+
+    private String name;
+    private Person person;
+    private TestProvider.Account account;
+
+    @BeforeAll
+    static void start() {
+        int port = Ports.next();
+        url = "http://localhost:" + port;
+        PROVIDERS.forEach(provider -> SETTINGS.putAll(provider.settings()));
+        SETTINGS.putAll(Map.of("url", url, "public-access", "none"));
+        node = TestNode.start(settingsWith("port", Integer.toString(port)));
+        withRegistration = TestNode.start(node.database(), settingsWith("registration", "true"));
+        administrator = Person.administrator(node);
+        visitor = Person.stranger(node);
+    }
+
+    @AfterAll
+    static void stop() {
+        withRegistration.close();
+        node.close();
+        PROVIDERS.forEach(TestProvider::close);
+    }
+
+    @BeforeEach
+    void createPerson() {
+        name = "person" + ++people;
+        person = administrator.invite(name);
+        account = TestProvider.Account.random();
+        PROVIDERS.forEach(provider -> provider.user = account);
+    }
+
+    @Test
+    void cs_12_a_user_connects_each_provider_that_the_node_lists() {
+        List<Document> listed =
+                Format.JSON.readDocuments(visitor.json("GET", "/api/drive/storage/providers").body());
+        assertThat(listed).extracting(one -> one.text("Url").orElseThrow()).containsExactlyElementsOf(
+                Stream.of("dropbox", "onedrive", "google", "box").map(slug -> url + login(slug)).toList());
+
+        PROVIDERS.forEach(provider -> connect(person, provider, ""));
+
+        assertThat(storeNames(name)).containsExactlyElementsOf(Stream.of("Box", "Dropbox", "Google Drive", "OneDrive")
+                .map(title -> title + " " + account.email).toList());
+        assertThat(account.files).isEmpty();
+    }
+
+    @Test
+    void cs_12_answers_wrong_requests_as_cloudstrype_does() {
+        assertThat(visitor.status("GET", login("amazon"))).isEqualTo(404);
+        assertThat(visitor.read(login("box") + "complete/?code=a")).contains("Missing state");
+        assertThat(location(visitor.call("GET", "/accounts/login/", null))).isEqualTo(url + "/account/");
+
+        BOX.user = null;
+        assertThat(location(begin(person, BOX, "").complete())).isEqualTo(url + "/account/#provider-failed/denied");
+    }
+
+    @Test
+    void cs_12_a_code_works_once_and_only_in_the_browser_that_asked_for_it() {
+        Return mine = begin(person, DROPBOX, "");
+        Return other = begin(visitor, DROPBOX, "");
+        String otherCode = other.path().replaceAll(".*&code=", "");
+
+        assertThat(visitor.status("GET", mine.path())).as("no cookie").isEqualTo(400);
+        assertThat(other.browser().status("GET", mine.path())).as("another state").isEqualTo(400);
+        assertThat(mine.browser().status("GET", mine.path().replaceAll("code=.*", "code=" + otherCode)))
+                .as("another verifier").isEqualTo(400);
+        assertThat(mine.browser().status("GET", mine.path().replace("dropbox", "box"))).isEqualTo(400);
+        assertThat(storeNames(name)).isEmpty();
+
+        assertThat(mine.complete().statusCode()).isEqualTo(302);
+        assertThat(mine.complete().statusCode()).isEqualTo(400);
+    }
+
+    @Test
+    void an_address_that_sends_five_wrong_codes_is_locked_out() {
+        Return back = begin(visitor, DROPBOX, "");
+        String forgetFailures = "DELETE FROM apidrive.sign_in_failure";
+        node.database().execute(forgetFailures);
+        try {
+            assertThat(Stream.generate(() -> back.browser().status("GET", back.path() + "junk")).limit(6))
+                    .containsExactly(400, 400, 400, 400, 400, 429);
+        } finally {
+            node.database().execute(forgetFailures);
+        }
+    }
+
+    @Test
+    void cs_12_connects_nothing_after_the_session_has_ended() {
+        Return back = begin(person, DROPBOX, "");
+
+        person.ok("DELETE", "/api/drive/session");
+
+        assertThat(back.complete().statusCode()).isEqualTo(401);
+        assertThat(storeNames(name)).isEmpty();
+    }
+
+    @Test
+    void refuses_foreign_spaces_tokens_and_redirects_to_other_sites() {
+        Person token = visitor.bearer(person.ok("POST", "/api/drive/account/credentials", "Kind", "token", "Name", "a")
+                .text("Secret").orElseThrow());
+
+        assertThat(person.status("GET", login("box") + "?space=public")).isEqualTo(404);
+        assertThat(person.status("GET", login("box") + "?space=%00")).isEqualTo(404);
+        assertThat(person.status("GET", login("box") + "?shared=true")).isEqualTo(403);
+        assertThat(visitor.status("GET", login("box") + "?space=" + name)).isEqualTo(401);
+        assertThat(token.status("GET", login("box"))).isEqualTo(403);
+        assertThat(List.of("https://a.example/", "//a.example", "/%5Ca.example", "/%09/a.example", "/%0D%0Aa:b"))
+                .allMatch(next -> person.status("GET", login("box") + "?next=" + next) == 400);
+    }
+
+    @Test
+    void adds_no_store_in_a_full_account() {
+        account.capacity = 1;
+
+        assertThat(Web.text(begin(person, DROPBOX, "").complete())).contains("no room");
+        assertThat(storeNames(name)).isEmpty();
+    }
+
+    @Test
+    void cs_3_a_visitor_signs_in_only_with_the_same_provider_and_uid() {
+        connect(person, DROPBOX, "");
+
+        assertThat(signIn(visitor, DROPBOX)).contains(name);
+        assertThat(signIn(visitor, BOX)).as("the same uid at another provider").isEmpty();
+        DROPBOX.user = new TestProvider.Account("other", account.email);
+        assertThat(signIn(visitor, DROPBOX)).as("the same e-mail address").isEmpty();
+        assertThat(storeNames(name)).hasSize(1);
+    }
+
+    @Test
+    void cs_3_only_a_store_that_its_owner_connected_allows_a_sign_in() {
+        administrator.ok("POST", "/api/admin/accounts", "Name", "team", "IsGroup", true);
+        administrator.ok("PUT", "/api/admin/accounts/team/members/" + name);
+        Person boss = administrator.invite("boss");
+        administrator.ok("PUT", "/api/admin/accounts/boss", "IsAdministrator", true);
+
+        connect(person, DROPBOX, "&space=team");
+        connect(boss, DROPBOX, "&shared=true");
+        connect(boss, DROPBOX, "&space=" + name);
+        assertThat(signIn(visitor, DROPBOX)).isEmpty();
+        node.database().execute("DELETE FROM apidrive.store WHERE space IS NULL AND kind = 'dropbox'");
+
+        connect(person, DROPBOX, "");
+        connect(boss, DROPBOX, "");
+        assertThat(signIn(visitor, DROPBOX)).as("the first to connect it").contains(name);
+
+        administrator.ok("PUT", "/api/admin/accounts/" + name, "IsDisabled", true);
+        assertThat(signIn(visitor.at(withRegistration), DROPBOX)).isEmpty();
+    }
+
+    @Test
+    void cs_3_a_new_password_locks_out_the_provider_account_of_an_intruder() {
+        connect(person, DROPBOX, "");
+        Person first = session(begin(visitor, DROPBOX, "").complete());
+        person.ok("PUT", "/api/drive/account/password", "OldPassword", Person.PASSWORD, "Password", "a new password");
+        assertThat(first.status("GET", "/api/drive/account")).isEqualTo(401);
+        assertThat(signIn(visitor, DROPBOX)).isEmpty();
+        connect(person, DROPBOX, "");
+        Person second = session(begin(visitor, DROPBOX, "").complete());
+
+        String link = Person.token(administrator.ok("POST", "/api/admin/accounts/" + name + "/password-link"));
+        visitor.ok("POST", "/api/drive/password-link", "Token", link, "Password", Person.PASSWORD);
+
+        assertThat(second.status("GET", "/api/drive/account")).isEqualTo(401);
+        assertThat(signIn(visitor, DROPBOX)).isEmpty();
+        assertThat(storeNames(name)).hasSize(1);
+    }
+
+    @Test
+    void cs_1_a_visitor_gets_an_account_only_if_registration_is_open() {
+        BOX.user = new TestProvider.Account("77", name + "@example.org");
+        assertThat(signIn(visitor, BOX)).isEmpty();
+
+        String created = signIn(visitor.at(withRegistration), BOX).orElseThrow();
+
+        assertThat(created).startsWith(name).isNotEqualTo(name);
+        assertThat(storeNames(created)).containsExactly("Box " + name + "@example.org");
+        assertThat(signIn(visitor, BOX)).contains(created);
+
+        BOX.user = new TestProvider.Account("78", name + "@example.org");
+        HttpResponse<byte[]> duplicate = begin(visitor.at(withRegistration), BOX, "").complete();
+        assertThat(duplicate.statusCode()).isEqualTo(400);
+        assertThat(Web.text(duplicate)).contains("sign in first");
+    }
+
+    @Test
+    void a_user_without_a_password_cannot_remove_the_last_way_to_sign_in() {
+        Person browser = session(begin(visitor.at(withRegistration), BOX, "").complete());
+        person = browser.with("X-CSRF-Token", browser.ok("GET", "/api/drive/session").text("Csrf").orElseThrow());
+        name = signIn(visitor, BOX).orElseThrow();
+        String box = statusPath() + "/stores/" + store().text("Id").orElseThrow();
+
+        assertThat(Web.text(person.json("DELETE", box))).contains("only way to sign in");
+
+        connect(person, DROPBOX, "");
+        person.ok("DELETE", box);
+    }
+
+    @Test
+    void cs_13_two_nodes_refresh_a_rotating_token_once_and_save_it_encrypted() {
+        String file = storeFileIn(BOX);
+
+        for (int round = 1; round <= 2; round++) {
+            BOX.expireAccessTokens();
+            assertThat(Person.concurrently(6, number -> person.at(number % 2 == 0 ? node : withRegistration)
+                    .status("GET", file))).containsOnly(200);
+            assertThat(account.refreshes).hasValue(round);
+        }
+        assertThat(node.database().texts("SELECT s::text FROM apidrive.store s") + person.read(statusPath()))
+                .doesNotContain(BOX.tokens());
+    }
+
+    @Test
+    void cs_13_connecting_again_repairs_a_store_whose_grant_was_revoked() {
+        String file = storeFileIn(GOOGLE);
+        Optional<String> id = store().text("Id");
+
+        GOOGLE.revoke(account);
+        assertThat(person.status("GET", file)).isEqualTo(503);
+        try (TestNode started = TestNode.start(node.database(), SETTINGS)) {  // a node checks all stores at its start
+            await().atMost(TIMEOUT).until(() -> store().text("Error").isPresent());
+            assertThat(store().text("Error").orElseThrow()).endsWith("connect the account again");
+
+            GOOGLE.lacksDriveScope = true;
+            assertThat(Web.text(begin(person, GOOGLE, "").complete())).contains("grants no access to the drive");
+            GOOGLE.lacksDriveScope = false;
+            connect(person, GOOGLE, "");
+
+            assertThat(store().text("Id")).isEqualTo(id);
+            await().atMost(TIMEOUT).until(() -> person.at(started).read(file).equals(TEXT));
+        }
+    }
+
+    @Test
+    void cs_46_the_user_sees_the_quota_and_use_that_each_provider_reports() {
+        for (TestProvider provider : PROVIDERS) {
+            provider.user = TestProvider.Account.random();  // else a store could count the test piece of the next one
+            provider.user.capacity = 5_000_000_000L;
+            provider.user.files.put("holiday", new byte[1_234]);
+            connect(person, provider, "");
+        }
+
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(stores()).hasSize(4).allSatisfy(store -> {
+            assertThat(store.number("Capacity")).hasValue(5_000_000_000L);
+            assertThat(store.number("Used")).hasValue(1_234);
+        }));
+    }
+
+    @Test
+    void a_browser_connects_signs_in_and_is_told_why_it_cannot(@TempDir Path folder) {
+        try (Browser browser = new Browser(folder)) {
+            browser.open(URI.create(url + "/account/#security"));
+            assertThat(browser.violations()).isEmpty();
+            browser.screenshot("sign-in-providers");
+            consent(browser, () -> browser.driver.findElement(By.linkText("Dropbox")).click());
+            browser.await("the explanation", () -> text(browser).contains("No account here signs in"));
+
+            browser.open(URI.create(url + "/account/#security"));
+            browser.await("the form", () -> text(browser).contains("Dropbox"));
+            browser.find("[name=name]").sendKeys(name);
+            browser.find("[name=password]").sendKeys(Person.PASSWORD + "\n");
+            browser.await("the sign-in", () -> browser.find("#sign-out").isDisplayed());
+            browser.find("[href='#storage']").click();
+            browser.await("the Storage page", () -> browser.find("[aria-label^='Add storage']").isDisplayed());
+            browser.find("[aria-label^='Add storage']").click();
+            browser.await("the hint", () -> text(browser).contains("can also sign you in"));
+            consent(browser, () -> browser.driver.findElement(By.xpath("//button[.='Dropbox']")).click());
+            browser.await("the new store", () -> text(browser).contains("Dropbox · unused"));
+            assertThat(storeNames(name)).hasSize(1);
+
+            browser.driver.manage().deleteAllCookies();
+            browser.driver.navigate().refresh();
+            browser.await("the form", () -> text(browser).contains("Dropbox"));
+            consent(browser, () -> browser.driver.findElement(By.linkText("Dropbox")).click());
+            browser.await("the sign-in", () -> text(browser).contains(name));
+            assertThat(browser.driver.getCurrentUrl()).isEqualTo(url + "/account/#storage");
+        }
+    }
+
+    /** Connects the provider, and returns the path of a file whose only copy is there. */
+    private String storeFileIn(TestProvider provider) {
+        String file = Person.FILES + name + "/a.txt";
+        connect(person, provider, "");
+        person.write(file, TEXT);
+        person.ok("PUT", statusPath() + "/policy", "Location", "clouds", "Copies", 1);
+        await().atMost(TIMEOUT).until(() -> status().number("MovedBytes").orElseThrow() > 0);
+        assertThat(account.files).hasSize(1);
+        return file;
+    }
+
+    private String statusPath() {
+        return "/api/drive/storage/spaces/" + name;
+    }
+
+    private Document status() {
+        return person.ok("GET", statusPath());
+    }
+
+    /** The clouds of the person's space. */
+    private List<Document> stores() {
+        List<?> all = status().get("Stores", List.class).orElseThrow();
+        return all.stream().map(Document.class::cast)
+                .filter(store -> !store.text("Kind").orElseThrow().equals("server")).toList();
+    }
+
+    private Document store() {
+        assertThat(stores()).hasSize(1);
+        return stores().get(0);
+    }
+
+    private static Map<String, String> settingsWith(String setting, String value) {
+        Map<String, String> all = new HashMap<>(SETTINGS);
+        all.put(setting, value);
+        return all;
+    }
+
+    private static void consent(Browser browser, Runnable leave) {
+        leave.run();
+        browser.await("the consent page", () -> text(browser).equals("Allow"));
+        browser.find("a").click();
+    }
+
+    private static String text(Browser browser) {
+        return (String) browser.driver.executeScript("return document.body?.innerText ?? ''");
+    }
+
+    private static Return begin(Person browser, TestProvider provider, String parameters) {
+        HttpResponse<byte[]> answer = browser.call("GET",
+                login(provider.provider.kind().text()) + "?next=" + CloudRequest.encode(NEXT) + parameters, null);
+        URI back = provider.consent(URI.create(location(answer)));
+        assertThat(back.toString()).startsWith(url + login(provider.provider.kind().text()) + "complete/?");
+        return new Return(browser.signedOut().with("Cookie", Web.header(answer, "Set-Cookie").split(";")[0]),
+                back.getRawPath() + "?" + back.getRawQuery());
+    }
+
+    private static void connect(Person user, TestProvider provider, String parameters) {
+        assertThat(location(begin(user, provider, parameters).complete())).isEqualTo(NEXT);
+    }
+
+    /** Returns the name of the account that is then signed in; empty if the node refuses. */
+    private static Optional<String> signIn(Person browser, TestProvider provider) {
+        HttpResponse<byte[]> answer = begin(browser, provider, "").complete();
+        return answer.statusCode() == 403 ? Optional.empty()
+                : Optional.of(session(answer).ok("GET", "/api/drive/account").text("Name").orElseThrow());
+    }
+
+    private static Person session(HttpResponse<byte[]> answer) {
+        assertThat(location(answer)).isEqualTo(NEXT);
+        return visitor.with("Cookie", answer.headers().allValues("Set-Cookie").stream()
+                .filter(cookie -> cookie.startsWith(AuthHeaders.SESSION + "=")).findFirst().orElseThrow()
+                .split(";")[0]);
+    }
+
+    private static List<String> storeNames(String space) {
+        return node.database().texts("SELECT store.name FROM apidrive.store JOIN apidrive.space USING (space) "
+                + "WHERE space.name = '" + space + "' ORDER BY 1");
+    }
+
+    private static String location(HttpResponse<byte[]> answer) {
+        assertThat(answer.statusCode()).as(Web.text(answer)).isEqualTo(302);
+        return Web.header(answer, "Location");
+    }
+
+    private static String login(String slug) {
+        return "/accounts/login/" + slug + "/";
+    }
+}

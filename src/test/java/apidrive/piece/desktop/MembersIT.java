@@ -1,0 +1,309 @@
+package apidrive.piece.desktop;
+
+import static apidrive.piece.desktop.Wire.STAT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManagerFactory;
+
+import apidrive.DocumentedCommands;
+import apidrive.api.accounts.Person;
+import apidrive.api.objects.Web;
+import apidrive.app.TestNode;
+import apidrive.client.Cli;
+import apidrive.common.wire.Document;
+import apidrive.testing.Ports;
+import apidrive.testing.TestMember;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Members and a whole node, seen from outside. */
+@Timeout(300)
+class MembersIT {
+    private static final String ROUTE = "/api/drive/storage/members";
+    private static final String CONFIG = "XDG_CONFIG_HOME";
+    private static final byte[] CONTENT = Cli.bytes(1_100_000, 1);
+    private static final Duration PATIENCE = Duration.ofSeconds(120);
+    private static final int PLAIN_PORT = Ports.next();
+    private static final int TLS_PORT = Ports.next();
+    private static final String TLS_URL = "ssl://127.0.0.1:" + TLS_PORT;
+
+    @TempDir
+    private static Path keys;
+    private static TestNode node;
+    private static Person administrator;
+    private static Person ada;
+    private static String token;
+
+    @TempDir
+    private Path folder;
+
+    @BeforeAll
+    static void start() throws Exception {
+        DocumentedCommands.run(keys, "openssl req -x509 -newkey rsa:2048 -nodes -keyout key.pem -out chain.pem "
+                + "-subj /CN=members -addext subjectAltName=IP:127.0.0.1 2> /dev/null");
+        node = TestNode.start(Map.of("member-host", "127.0.0.1", "member-port", "" + PLAIN_PORT,
+                "member-tls-port", "" + TLS_PORT, "member-certificate-file", keys.resolve("chain.pem").toString(),
+                "member-key-file", keys.resolve("key.pem").toString()));
+        administrator = Person.administrator(node);
+        ada = administrator.invite("ada");
+        token = ada.ok("POST", "/api/drive/account/credentials", "Kind", "token", "Name", "a").text("Secret")
+                .orElseThrow();
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @AfterEach
+    void forgetLogin() {
+        System.clearProperty(CONFIG);
+    }
+
+    @Test
+    void cs_08_a_registered_client_gets_stat_and_an_unknown_one_is_dropped() throws IOException {
+        Document member = ada.ok("POST", ROUTE, "Name", "plain", "Client", "cloudstrype");
+
+        assertThat(member.get("Servers")).contains(List.of(TLS_URL, "tcp://127.0.0.1:" + PLAIN_PORT));
+        try (Wire known = Wire.connect(PLAIN_PORT).hello(guid(member));
+                Wire builtIn = Wire.connect(PLAIN_PORT).send(Wire.HELLO);
+                Wire byPublicId = Wire.connect(PLAIN_PORT).hello(member.text("Id").orElseThrow())) {
+            known.expect(STAT);
+            builtIn.expectReset();
+            byPublicId.expectReset();
+        }
+    }
+
+    @Test
+    void cs_44_an_original_client_connects_with_tls_1_2_and_the_configured_certificate() throws Exception {
+        try (Wire wire = connectWithTls().hello(guid(ada.ok("POST", ROUTE, "Name", "tls", "Client", "cloudstrype")))) {
+            wire.expect(STAT);
+        }
+    }
+
+    @Test
+    void the_guid_of_our_own_member_works_only_with_the_extended_protocol() throws Exception {
+        Document member = ada.ok("POST", ROUTE, "Name", "own");
+
+        assertThat(member.get("Servers")).contains(List.of(TLS_URL));
+        try (Wire plain = Wire.connect(PLAIN_PORT).hello(guid(member));
+                Wire tls = connectWithTls().hello(guid(member));
+                TestMember own = TestMember.restart(folder, "--server", TLS_URL, "--name", guid(member),
+                        "--fingerprint", member.text("Fingerprint").orElseThrow())) {
+            plain.expectReset();
+            tls.expectReset();
+            assertThat(own.output()).doesNotContain(guid(member));
+        }
+    }
+
+    @Test
+    void a_member_sends_its_guid_to_no_server_with_another_key_or_an_untrusted_certificate() throws IOException {
+        Document member = ada.ok("POST", ROUTE, "Name", "careful");
+        String guid = guid(member);
+        Files.createDirectory(folder.resolve("a"));
+
+        try (TestMember pinned = TestMember.start("-s", TLS_URL, "-n", guid, "-p", folder.resolve("a"), "-z", "1MB",
+                "--fingerprint", "0".repeat(64));
+                TestMember unpinned = TestMember.start("-s", TLS_URL, "-n", guid, "-p", folder, "-z", "1MB")) {
+            pinned.await("its key is not that of the server where this member is registered", 1);
+            unpinned.await("cannot connect to " + TLS_URL + ": PKIX", 1);
+        }
+
+        TestMember.restart(folder.resolve("a"), "--fingerprint", member.text("Fingerprint").orElseThrow()).close();
+    }
+
+    @Test
+    void refuses_a_key_that_does_not_belong_to_the_certificate() throws Exception {
+        DocumentedCommands.run(folder, "for name in a b; do openssl req -x509 -newkey ec -pkeyopt "
+                + "ec_paramgen_curve:P-256 -nodes -keyout $name.key -out $name.pem -subj /CN=a 2> /dev/null; done");
+
+        assertThat(ServerCertificate.read(folder.resolve("a.pem"), folder.resolve("a.key"))).hasToString("CN=a");
+        assertThatThrownBy(() -> ServerCertificate.read(folder.resolve("a.pem"), folder.resolve("b.key")))
+                .hasMessageContaining("does not belong");
+    }
+
+    @Test
+    void no_table_contains_a_guid() throws Exception {
+        String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, "url=" + node.uri(""),
+                "token=" + token, DocumentedCommands.blocks("members.md").get(0));
+        String guid = out.replaceFirst("(?s).*\"Guid\":\"([^\"]{36})\".*", "$1");
+
+        assertThat(guid).hasSize(36);
+        assertThat(node.database().texts("SELECT s::text FROM apidrive.store s UNION ALL "
+                + "SELECT a::text FROM apidrive.audit a")).anyMatch(row -> row.contains("old laptop"))
+                .noneMatch(row -> row.contains(guid) || row.contains(guid.replace("-", "")));
+    }
+
+    @Test
+    void cs_45_an_administrator_shares_a_member_and_every_space_stores_files_on_it() {
+        assertThat(ada.json("POST", ROUTE, "Name", "for all", "IsShared", true).statusCode()).isEqualTo(403);
+        String adminToken = administrator.ok("POST", "/api/admin/tokens", "Name", "a", "Kind", "token").text("Token")
+                .orElseThrow();
+        Path disk = folder.resolve("shared");
+        Map<String, Person> people = Map.of("cy", administrator.invite("cy"), "di", administrator.invite("di"));
+
+        try (TestMember member = TestMember.register(node, adminToken, disk, "--shared")) {
+            people.forEach((name, person) -> storeOnMembers(name, person));
+            people.forEach(MembersIT::awaitReadFromMembers);
+
+            assertThat(TestMember.pieces(disk)).as(member.output()).hasSize(4);
+        }
+
+        assertThat(people.get("cy").status("GET", Person.FILES + "cy/file")).isEqualTo(503);
+    }
+
+    @Test
+    void cs_50_a_member_works_through_a_tls_terminator() throws Exception {
+        String guid = guid(ada.ok("POST", ROUTE, "Name", "behind stunnel", "Client", "cloudstrype"));
+        SSLContext before = SSLContext.getDefault();
+        SSLContext.setDefault(trustingContext());
+        try (TlsTerminator terminator = new TlsTerminator(
+                ServerCertificate.read(keys.resolve("chain.pem"), keys.resolve("key.pem")), PLAIN_PORT);
+                TestMember member = TestMember.restart(folder, "--server", terminator.url(), "--name", guid)) {
+            awaitWorking("behind stunnel");
+
+            assertThat(member.output()).contains("connected to " + terminator.url());
+        } finally {
+            SSLContext.setDefault(before);
+        }
+    }
+
+    @Test
+    void refuses_invalid_registrations() {
+        administrator.invite("bob");
+        ada.ok("POST", ROUTE, "Name", "twice");
+
+        assertThat(ada.json("POST", ROUTE, "Name", "twice").statusCode()).isEqualTo(409);
+        assertThat(ada.json("POST", ROUTE, "Name", "a", "Space", "bob").statusCode()).isEqualTo(404);
+        assertThat(ada.json("POST", ROUTE, "Name", "a", "Space", "public").statusCode()).isEqualTo(404);
+        assertThat(List.of(ada.json("POST", ROUTE, "Zone", "a"), ada.json("POST", ROUTE, "Name", "../a"),
+                ada.json("POST", ROUTE, "Name", "a", "Client", "other"),
+                ada.json("POST", ROUTE, "Name", "a", "Guid", Wire.GUID),
+                administrator.json("POST", ROUTE, "Name", "a", "Space", "ada", "IsShared", true)))
+                .allMatch(answer -> answer.statusCode() == 400);
+    }
+
+    @Test
+    void registers_with_the_saved_login_and_restarts_without_it() throws IOException {
+        Path disk = folder.resolve("disk");
+        Path password = Files.writeString(folder.resolve("password"), Person.PASSWORD);
+        System.setProperty(CONFIG, folder.toString());
+        assertThat(Cli.run("member", "--server", node.uri(""), "--size", "1GB", "--path", disk).err())
+                .contains("run apidrive login");
+        assertThat(Cli.run("login", node.uri(""), "--user", "ada", "--password-file", password).code()).isZero();
+        try (TestMember first = TestMember.restart(disk, "--zone", "home")) {
+            assertThat(first.output()).contains("registered as '", " disk' at ", "lending 1.0 GiB in " + disk);
+        }
+        assertThat(Cli.run("logout").code()).isZero();
+
+        try (TestMember second = TestMember.restart(disk, "--server", node.uri(""))) {
+            assertThat(second.output()).doesNotContain("registered");
+        }
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(disk.resolve("member.json"))))
+                .isEqualTo("rw-------");
+        assertThat(node.database().texts("SELECT zone FROM apidrive.store WHERE name LIKE '% disk'"))
+                .containsExactly("home");
+        assertThat(Cli.run("member", "-s", "tcp://127.0.0.1:" + PLAIN_PORT, "-z", "1GB", "-p", disk).err())
+                .contains("connects only to ssl://");
+        assertThat(Cli.run("member", "-s", "http://127.0.0.1:1", "-z", "1GB", "-p", disk).err())
+                .contains("belongs to a member of " + TLS_URL);
+    }
+
+    @Test
+    void a_member_connects_to_every_war_and_again_after_a_restart() {
+        int port = Ports.next();
+        String url = "ssl://127.0.0.1:" + port;
+        Map<String, String> settings = TestMember.nodeSettings(
+                Map.of("member-tls-port", "" + port, "member-urls", TLS_URL + "," + url));
+        TestNode second = TestNode.start(node.database(), settings);
+        try (TestMember member = TestMember.register(second, token, folder.resolve("everywhere"))) {
+            try (second) {
+                member.await("connected to " + TLS_URL, 1).await("connected to " + url, 1);
+            }
+            member.await("lost the connection to " + url, 1);
+
+            try (TestNode restarted = TestNode.start(node.database(), settings)) {
+                member.await("connected to " + url, 2);
+                assertThat(ada.at(restarted).ok("POST", ROUTE, "Name", "later").get("Servers"))
+                        .contains(List.of(TLS_URL, url));
+            }
+        }
+    }
+
+    @Test
+    void a_node_without_a_port_names_the_setting_and_one_with_a_taken_port_does_not_start() throws IOException {
+        try (TestNode closed = TestNode.start(node.database(), Map.of());
+                ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            assertThat(Web.text(ada.at(closed).json("POST", ROUTE, "Name", "a")))
+                    .contains("no-member-port", "APIDRIVE_MEMBER_TLS_PORT");
+            assertThatThrownBy(() -> TestNode.start(node.database(),
+                    TestMember.nodeSettings(Map.of("member-port", "" + taken.getLocalPort()))))
+                    .hasMessageContaining("Cannot listen for desktop members on 127.0.0.1:" + taken.getLocalPort());
+        }
+    }
+
+    private static String guid(Document member) {
+        return member.text("Guid").orElseThrow();
+    }
+
+    /** Waits until the member has reported its capacity. */
+    private static void awaitWorking(String name) {
+        Awaitility.await().atMost(PATIENCE).until(() -> node.database().number("SELECT count(*) FROM apidrive.store "
+                + "WHERE capacity > 0 AND failing_since IS NULL AND name = '" + name + "'") == 1);
+    }
+
+    /** Makes the space keep one copy on a member, and uploads a file of two pieces. */
+    private static void storeOnMembers(String space, Person owner) {
+        owner.ok("PUT", "/api/drive/storage/spaces/" + space + "/policy", "Location", "members", "Copies", 1);
+        assertThat(owner.call("PUT", Person.FILES + space + "/file", CONTENT).statusCode()).isEqualTo(201);
+    }
+
+    private static void awaitReadFromMembers(String space, Person owner) {
+        Awaitility.await().atMost(PATIENCE).until(() -> node.database().number(
+                "SELECT count(*) FROM apidrive.piece_set JOIN apidrive.space USING (space) WHERE state = 'active' "
+                + "AND name = '" + space + "'") == 1);
+        assertThat(owner.call("GET", Person.FILES + space + "/file", null).body()).isEqualTo(CONTENT);
+    }
+
+    /** Connects as Cloudstrype's client does, on a computer that trusts the configured certificate. */
+    private static Wire connectWithTls() throws IOException, GeneralSecurityException {
+        Socket socket = trustingContext().getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), TLS_PORT);
+        ((SSLSocket) socket).setEnabledProtocols(new String[] {"TLSv1.2"});
+        return Wire.of(socket);
+    }
+
+    private static SSLContext trustingContext() throws IOException, GeneralSecurityException {
+        KeyStore trusted = KeyStore.getInstance("PKCS12");
+        trusted.load(null, null);
+        try (InputStream chain = Files.newInputStream(keys.resolve("chain.pem"))) {
+            trusted.setCertificateEntry("a", CertificateFactory.getInstance("X.509").generateCertificate(chain));
+        }
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(trusted);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, trust.getTrustManagers(), null);
+        return context;
+    }
+}

@@ -1,0 +1,238 @@
+package apidrive.testing;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import javax.sql.DataSource;
+
+import apidrive.chunk.Lease;
+import apidrive.chunk.postgres.PostgresChunkStore;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Schema;
+import apidrive.common.wire.ChunkId;
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/**
+ * A database for one test, on a real PostgreSQL that all tests of this JVM share. It has an owner role and a runner
+ * role, as in production. The server's time zone deliberately differs from the JVM's.
+ */
+public final class TestDatabase implements AutoCloseable {
+    public static final String OWNER = "test_owner";
+    public static final String RUNNER = "test_runner";
+    /** A RAM disk, because each test creates and deletes a database of several hundred files. */
+    private static final Path MEMORY = Path.of("/dev/shm");
+    private static final long MIN_FREE_BYTES = 4L << 30;  // two servers use at most a quarter of this
+    private static final Logger QUIET = Logger.getLogger("io.zonky");
+    private static final AtomicInteger COUNT = new AtomicInteger();
+    private static final String MIGRATED = "apidrive_template";
+    private static final Instant BEGIN = Instant.now();
+    private static final Lease LEASE = new Lease(Duration.ofDays(30));  // the default
+    private static final Map<Instant, String> OPENED = new HashMap<>();
+    private static final EmbeddedPostgres SERVER = start(false);
+    private static EmbeddedPostgres durableServer;
+
+    private final EmbeddedPostgres server;
+    private final String name;
+    private HikariDataSource runner;
+
+    private TestDatabase(EmbeddedPostgres server, String name) {
+        this.server = server;
+        this.name = name;
+    }
+
+    /** A fresh database with the tables of this build. */
+    public static TestDatabase migrated() {
+        return copyOf(SERVER, MIGRATED);
+    }
+
+    /**
+     * A migrated database that already has the expiry partitions for the default lifetime, which are slow to create.
+     */
+    public static TestDatabase withPartitions() {
+        return withPartitions(BEGIN);
+    }
+
+    /** A migrated database with the expiry partitions that a node creates when it starts at {@code now}. */
+    public static synchronized TestDatabase withPartitions(Instant now) {
+        return copyOf(SERVER, OPENED.computeIfAbsent(now, TestDatabase::open));
+    }
+
+    /** A migrated database on a second PostgreSQL, which has fsync and synchronous_commit on. */
+    public static synchronized TestDatabase durable() {
+        if (durableServer == null) {
+            durableServer = start(true);
+        }
+        return copyOf(durableServer, MIGRATED);
+    }
+
+    /** A fresh database without any table, owned by {@link #OWNER}. */
+    public static TestDatabase empty() {
+        return copyOf(SERVER, "template0");
+    }
+
+    /** Copies this database, like a restored backup. It must have no open connections. */
+    public TestDatabase copy() {
+        return copyOf(server, name);
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public String jdbcUrl() {
+        return "jdbc:postgresql://127.0.0.1:" + server.getPort() + "/" + name;
+    }
+
+    /** Pooled connections of the least-privileged role, as a node has them. */
+    public synchronized DataSource runner() {
+        if (runner == null) {
+            HikariConfig config = new HikariConfig();
+            config.setJdbcUrl(jdbcUrl());
+            config.setUsername(RUNNER);
+            config.setMaximumPoolSize(12);
+            config.setMinimumIdle(1);  // each connection costs a process, and most tests need only one
+            config.addDataSourceProperty("prepareThreshold", "1");
+            runner = new HikariDataSource(config);
+        }
+        return runner;
+    }
+
+    public DataSource owner() {
+        return source(OWNER);
+    }
+
+    /** Superuser connections, for changes that bypass the node. */
+    public DataSource superuser() {
+        return source("postgres");
+    }
+
+    /** Runs one statement as superuser. */
+    public void execute(String sql) {
+        execute(superuser(), sql);
+    }
+
+    /** Simulates data loss: deletes a chunk and its pins. */
+    public void loseChunk(ChunkId id) {
+        execute("DELETE FROM apidrive.pin WHERE chunk = '%1$s'; DELETE FROM apidrive.chunk WHERE id = '%1$s'"
+                .formatted(id));
+    }
+
+    /** Runs one statement as superuser of the server, outside of this database. */
+    public void executeOutside(String sql) {
+        execute(server.getPostgresDatabase(), sql);
+    }
+
+    /** The first column of the first row, as superuser. */
+    public long number(String sql) {
+        try (Connection connection = superuser().getConnection(); Statement statement = connection.createStatement();
+             var row = statement.executeQuery(sql)) {
+            row.next();
+            return row.getLong(1);
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** The first column of every row. */
+    public List<String> texts(String sql) {
+        try (Connection connection = superuser().getConnection(); Statement statement = connection.createStatement();
+             var rows = statement.executeQuery(sql)) {
+            List<String> texts = new ArrayList<>();
+            while (rows.next()) {
+                texts.add(rows.getString(1));
+            }
+            return texts;
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (runner != null) {
+            runner.close();
+        }
+        execute(server.getPostgresDatabase(), "DROP DATABASE " + name + " WITH (FORCE)");
+    }
+
+    private static String open(Instant now) {
+        TestDatabase template = migrated();
+        new PostgresChunkStore(new Database(template.runner()), 0, LEASE).createPartitionsAhead(now);
+        template.runner.close();
+        return template.name;
+    }
+
+    private static synchronized TestDatabase copyOf(EmbeddedPostgres server, String template) {
+        TestDatabase database = new TestDatabase(server, "test_" + COUNT.incrementAndGet());
+        execute(server.getPostgresDatabase(),
+                "CREATE DATABASE " + database.name + " TEMPLATE " + template + " STRATEGY file_copy"
+                + " OWNER " + OWNER);  // file_copy bypasses the write-ahead log
+        return database;
+    }
+
+    private DataSource source(String user) {
+        PGSimpleDataSource source = new PGSimpleDataSource();
+        source.setUrl(jdbcUrl());
+        source.setUser(user);
+        return source;
+    }
+
+    private static EmbeddedPostgres start(boolean isDurable) {
+        QUIET.setLevel(Level.WARNING);
+        try {
+            EmbeddedPostgres server = server(isDurable);
+            DataSource postgres = server.getPostgresDatabase();
+            execute(postgres, "CREATE ROLE " + OWNER + " LOGIN");
+            execute(postgres, "CREATE ROLE " + RUNNER + " LOGIN");
+            execute(postgres, "CREATE DATABASE " + MIGRATED + " OWNER " + OWNER);
+            PGSimpleDataSource owner = new PGSimpleDataSource();
+            owner.setUrl("jdbc:postgresql://127.0.0.1:" + server.getPort() + "/" + MIGRATED);
+            owner.setUser(OWNER);
+            PGSimpleDataSource runner = new PGSimpleDataSource();
+            runner.setUrl(owner.getUrl());
+            runner.setUser(RUNNER);
+            Schema.migrate(owner, runner);
+            return server;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Starts PostgreSQL without full page writes, and without fsync unless it is to be durable. */
+    private static EmbeddedPostgres server(boolean isDurable) throws IOException {
+        EmbeddedPostgres.Builder builder = EmbeddedPostgres.builder().setPort(Ports.next())
+                .setServerConfig("timezone", "America/St_Johns").setServerConfig("full_page_writes", "off")
+                .setServerConfig("max_wal_size", "128MB");
+        if (isDurable) {
+            builder.setServerConfig("fsync", "on").setServerConfig("synchronous_commit", "on");
+        }
+        if (Files.isDirectory(MEMORY) && MEMORY.toFile().getUsableSpace() >= MIN_FREE_BYTES) {
+            builder.setDataDirectory(Files.createTempDirectory(MEMORY, "apidrive-test-"));
+        }
+        return builder.start();
+    }
+
+    private static void execute(DataSource source, String sql) {
+        try (Connection connection = source.getConnection(); Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
