@@ -45,7 +45,7 @@ import apidrive.drive.Thumbnails;
 import apidrive.http.ApiServlet;
 import apidrive.http.forward.DirectoryProxy;
 import apidrive.http.forward.ForwardedProtocol;
-import apidrive.http.limit.StoreRateLimit;
+import apidrive.http.limit.UploadRateLimit;
 import apidrive.http.route.Protocol;
 import apidrive.legacy.cloudstrype.files.FilesProtocol;
 import apidrive.legacy.hifadhi.HifadhiModule;
@@ -81,7 +81,7 @@ final class DriveModule implements AutoCloseable {
         MembershipModule network = storage.network();
         ReplicatedChunks chunks = storage.replication().chunks();
         ObjectModule objects = storage.objects();
-        StoreRateLimit rateLimit = traffic.rateLimit();
+        UploadRateLimit rateLimit = traffic.rateLimit();
         Optional<DirectoryProxy> proxy = access.proxy();
         this.directory = new Directory(database, clock, config.directory().restoreWindow(),
                 network::requireUniqueIdentity);

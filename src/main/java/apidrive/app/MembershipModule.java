@@ -13,7 +13,7 @@ import javax.net.ssl.SSLContext;
 
 import apidrive.api.peer.PeerServlet;
 import apidrive.cluster.membership.Membership;
-import apidrive.cluster.membership.PeerStore;
+import apidrive.cluster.membership.PeerTable;
 import apidrive.cluster.membership.member.AnnouncedState;
 import apidrive.cluster.membership.member.LoadReport;
 import apidrive.cluster.membership.member.Member;
@@ -52,8 +52,8 @@ final class MembershipModule implements AutoCloseable {
         NodeConfig config = context.config();
         Database database = context.database();
         NodeConfig.Network network = config.network();
-        PeerStore store = new PeerStore(database);
-        PeerStore.Own own = store.own();
+        PeerTable store = new PeerTable(database);
+        PeerTable.Own own = store.own();
         this.addresses = new PeerAddress(network.allowPrivatePeers(), InetAddress::getAllByName);
         Optional<byte[]> key = network.key().map(NodeConfig.Key::bytes);
         if (key.isEmpty() && config.access().publicAccess() == PublicAccess.NONE) {

@@ -30,7 +30,7 @@ import apidrive.piece.server.ServerStores;
 /** The part of a node that connects to stores: servers, desktop members and clouds. */
 final class StoreModule implements AutoCloseable {
     private final Stores stores;
-    private final MemberModule members;
+    private final DesktopModule members;
     private final PieceTable localPieces;
     private final ServerStores servers;
     private final Clouds clouds;
@@ -49,7 +49,7 @@ final class StoreModule implements AutoCloseable {
         this.clouds = new Clouds(context.config().clouds(), stores, context.clock());
         Stream.of(StoreKind.values()).filter(StoreKind::isCloud).forEach(kind -> connectors.put(kind, clouds));
         resources.addAll(cloudResources(context, access));
-        this.members = new MemberModule(context, stores);
+        this.members = new DesktopModule(context, stores);
         connectors.put(StoreKind.MEMBER, members.connector());
         resources.add(members.resource(access.authenticator()));
     }

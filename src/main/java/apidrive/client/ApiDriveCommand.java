@@ -11,7 +11,7 @@ import apidrive.client.cli.GroupedHelp;
 import apidrive.client.cli.GroupedHelp.Group;
 import apidrive.client.cli.Version;
 import apidrive.client.crypto.EncryptionCommand;
-import apidrive.client.desktop.MemberCommand;
+import apidrive.client.desktop.DesktopCommand;
 import apidrive.client.files.CatCommand;
 import apidrive.client.files.CpCommand;
 import apidrive.client.files.DrivePath;
@@ -47,7 +47,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             PutCommand.class, GetCommand.class, VerifyCommand.class, RenewCommand.class, ReplicateCommand.class,
             SlotsCommand.class, ServersCommand.class, JoinCommand.class, StateCommand.class, DrainCommand.class,
             SyncReplicasCommand.class, FsckCommand.class, VersionCommand.class, CommandsCommand.class,
-            FlagsCommand.class, MemberCommand.class, GenerateCompletion.class, HelpCommand.class})
+            FlagsCommand.class, DesktopCommand.class, GenerateCompletion.class, HelpCommand.class})
 public final class ApiDriveCommand {
     /** Includes the commands that the launcher adds. */
     private static final List<Group> COMMANDS = List.of(

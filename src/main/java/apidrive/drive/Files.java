@@ -38,7 +38,7 @@ import apidrive.object.read.OpenObject;
 import apidrive.object.write.ObjectCommitter;
 import apidrive.object.write.ObjectPinner;
 import apidrive.object.write.ObjectWriter;
-import apidrive.object.write.StorePreconditions;
+import apidrive.object.write.UploadPreconditions;
 import apidrive.piece.PieceReader;
 
 /** Writes and reads files: their bytes in the network, and their rows in the directory. Thread-safe. */
@@ -51,7 +51,7 @@ public final class Files {
      * @param admission runs before each chunk is stored, and throws if the client exceeds its limits
      */
     public record Upload(InputStream bytes, long length, Label label, Map<String, String> metadata,
-            StorePreconditions condition, WriteConcern writeConcern, Runnable admission) {
+            UploadPreconditions condition, WriteConcern writeConcern, Runnable admission) {
     }
 
     /**
@@ -160,7 +160,7 @@ public final class Files {
         }
         try (OpenObject.RangeReader all = plain.openRange(0, size)) {
             return put(path, caller, condition, new Upload(all.stream(), size, upload.label(), upload.metadata(),
-                    StorePreconditions.NONE, upload.writeConcern(), upload.admission()));
+                    UploadPreconditions.NONE, upload.writeConcern(), upload.admission()));
         }
     }
 
@@ -198,7 +198,7 @@ public final class Files {
     }
 
     private long requireRoom(long room, long length) {
-        writer.requireAllowed(length, StorePreconditions.NONE);
+        writer.requireAllowed(length, UploadPreconditions.NONE);
         if (length > room) {
             throw Spaces.quotaExceeded();
         }

@@ -28,7 +28,7 @@ import apidrive.object.read.ObjectReader;
 import apidrive.object.read.OpenObject;
 import apidrive.object.write.ObjectCommitter;
 import apidrive.object.write.ObjectWriter;
-import apidrive.object.write.StorePreconditions;
+import apidrive.object.write.UploadPreconditions;
 
 /** Makes one content from stored parts, without storing their bytes again. Thread-safe. */
 public final class PartJoiner {
@@ -55,7 +55,7 @@ public final class PartJoiner {
      */
     public Joined hash(Multiparts.WithParts chosen, Consumer<byte[]> observer) {
         long size = chosen.parts().stream().mapToLong(Multipart.Part::size).sum();
-        writer.requireAllowed(size, StorePreconditions.NONE);
+        writer.requireAllowed(size, UploadPreconditions.NONE);
         ObjectHasher hasher = new ObjectHasher();
         MessageDigest md5 = ObjectHasher.newDigest("MD5");
         Bulkhead.Permit permit = downloadLimit.acquire();
@@ -83,7 +83,7 @@ public final class PartJoiner {
         });
         Optional<Integer> copies = directory.settings(upload.key().space()).copies();
         return writer.writeEncrypted(new ByteArrayInputStream(PartList.encode(objects(joined.chosen()))), encoding,
-                StorePreconditions.NONE, Label.NONE, copies.map(writeConcern::withDefault).orElse(writeConcern),
+                UploadPreconditions.NONE, Label.NONE, copies.map(writeConcern::withDefault).orElse(writeConcern),
                 admission, committer);
     }
 

@@ -17,7 +17,7 @@ import apidrive.directory.Trash;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.object.read.OpenObject;
-import apidrive.object.write.StorePreconditions;
+import apidrive.object.write.UploadPreconditions;
 
 /**
  * One copy or move to another space. Each space has its own contents and keys, so the bytes are stored again, file by
@@ -83,7 +83,7 @@ public record SpaceTransfer(Files files, Directory directory, Listing listing, C
         try (OpenObject.RangeReader all = source.object().openRange(0, object.size())) {
             directory.requirePut(to, caller, toCondition);  // put stores small public files before it checks rights
             files.put(to, caller, toCondition, new Files.Upload(all.stream(), object.size(), label,
-                    source.version().metadata(), StorePreconditions.NONE, writeConcern, admission));
+                    source.version().metadata(), UploadPreconditions.NONE, writeConcern, admission));
         }
     }
 

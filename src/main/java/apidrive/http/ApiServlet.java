@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-import apidrive.http.limit.StoreRateLimit;
+import apidrive.http.limit.UploadRateLimit;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -15,9 +15,9 @@ public abstract class ApiServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
     private final transient RequestMetrics requestMetrics;
-    private final transient StoreRateLimit rateLimit;
+    private final transient UploadRateLimit rateLimit;
 
-    protected ApiServlet(RequestMetrics requestMetrics, StoreRateLimit rateLimit) {
+    protected ApiServlet(RequestMetrics requestMetrics, UploadRateLimit rateLimit) {
         this.requestMetrics = requestMetrics;
         this.rateLimit = rateLimit;
     }
@@ -64,7 +64,7 @@ public abstract class ApiServlet extends HttpServlet {
         } catch (Exception | Error e) {
             answer = ProblemAnswers.of(e, request);
         }
-        StoreRateLimit.fields(request).forEach(answer::with);
+        UploadRateLimit.fields(request).forEach(answer::with);
         return answer;
     }
 

@@ -15,7 +15,7 @@ import apidrive.client.cli.Progress;
 import apidrive.client.http.RetryAfter;
 import apidrive.client.http.Server;
 import apidrive.client.http.ServerUrl;
-import apidrive.client.http.StoreRequestBody;
+import apidrive.client.http.UploadRequestBody;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import org.junit.jupiter.api.Test;
@@ -73,10 +73,10 @@ class ClientBasicsTest {
     @ValueSource(ints = {0, 1, 65_536})
     void a_store_request_body_equals_the_regular_bson(int size) {
         byte[] data = Cli.bytes(size, 5);
-        byte[] requestBody = StoreRequestBody.of(size, null, null);
-        byte[] withWriteConcern = StoreRequestBody.of(size, 4, 2);
-        System.arraycopy(data, 0, requestBody, StoreRequestBody.OFFSET, size);
-        System.arraycopy(data, 0, withWriteConcern, StoreRequestBody.OFFSET, size);
+        byte[] requestBody = UploadRequestBody.of(size, null, null);
+        byte[] withWriteConcern = UploadRequestBody.of(size, 4, 2);
+        System.arraycopy(data, 0, requestBody, UploadRequestBody.OFFSET, size);
+        System.arraycopy(data, 0, withWriteConcern, UploadRequestBody.OFFSET, size);
 
         assertThat(requestBody).isEqualTo(Format.BSON.write(new Document().with("Data", data)));
         assertThat(withWriteConcern).isEqualTo(Format.BSON.write(

@@ -15,7 +15,7 @@ import apidrive.common.wire.Format;
 import apidrive.directory.account.Audit;
 import apidrive.http.limit.ClientAddresses;
 import apidrive.http.limit.ClientLimits;
-import apidrive.http.limit.StoreQuota;
+import apidrive.http.limit.UploadQuota;
 import apidrive.http.limit.UsageReport;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
@@ -35,13 +35,14 @@ public final class ClientResource {
     private static final int MAX_ROWS = 100;
 
     private final Database database;
-    private final StoreQuota quota;
+    private final UploadQuota quota;
     private final ClientLimits limits;
     private final UsageReport usage;
     private final Audit audit;
     private final InstantSource clock;
 
-    public ClientResource(Database database, StoreQuota quota, ClientLimits limits, Audit audit, InstantSource clock) {
+    public ClientResource(Database database, UploadQuota quota, ClientLimits limits, Audit audit,
+            InstantSource clock) {
         this.database = database;
         this.quota = quota;
         this.limits = limits;

@@ -33,7 +33,7 @@ import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.DriveRequest;
 import apidrive.common.wire.Format;
-import apidrive.http.limit.StoreRateLimit;
+import apidrive.http.limit.UploadRateLimit;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
@@ -65,9 +65,9 @@ public final class BatchResource {
     private static final int RENEW_BATCH = 1_000;
 
     private final ReplicatedChunks chunks;
-    private final StoreRateLimit rateLimit;
+    private final UploadRateLimit rateLimit;
 
-    public BatchResource(ReplicatedChunks chunks, StoreRateLimit rateLimit) {
+    public BatchResource(ReplicatedChunks chunks, UploadRateLimit rateLimit) {
         this.chunks = chunks;
         this.rateLimit = rateLimit;
     }

@@ -24,9 +24,9 @@ import apidrive.http.Bodies;
 import apidrive.http.Conditions;
 import apidrive.http.ContentNegotiation;
 import apidrive.http.RequestMetrics;
-import apidrive.http.StoreRequest;
+import apidrive.http.UploadRequest;
 import apidrive.http.download.ByteRange;
-import apidrive.http.limit.StoreRateLimit;
+import apidrive.http.limit.UploadRateLimit;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Stores and returns chunks as raw bytes for ordinary HTTP tools, with strong ETags, conditions and ranges. */
@@ -39,7 +39,7 @@ public final class RawChunkServlet extends ApiServlet {
 
     private final transient ReplicatedChunks chunks;
 
-    public RawChunkServlet(ReplicatedChunks chunks, RequestMetrics requestMetrics, StoreRateLimit rateLimit) {
+    public RawChunkServlet(ReplicatedChunks chunks, RequestMetrics requestMetrics, UploadRateLimit rateLimit) {
         super(requestMetrics, rateLimit);
         this.chunks = chunks;
     }
@@ -106,7 +106,7 @@ public final class RawChunkServlet extends ApiServlet {
      * that already exists.
      */
     private Answer put(HttpServletRequest request) throws IOException {
-        StoreRequest.requireUnencoded(request);
+        UploadRequest.requireUnencoded(request);
         Optional<ChunkId> wanted = request.getPathInfo() == null ? Optional.empty() : Optional.of(id(request));
         boolean mustBeNew = wanted.isPresent() && "*".equals(request.getHeader("If-None-Match"));
         if (mustBeNew && chunks.info(wanted.get()).isPresent()) {

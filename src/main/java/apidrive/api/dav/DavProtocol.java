@@ -29,7 +29,7 @@ import apidrive.http.auth.Authenticator;
 import apidrive.http.download.ObjectResponder;
 import apidrive.http.forward.DirectoryProxy;
 import apidrive.http.forward.ForwardedProtocol;
-import apidrive.http.limit.StoreRateLimit;
+import apidrive.http.limit.UploadRateLimit;
 import apidrive.http.route.Protocol;
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -41,7 +41,7 @@ public final class DavProtocol implements Protocol {
     /** The objects that the protocol calls. */
     public record Parts(Files files, Directory directory, Listing listing, Resources resources, Trash trash,
             Spaces spaces, Shares shares, ObjectResponder responder, WriteConcern writeConcern,
-            StoreRateLimit rateLimit, Authenticator authenticator) {
+            UploadRateLimit rateLimit, Authenticator authenticator) {
     }
 
     private final Parts parts;

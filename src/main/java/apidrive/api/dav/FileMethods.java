@@ -20,13 +20,13 @@ import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.WrittenVersion;
+import apidrive.directory.dav.DavCopyOrMove;
 import apidrive.directory.dav.Resource;
-import apidrive.directory.dav.Transfer;
 import apidrive.drive.Files;
 import apidrive.drive.SpaceTransfer;
 import apidrive.http.Answer;
-import apidrive.http.StoreRequest;
-import apidrive.object.write.StorePreconditions;
+import apidrive.http.UploadRequest;
+import apidrive.object.write.UploadPreconditions;
 import org.apache.jackrabbit.webdav.header.OverwriteHeader;
 import org.apache.tika.Tika;
 import org.apache.tika.mime.MimeTypes;
@@ -57,11 +57,11 @@ record FileMethods(DavProtocol.Parts parts) {
         if (existing.map(Resource::path).orElse(path).isFolder()) {
             throw DavProtocol.notAllowed(request, "PUT cannot write a folder");
         }
-        StoreRequest sent = StoreRequest.of(request.http(), "");  // the path gives the name
+        UploadRequest sent = UploadRequest.of(request.http(), "");  // the path gives the name
         PutBody body = new PutBody(request.http());
         WrittenVersion written = parts.files().put(path, request.caller(), request.condition(path),
                 new Files.Upload(body, body.length(), label(sent.label(), path), Map.of(),
-                        StorePreconditions.ofSha256(sent.condition().expected()), parts.writeConcern(),
+                        UploadPreconditions.ofSha256(sent.condition().expected()), parts.writeConcern(),
                         admission(request)));
         return Answer.of(written.isNew() ? 201 : 204).with("ETag", EntityTags.of(written.version()));
     }
@@ -70,7 +70,7 @@ record FileMethods(DavProtocol.Parts parts) {
     void storeEmpty(DavRequest request, Function<VersionDraft, WrittenVersion> commit) throws IOException {
         parts.files().storeAndCommit(request.path().parent(), request.caller(),
                 new Files.Upload(InputStream.nullInputStream(), 0, label(Label.NONE, request.path()), Map.of(),
-                        StorePreconditions.NONE, parts.writeConcern(), admission(request)), commit);
+                        UploadPreconditions.NONE, parts.writeConcern(), admission(request)), commit);
     }
 
     Answer createFolder(DavRequest request) throws IOException {
@@ -108,7 +108,7 @@ record FileMethods(DavProtocol.Parts parts) {
             throw PRECONDITION_FAILED.because("the destination exists, and Overwrite is not T");
         }
         try {
-            run(request, new Transfer(parts.directory(), request.caller(), from, to, replaced,
+            run(request, new DavCopyOrMove(parts.directory(), request.caller(), from, to, replaced,
                     request.condition(from), request.ifCondition(replaced.orElse(to))), isMove);
         } catch (ProblemException e) {
             // Another client has created the destination meanwhile.
@@ -117,7 +117,7 @@ record FileMethods(DavProtocol.Parts parts) {
         return Answer.of(replaced.isPresent() ? 204 : 201);
     }
 
-    private void run(DavRequest request, Transfer transfer, boolean isMove) throws IOException {
+    private void run(DavRequest request, DavCopyOrMove transfer, boolean isMove) throws IOException {
         if (transfer.from().isFolder() && !request.isRecursive()) {
             transfer.copyFolderOnly();
         } else if (!transfer.from().space().equals(transfer.to().space())) {
@@ -129,7 +129,7 @@ record FileMethods(DavProtocol.Parts parts) {
         }
     }
 
-    private void transferToOtherSpace(DavRequest request, Transfer transfer, boolean isMove) throws IOException {
+    private void transferToOtherSpace(DavRequest request, DavCopyOrMove transfer, boolean isMove) throws IOException {
         transfer.prepareOtherSpace(isMove);
         SpaceTransfer bytes = new SpaceTransfer(parts.files(), parts.directory(), parts.listing(), request.caller(),
                 false, parts.writeConcern(), admission(request));

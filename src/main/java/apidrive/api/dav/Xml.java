@@ -26,7 +26,7 @@ import javax.xml.transform.stream.StreamResult;
 
 import apidrive.http.Answer;
 import apidrive.http.Bodies;
-import apidrive.http.StoreRequest;
+import apidrive.http.UploadRequest;
 import jakarta.servlet.http.HttpServletRequest;
 import org.apache.jackrabbit.webdav.DavConstants;
 import org.apache.jackrabbit.webdav.Status;
@@ -71,7 +71,7 @@ final class Xml {
 
     /** Returns the body's root element; empty if there is no body. Throws MALFORMED and TOO_LARGE. */
     Optional<Element> read(HttpServletRequest http, String root) throws IOException {
-        StoreRequest.requireUnencoded(http);
+        UploadRequest.requireUnencoded(http);
         byte[] bytes = Bodies.read(http.getInputStream(), Bodies.contentLength(http), MAX_BYTES);
         if (bytes.length == 0) {
             return Optional.empty();

@@ -31,12 +31,12 @@ import apidrive.http.Answer;
 import apidrive.http.ApiServlet;
 import apidrive.http.MetadataHeaders;
 import apidrive.http.RequestMetrics;
-import apidrive.http.StoreRequest;
+import apidrive.http.UploadRequest;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.download.ObjectResponder;
-import apidrive.http.limit.StoreRateLimit;
+import apidrive.http.limit.UploadRateLimit;
 import apidrive.object.ContentKey;
-import apidrive.object.write.StorePreconditions;
+import apidrive.object.write.UploadPreconditions;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** What the routes of files and of shared links have in common: listings, downloads and uploads. */
@@ -53,7 +53,7 @@ public abstract class FileRoutes extends ApiServlet {
 
     final transient Parts parts;
 
-    FileRoutes(Parts parts, RequestMetrics requestMetrics, StoreRateLimit rateLimit) {
+    FileRoutes(Parts parts, RequestMetrics requestMetrics, UploadRateLimit rateLimit) {
         super(requestMetrics, rateLimit);
         this.parts = parts;
     }
@@ -121,10 +121,10 @@ public abstract class FileRoutes extends ApiServlet {
     /** Builds an upload from the body and headers of a PUT. */
     private Files.Upload upload(FileRequest request) {
         HttpServletRequest http = request.http();
-        StoreRequest sent = StoreRequest.of(http, "");  // the path gives the name, not Content-Disposition
+        UploadRequest sent = UploadRequest.of(http, "");  // the path gives the name, not Content-Disposition
         return new Files.Upload(new LazyBody(http), sent.length(),
                 sent.label().withFileName(request.path().name()), MetadataHeaders.read(http),
-                StorePreconditions.ofSha256(sent.condition().expected()), writeConcern(request), () -> admit(http));
+                UploadPreconditions.ofSha256(sent.condition().expected()), writeConcern(request), () -> admit(http));
     }
 
     /** The write concern that the client asks for with the parameters {@code copies} and {@code ack}. */

@@ -26,14 +26,14 @@ import apidrive.http.Conditions;
 import apidrive.http.FileUrl;
 import apidrive.http.RequestMetrics;
 import apidrive.http.auth.AuthHeaders;
-import apidrive.http.limit.StoreRateLimit;
+import apidrive.http.limit.UploadRateLimit;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Serves files and folders by their paths. */
 public final class FilesServlet extends FileRoutes {
     private static final long serialVersionUID = 1L;
 
-    public FilesServlet(Parts parts, RequestMetrics requestMetrics, StoreRateLimit rateLimit) {
+    public FilesServlet(Parts parts, RequestMetrics requestMetrics, UploadRateLimit rateLimit) {
         super(parts, requestMetrics, rateLimit);
     }
 

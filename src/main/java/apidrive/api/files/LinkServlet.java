@@ -25,7 +25,7 @@ import apidrive.http.Answer;
 import apidrive.http.FileUrl;
 import apidrive.http.RequestMetrics;
 import apidrive.http.auth.AuthHeaders;
-import apidrive.http.limit.StoreRateLimit;
+import apidrive.http.limit.UploadRateLimit;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
@@ -41,7 +41,7 @@ public final class LinkServlet extends FileRoutes {
 
     private final transient Links links;
 
-    public LinkServlet(Parts parts, Links links, RequestMetrics requestMetrics, StoreRateLimit rateLimit) {
+    public LinkServlet(Parts parts, Links links, RequestMetrics requestMetrics, UploadRateLimit rateLimit) {
         super(parts, requestMetrics, rateLimit);
         this.links = links;
     }

@@ -12,7 +12,7 @@ import apidrive.common.tree.Label;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.ChunkId;
 import apidrive.http.Conditions;
-import apidrive.http.StoreRequest;
+import apidrive.http.UploadRequest;
 import apidrive.http.download.ContentHeaders;
 import apidrive.http.download.RangeResponse;
 import apidrive.object.read.OpenObject;
@@ -48,7 +48,7 @@ public final class ObjectDownload {
             object.label().headers().forEach(answer::header);
             return answer.tag(tag(object)).header("Accept-Ranges", "bytes")
                     .header(HttpHeaders.CACHE_CONTROL, CACHE_CONTROL)
-                    .header(StoreRequest.REPR_DIGEST, "sha-256=:" + base64(object.digests().sha256())
+                    .header(UploadRequest.REPR_DIGEST, "sha-256=:" + base64(object.digests().sha256())
                             + ":, sha-512=:" + base64(object.digests().sha512()) + ":");
         }
     }

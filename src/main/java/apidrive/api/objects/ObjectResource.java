@@ -19,12 +19,12 @@ import apidrive.common.wire.DriveRequest;
 import apidrive.common.wire.Format;
 import apidrive.common.wire.Lifetime;
 import apidrive.directory.right.Caller;
-import apidrive.http.StoreRequest;
+import apidrive.http.UploadRequest;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.limit.ClientAddressResolver;
 import apidrive.http.limit.ClientAddresses;
-import apidrive.http.limit.StoreRateLimit;
+import apidrive.http.limit.UploadRateLimit;
 import apidrive.object.ObjectDocument;
 import apidrive.object.ObjectPeers;
 import apidrive.object.ObjectPins;
@@ -58,12 +58,12 @@ public final class ObjectResource {
     private final ObjectPeers peers;
     private final ReplicatedChunks chunks;
     private final ObjectDownload downloads;
-    private final StoreRateLimit rateLimit;
+    private final UploadRateLimit rateLimit;
     private final ClientAddresses addresses;
     private final Authenticator authenticator;
 
     public ObjectResource(ObjectWriter writer, ObjectReader reader, ObjectPins pins, ObjectPeers peers,
-            ReplicatedChunks chunks, ObjectDownload downloads, StoreRateLimit rateLimit, ClientAddresses addresses,
+            ReplicatedChunks chunks, ObjectDownload downloads, UploadRateLimit rateLimit, ClientAddresses addresses,
             Authenticator authenticator) {
         this.writer = writer;
         this.reader = reader;
@@ -165,7 +165,7 @@ public final class ObjectResource {
 
     private Response store(InputStream body, String name, WriteConcern writeConcern, Optional<Duration> lifetime,
             HttpServletRequest httpRequest) throws IOException {
-        StoreRequest request = StoreRequest.of(httpRequest, name);
+        UploadRequest request = UploadRequest.of(httpRequest, name);
         writer.requireAllowed(request.length(), request.condition());
         rateLimit.requireRemaining(httpRequest, ObjectWriter.chunks(Math.max(0, request.length())));
         NewUploader client = NewUploader.of(httpRequest, authenticator);

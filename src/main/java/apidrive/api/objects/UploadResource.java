@@ -11,10 +11,10 @@ import java.util.OptionalLong;
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.common.tree.Label;
 import apidrive.http.HttpDate;
-import apidrive.http.StoreRequest;
+import apidrive.http.UploadRequest;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Authenticator;
-import apidrive.http.limit.StoreRateLimit;
+import apidrive.http.limit.UploadRateLimit;
 import apidrive.object.upload.Checksum;
 import apidrive.object.upload.Upload;
 import apidrive.object.upload.UploadMetadata;
@@ -56,10 +56,10 @@ public final class UploadResource {
 
     private final Uploads uploads;
     private final ReplicatedChunks chunks;
-    private final StoreRateLimit rateLimit;
+    private final UploadRateLimit rateLimit;
     private final Authenticator authenticator;
 
-    public UploadResource(Uploads uploads, ReplicatedChunks chunks, StoreRateLimit rateLimit,
+    public UploadResource(Uploads uploads, ReplicatedChunks chunks, UploadRateLimit rateLimit,
             Authenticator authenticator) {
         this.uploads = uploads;
         this.chunks = chunks;
@@ -83,7 +83,7 @@ public final class UploadResource {
     @POST
     public Response create(InputStream body, @QueryParam("copies") String copies, @QueryParam("ack") String ack,
             @Context HttpServletRequest request) throws IOException {
-        StoreRequest.requireUnencoded(request);
+        UploadRequest.requireUnencoded(request);
         OptionalLong length = number(request, LENGTH);
         String defer = request.getHeader(DEFER);
         boolean isValid = defer == null ? length.isPresent() : length.isEmpty() && defer.strip().equals("1");
@@ -131,7 +131,7 @@ public final class UploadResource {
             // JAX-RS treats a missing media type as a wildcard
             throw UNSUPPORTED_MEDIA_TYPE.because("a part of an upload must have the media type " + PART);
         }
-        StoreRequest.requireUnencoded(request);
+        UploadRequest.requireUnencoded(request);
         long offset = number(request, OFFSET)
                 .orElseThrow(() -> MALFORMED.because("the field " + OFFSET + " is missing"));
         Upload upload = uploads.append(id, offset, number(request, LENGTH), body, request.getContentLengthLong(),

@@ -26,7 +26,7 @@ import apidrive.http.Answer;
 import apidrive.http.ApiServlet;
 import apidrive.http.Bodies;
 import apidrive.http.RequestMetrics;
-import apidrive.http.limit.StoreRateLimit;
+import apidrive.http.limit.UploadRateLimit;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Receives calls from peers. This is the only place that authorizes a call to a {@link PeerRoute}. */
@@ -41,7 +41,7 @@ public final class PeerServlet extends ApiServlet {
 
     /** {@code members} tests whether a node is in the member list. */
     public PeerServlet(RequestSigner signer, Collection<PeerRoute> routes, Predicate<NodeId> members,
-            RejectionCounts rejections, RequestMetrics requestMetrics, StoreRateLimit rateLimit) {
+            RejectionCounts rejections, RequestMetrics requestMetrics, UploadRateLimit rateLimit) {
         super(requestMetrics, rateLimit);
         this.signer = signer;
         this.routes = routes.stream().collect(Collectors.toUnmodifiableMap(PeerRoute::path, Function.identity()));

@@ -17,7 +17,7 @@ import apidrive.directory.s3.Multipart;
 import apidrive.directory.s3.Multiparts;
 import apidrive.directory.s3.ObjectKey;
 import apidrive.drive.Files;
-import apidrive.object.write.StorePreconditions;
+import apidrive.object.write.UploadPreconditions;
 import jakarta.servlet.http.HttpServletResponse;
 import org.gaul.s3proxy.checksum.FlexChecksum;
 import software.amazon.awssdk.checksums.SdkChecksum;
@@ -64,7 +64,7 @@ record MultipartUploads(S3Storage storage, S3Call call) {
         Optional<String> algorithm = upload.settings().checksumAlgorithm();
         Optional<SdkChecksum> checksum = algorithm.map(name -> FlexChecksum.valueOf(name).newChecksum());
         InputStream summed = checksum.isEmpty() ? bytes : new CheckedInputStream(bytes, checksum.get());
-        Files.Upload part = new Files.Upload(summed, length, Label.NONE, Map.of(), StorePreconditions.NONE,
+        Files.Upload part = new Files.Upload(summed, length, Label.NONE, Map.of(), UploadPreconditions.NONE,
                 call.writeConcern(), call.admission());
         long room = storage.multiparts().room(upload, number);
         try {

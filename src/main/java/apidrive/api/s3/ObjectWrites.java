@@ -15,7 +15,7 @@ import apidrive.directory.s3.KeyVersion;
 import apidrive.directory.s3.Keys;
 import apidrive.directory.s3.ObjectKey;
 import apidrive.drive.Files;
-import apidrive.object.write.StorePreconditions;
+import apidrive.object.write.UploadPreconditions;
 import software.amazon.awssdk.services.s3.model.CopyObjectRequest;
 import software.amazon.awssdk.services.s3.model.CopyObjectResponse;
 import software.amazon.awssdk.services.s3.model.MetadataDirective;
@@ -77,7 +77,7 @@ record ObjectWrites(S3Storage storage, S3Call call) {
     }
 
     private Files.Upload upload(InputStream bytes, long length, Label label, Map<String, String> metadata) {
-        return new Files.Upload(bytes, length, label, metadata, StorePreconditions.NONE, call.writeConcern(),
+        return new Files.Upload(bytes, length, label, metadata, UploadPreconditions.NONE, call.writeConcern(),
                 call.admission());
     }
 

@@ -30,6 +30,6 @@ public interface Destination {
     /** Whether a chunk may also go to a second server if the first is slow. This is harmless within one network. */
     boolean mayHedge();
 
-    /** Returns a body with room for {@code size} bytes at {@link apidrive.client.http.StoreRequestBody#OFFSET}. */
+    /** Returns a body with room for {@code size} bytes at {@link apidrive.client.http.UploadRequestBody#OFFSET}. */
     byte[] requestBody(int size);
 }

@@ -17,7 +17,7 @@ import apidrive.client.http.Http;
 import apidrive.client.http.RequestBatchers;
 import apidrive.client.http.Server;
 import apidrive.client.http.ServerUrl;
-import apidrive.client.http.StoreRequestBody;
+import apidrive.client.http.UploadRequestBody;
 import apidrive.common.manifest.ChunkedFile;
 import apidrive.common.manifest.Manifest;
 import apidrive.common.manifest.ManifestBuilder;
@@ -89,8 +89,8 @@ public final class ManifestUpload {
     private void store(int order) throws IOException, InterruptedException {
         int size = file.size(order);
         byte[] requestBody = destination.requestBody(size);
-        file.read(order, requestBody, StoreRequestBody.OFFSET);
-        Digest digest = Digest.of(requestBody, StoreRequestBody.OFFSET, size);
+        file.read(order, requestBody, UploadRequestBody.OFFSET);
+        Digest digest = Digest.of(requestBody, UploadRequestBody.OFFSET, size);
         ChunkId derivedId = ChunkId.of(digest);
         BitSet alreadyStored = new BitSet();
         journal.replay(order, derivedId, (server, assignedId) -> alreadyStored.set(server));

@@ -8,7 +8,7 @@ import apidrive.client.http.Candidates;
 import apidrive.client.http.Candidates.Candidate;
 import apidrive.client.http.Server;
 import apidrive.client.http.ServerUrl;
-import apidrive.client.http.StoreRequestBody;
+import apidrive.client.http.UploadRequestBody;
 import apidrive.common.wire.ChunkId;
 
 /** Servers that do not form a network. The client sends each copy to a different one. */
@@ -54,6 +54,6 @@ public final class NamedServers implements Destination {
 
     @Override
     public byte[] requestBody(int size) {
-        return StoreRequestBody.of(size, null, null);
+        return UploadRequestBody.of(size, null, null);
     }
 }

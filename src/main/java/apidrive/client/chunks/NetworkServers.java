@@ -14,7 +14,7 @@ import apidrive.client.http.Candidates.Candidate;
 import apidrive.client.http.NetworkView;
 import apidrive.client.http.Server;
 import apidrive.client.http.ServerUrl;
-import apidrive.client.http.StoreRequestBody;
+import apidrive.client.http.UploadRequestBody;
 import apidrive.common.manifest.ManifestWriter;
 import apidrive.common.wire.ChunkId;
 
@@ -92,7 +92,7 @@ public final class NetworkServers implements Destination {
 
     @Override
     public byte[] requestBody(int size) {
-        return StoreRequestBody.of(size, copies, ack);
+        return UploadRequestBody.of(size, copies, ack);
     }
 
     private void add(List<Candidate> all, int server, List<Server> states, BitSet alreadyStored) {

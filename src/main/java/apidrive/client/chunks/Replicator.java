@@ -21,7 +21,7 @@ import apidrive.client.http.Query;
 import apidrive.client.http.RequestBatchers;
 import apidrive.client.http.Server;
 import apidrive.client.http.ServerUrl;
-import apidrive.client.http.StoreRequestBody;
+import apidrive.client.http.UploadRequestBody;
 import apidrive.common.manifest.Manifest;
 import apidrive.common.manifest.ManifestBuilder;
 import apidrive.common.wire.ChunkId;
@@ -183,7 +183,7 @@ public final class Replicator {
     private CompletableFuture<ChunkPut.Placed> store(int order, byte[] data, Set<ServerUrl> found) {
         ChunkId id = manifest.id(order);
         byte[] requestBody = destination.requestBody(data.length);
-        System.arraycopy(data, 0, requestBody, StoreRequestBody.OFFSET, data.length);
+        System.arraycopy(data, 0, requestBody, UploadRequestBody.OFFSET, data.length);
         BitSet alreadyStored = new BitSet();
         List<Server> states = new ArrayList<>();
         for (ServerUrl url : destination.servers()) {

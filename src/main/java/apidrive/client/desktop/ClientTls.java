@@ -13,9 +13,9 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-import apidrive.common.net.MemberUrl;
+import apidrive.common.net.DesktopUrl;
+import apidrive.common.wire.DesktopProtocol;
 import apidrive.common.wire.Digest;
-import apidrive.common.wire.MemberProtocol;
 
 /** Verifies the server before a member sends its GUID. */
 final class ClientTls {
@@ -26,12 +26,12 @@ final class ClientTls {
      * Starts TLS on a connected socket. With a fingerprint, accepts only that key, and asks for the extended protocol.
      * Without one, needs a certificate for the host that Java trusts, as Cloudstrype's client does.
      */
-    static SSLSocket handshake(Socket tcp, MemberUrl url, Optional<Digest> fingerprint) throws IOException {
+    static SSLSocket handshake(Socket tcp, DesktopUrl url, Optional<Digest> fingerprint) throws IOException {
         SSLSocket socket =
                 (SSLSocket) context(fingerprint).getSocketFactory().createSocket(tcp, url.host(), url.port(), false);
         SSLParameters parameters = socket.getSSLParameters();
         if (fingerprint.isPresent()) {
-            parameters.setApplicationProtocols(new String[] {MemberProtocol.EXTENDED});
+            parameters.setApplicationProtocols(new String[] {DesktopProtocol.EXTENDED});
         } else {
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
         }
@@ -57,7 +57,7 @@ final class ClientTls {
     private record PinnedKey(Digest fingerprint) implements X509TrustManager {
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-            if (!MemberProtocol.fingerprint(chain[0].getPublicKey()).equals(fingerprint)) {
+            if (!DesktopProtocol.fingerprint(chain[0].getPublicKey()).equals(fingerprint)) {
                 throw new CertificateException("its key is not that of the server where this member is registered");
             }
         }

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import apidrive.client.cli.Progress;
-import apidrive.common.wire.MemberFrame;
-import apidrive.common.wire.MemberProtocol;
+import apidrive.common.wire.DesktopFrame;
+import apidrive.common.wire.DesktopProtocol;
 
 /**
  * The pieces of a member, one file each, at {@code ab/cd/abcdef…} as in Cloudstrype's client. Methods throw
@@ -65,7 +65,7 @@ final class PieceFolder {
     /** Empty if there is no such piece. A file that has grown is cut off, so the server sees a damaged piece. */
     Optional<byte[]> get(String id) throws IOException {
         try (InputStream in = Files.newInputStream(file(id))) {
-            return Optional.of(in.readNBytes(MemberFrame.MAX_DATA_BYTES));
+            return Optional.of(in.readNBytes(DesktopFrame.MAX_DATA_BYTES));
         } catch (NoSuchFileException e) {
             requireRoot();
             return Optional.empty();
@@ -82,10 +82,10 @@ final class PieceFolder {
     }
 
     /** The capacity is less than the size if the disk has no room for all of it. */
-    synchronized MemberProtocol.Stat stat() throws IOException {
+    synchronized DesktopProtocol.Stat stat() throws IOException {
         requireRoot();
         long free = Math.max(0, root.toFile().getUsableSpace() - RESERVE_BYTES);
-        return new MemberProtocol.Stat(free < size - used ? used + free : size, used);
+        return new DesktopProtocol.Stat(free < size - used ? used + free : size, used);
     }
 
     /** Returns one page of the ids above {@code after}, in ascending order. Ignores all other files. */
@@ -98,11 +98,11 @@ final class PieceFolder {
     /** Adds the ids below a folder; they all begin with {@code prefix}. */
     private void collect(Path folder, String prefix, String after, List<String> ids) throws IOException {
         for (String name : sortedNames(folder)) {
-            if (ids.size() == MemberProtocol.IDS_PER_PAGE) {
+            if (ids.size() == DesktopProtocol.IDS_PER_PAGE) {
                 return;
             }
             if (prefix.length() == LEVELS * LEVEL_CHARS) {
-                if (name.startsWith(prefix) && MemberProtocol.isId(name) && name.compareTo(after) > 0) {
+                if (name.startsWith(prefix) && DesktopProtocol.isId(name) && name.compareTo(after) > 0) {
                     ids.add(name);
                 }
             } else if (name.length() == LEVEL_CHARS && mayHaveIdsAfter(prefix + name, after)
@@ -125,7 +125,7 @@ final class PieceFolder {
     }
 
     private Path file(String id) throws IOException {
-        if (!MemberProtocol.isId(id)) {
+        if (!DesktopProtocol.isId(id)) {
             throw new IOException("the server sent an invalid id");
         }
         return root.resolve(id.substring(0, LEVEL_CHARS)).resolve(id.substring(LEVEL_CHARS, LEVELS * LEVEL_CHARS))

@@ -1,6 +1,6 @@
 package apidrive.client.desktop;
 
-import static apidrive.client.desktop.MemberSettings.usage;
+import static apidrive.client.desktop.DesktopSettings.usage;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -15,7 +15,7 @@ import apidrive.client.http.NodeQuery;
 import apidrive.client.http.ServerUrl;
 import apidrive.client.login.Login;
 import apidrive.client.login.TokenFile;
-import apidrive.common.net.MemberUrl;
+import apidrive.common.net.DesktopUrl;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
 import picocli.CommandLine.Option;
@@ -44,22 +44,22 @@ final class Registration {
     private String fingerprint;
 
     /** Returns the identity. Saves a new one in the folder, unless the member acts as Cloudstrype's client. */
-    MemberIdentity identity(MemberSettings settings, Path folder, PrintWriter out)
+    DesktopIdentity identity(DesktopSettings settings, Path folder, PrintWriter out)
             throws IOException, InterruptedException {
         List<String> servers = settings.servers();
-        if (servers.size() > 1 && !servers.stream().allMatch(text -> MemberUrl.parse(text).isPresent())) {
+        if (servers.size() > 1 && !servers.stream().allMatch(text -> DesktopUrl.parse(text).isPresent())) {
             throw usage("name either one http or https server, or addresses such as ssl://HOST:PORT");
         }
-        List<MemberUrl> addresses =
-                servers.stream().flatMap(text -> MemberUrl.parse(text).stream()).distinct().toList();
+        List<DesktopUrl> addresses =
+                servers.stream().flatMap(text -> DesktopUrl.parse(text).stream()).distinct().toList();
         Optional<ServerUrl> server = addresses.isEmpty() ? servers.stream().findFirst().map(Registration::httpUrl)
                 : Optional.empty();
-        Optional<MemberIdentity> saved = MemberIdentity.read(folder);
+        Optional<DesktopIdentity> saved = DesktopIdentity.read(folder);
         if (saved.isPresent()) {
             requireSameMember(saved.get(), server, settings.guid(), folder);
             return saved.get().with(addresses, fingerprint());
         }
-        MemberIdentity identity = addresses.isEmpty()
+        DesktopIdentity identity = addresses.isEmpty()
                 ? register(server.orElseGet(Login::defaultServer), name(settings, folder), out)
                 : given(settings.guid(), addresses);
         if (identity.isExtended()) {
@@ -68,18 +68,18 @@ final class Registration {
         return identity;
     }
 
-    private MemberIdentity register(ServerUrl server, String name, PrintWriter out) throws InterruptedException {
+    private DesktopIdentity register(ServerUrl server, String name, PrintWriter out) throws InterruptedException {
         String token = tokenFile != null ? TokenFile.read(tokenFile) : Login.at(server).map(Login::token)
                 .orElseThrow(() -> usage("run apidrive login " + server + " first, or use --token-file"));
         Document answer = new NodeQuery(server, token).send("POST", server.api("storage/members"), new Document()
                 .with("Name", name).with("Space", space).with("IsShared", isShared).with("Zone", zone));
-        MemberIdentity identity = MemberIdentity.parse(answer, Optional.of(server), "the answer of " + server);
+        DesktopIdentity identity = DesktopIdentity.parse(answer, Optional.of(server), "the answer of " + server);
         out.println("registered as '" + name + "' at " + server);
         return identity;
     }
 
-    private MemberIdentity given(Optional<UUID> guid, List<MemberUrl> addresses) {
-        return new MemberIdentity(guid.orElseThrow(() -> usage("with ssl:// or tcp://, --name must be the GUID of a "
+    private DesktopIdentity given(Optional<UUID> guid, List<DesktopUrl> addresses) {
+        return new DesktopIdentity(guid.orElseThrow(() -> usage("with ssl:// or tcp://, --name must be the GUID of a "
                 + "registered member; to register a new one, name the server's http or https URL")), addresses,
                 fingerprint(), Optional.empty());
     }
@@ -89,7 +89,7 @@ final class Registration {
                 .orElseThrow(() -> usage("a fingerprint has 64 hexadecimal digits")));
     }
 
-    private static void requireSameMember(MemberIdentity saved, Optional<ServerUrl> server, Optional<UUID> guid,
+    private static void requireSameMember(DesktopIdentity saved, Optional<ServerUrl> server, Optional<UUID> guid,
             Path folder) {
         if (server.isPresent() && !server.equals(saved.registeredAt())) {
             throw usage(folder + " belongs to a member of " + saved.servers().get(0) + "; omit --server, or use "
@@ -111,7 +111,7 @@ final class Registration {
         }
     }
 
-    private static String name(MemberSettings settings, Path folder) throws IOException {
+    private static String name(DesktopSettings settings, Path folder) throws IOException {
         if (settings.guid().isPresent()) {  // it would be shown to others as the name
             throw usage("a GUID as --name needs a --server such as ssl://HOST:PORT");
         }

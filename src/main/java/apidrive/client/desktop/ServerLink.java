@@ -14,10 +14,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 import apidrive.client.cli.Report;
-import apidrive.common.net.MemberUrl;
-import apidrive.common.wire.MemberFrame;
-import apidrive.common.wire.MemberFrame.Status;
-import apidrive.common.wire.MemberProtocol;
+import apidrive.common.net.DesktopUrl;
+import apidrive.common.wire.DesktopFrame;
+import apidrive.common.wire.DesktopFrame.Status;
+import apidrive.common.wire.DesktopProtocol;
 
 /** Stays connected to one address of the server, and answers its commands one after another. */
 final class ServerLink implements Runnable {
@@ -26,15 +26,15 @@ final class ServerLink implements Runnable {
     private static final Duration FIRST_DELAY = Duration.ofMillis(500);
     private static final Duration MAX_DELAY = Duration.ofSeconds(60);
 
-    private final MemberUrl url;
-    private final MemberIdentity identity;
+    private final DesktopUrl url;
+    private final DesktopIdentity identity;
     private final PieceFolder pieces;
     private final PrintWriter out;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private volatile Socket tcp = new Socket();
     private String lastLine = "";
 
-    ServerLink(MemberUrl url, MemberIdentity identity, PieceFolder pieces, PrintWriter out) {
+    ServerLink(DesktopUrl url, DesktopIdentity identity, PieceFolder pieces, PrintWriter out) {
         this.url = url;
         this.identity = identity;
         this.pieces = pieces;
@@ -74,13 +74,13 @@ final class ServerLink implements Runnable {
             failure = url + " does not accept this member, which may have been removed";
             InputStream commands = stream.getInputStream();
             OutputStream replies = stream.getOutputStream();
-            replies.write(MemberProtocol.hello(identity.guid()));
-            MemberFrame command = MemberFrame.read(commands);
+            replies.write(DesktopProtocol.hello(identity.guid()));
+            DesktopFrame command = DesktopFrame.read(commands);
             print("connected to " + url);
             failure = "lost the connection to " + url;
             while (true) {
                 answer(command).write(replies);
-                command = MemberFrame.read(commands);
+                command = DesktopFrame.read(commands);
             }
         } catch (IOException e) {
             if (!isStopped()) {
@@ -97,7 +97,7 @@ final class ServerLink implements Runnable {
         return url.isTls() ? ClientTls.handshake(socket, url, identity.fingerprint()) : socket;
     }
 
-    private MemberFrame answer(MemberFrame command) {
+    private DesktopFrame answer(DesktopFrame command) {
         try {
             return switch (command.type()) {
                 case GET -> answerGet(command);
@@ -111,7 +111,7 @@ final class ServerLink implements Runnable {
                 }
                 case PING -> command.reply(Status.SUCCESS);
                 case STAT -> command.reply(pieces.stat().bytes());
-                case LIST -> command.reply(MemberProtocol.page(pieces.idsAfter(command.id())));
+                case LIST -> command.reply(DesktopProtocol.page(pieces.idsAfter(command.id())));
             };
         } catch (IOException e) {
             print(command.type() + " failed: " + Report.describe(e));
@@ -119,7 +119,7 @@ final class ServerLink implements Runnable {
         }
     }
 
-    private MemberFrame answerGet(MemberFrame command) throws IOException {
+    private DesktopFrame answerGet(DesktopFrame command) throws IOException {
         Optional<byte[]> data = pieces.get(command.id());
         return data.isPresent() ? command.reply(data.get())
                 : command.reply(identity.isExtended() ? Status.MISSING : Status.ERROR);

@@ -1,7 +1,7 @@
 /**
  * {@code apidrive member}: lends disk space to a server.
  *
- * <p>The command registers once, and saves a {@link apidrive.client.desktop.MemberIdentity} in its folder. Then one
+ * <p>The command registers once, and saves a {@link apidrive.client.desktop.DesktopIdentity} in its folder. Then one
  * {@link apidrive.client.desktop.ServerLink} for each address of the server receives commands, which a
  * {@link apidrive.client.desktop.PieceFolder} executes. The member decides nothing: the server verifies, repairs and
  * deletes pieces.

@@ -42,13 +42,13 @@ final class DuplicateNodeDetector implements PeerRoute {
     private static final Logger LOG = LoggerFactory.getLogger(DuplicateNodeDetector.class);
 
     private final NodeKey key;
-    private final PeerStore store;
+    private final PeerTable store;
     private final PeerClient client;
     private final RejectionCounts rejections;
     private final SecureRandom random = new SecureRandom();
     private final Set<URI> urls = ConcurrentHashMap.newKeySet();
 
-    DuplicateNodeDetector(NodeKey key, PeerStore store, PeerClient client, RejectionCounts rejections) {
+    DuplicateNodeDetector(NodeKey key, PeerTable store, PeerClient client, RejectionCounts rejections) {
         this.key = key;
         this.store = store;
         this.client = client;

@@ -42,7 +42,7 @@ import org.slf4j.event.Level;
 
 /**
  * This node's membership in the network. Runs {@link Swim} and {@link MemberExchange} in real time over
- * {@link PeerClient}, discovers peers with {@link Joiner}, and saves the member list in {@link PeerStore}. Several
+ * {@link PeerClient}, discovers peers with {@link Joiner}, and saves the member list in {@link PeerTable}. Several
  * WARs on one database each do this on behalf of the same node. Thread-safe.
  */
 public final class Membership implements AutoCloseable {
@@ -58,7 +58,7 @@ public final class Membership implements AutoCloseable {
     }
 
     private final NodeConfig.Network network;
-    private final PeerStore store;
+    private final PeerTable store;
     private final PeerClient client;
     private final PeerAddress addresses;
     private final Supplier<LoadReport> loadMeter;
@@ -86,7 +86,7 @@ public final class Membership implements AutoCloseable {
      * @param profile the profile to announce; its state is replaced with the one in {@code own}
      * @param loadMeter measures this node's load; called periodically and may be slow
      */
-    public Membership(NodeConfig.Network network, PeerStore store, PeerStore.Own own, Profile profile,
+    public Membership(NodeConfig.Network network, PeerTable store, PeerTable.Own own, Profile profile,
             PeerAddress addresses, PeerClient client, Supplier<LoadReport> loadMeter) {
         this.network = network;
         this.store = store;

@@ -20,7 +20,7 @@ final class MembershipPersister implements Job {
     private static final int BATCH = 500;
 
     private final String network;
-    private final PeerStore store;
+    private final PeerTable store;
     private final MemberTable table;
     private final LongSupplier sequence;
     private final Runnable refresh;
@@ -34,7 +34,7 @@ final class MembershipPersister implements Job {
      * @param savedSequence the highest sequence already stored
      * @param refresh       measures this node's load and reloads its state
      */
-    MembershipPersister(String network, PeerStore store, MemberTable table, LongSupplier sequence, long savedSequence,
+    MembershipPersister(String network, PeerTable store, MemberTable table, LongSupplier sequence, long savedSequence,
             Runnable refresh) {
         this.network = network;
         this.store = store;

@@ -9,7 +9,7 @@
  * sent as durations.
  *
  * <p>{@link Membership} runs them in real time over {@link apidrive.cluster.transport}, and joins through the URLs in
- * the settings and the {@link SeedFile}. {@link PeerStore} saves the node key and the member list.
+ * the settings and the {@link SeedFile}. {@link PeerTable} saves the node key and the member list.
  * {@link DuplicateNodeDetector} finds a second database with the same key. All WARs on one database gossip: peers see
  * them as one node, and their announcements differ only in sequence. Electing one of them was rejected, because its
  * lease could expire at the wrong time.

@@ -28,8 +28,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import apidrive.common.net.DesktopUrl;
 import apidrive.common.net.Hosts;
-import apidrive.common.net.MemberUrl;
 
 /** Parses and validates the settings into a {@link NodeConfig}. Collects all errors before it throws. */
 final class ConfigReader {
@@ -253,11 +253,11 @@ final class ConfigReader {
                 settings.text(URL).isEmpty() ? Optional.empty() : Optional.ofNullable(url), port);
     }
 
-    private MemberConfig members(URI url, NodeConfig.Directory directory) {
-        List<MemberUrl> urls = list(MEMBER_URLS).stream().flatMap(text -> MemberUrl.parse(text)
+    private DesktopConfig members(URI url, NodeConfig.Directory directory) {
+        List<DesktopUrl> urls = list(MEMBER_URLS).stream().flatMap(text -> DesktopUrl.parse(text)
                 .or(() -> reject(MEMBER_URLS, "must be addresses such as ssl://HOST:PORT", Optional.empty()))
                 .stream()).toList();
-        MemberConfig members = new MemberConfig(settings.text(MEMBER_HOST), optionalPort(MEMBER_PORT),
+        DesktopConfig members = new DesktopConfig(settings.text(MEMBER_HOST), optionalPort(MEMBER_PORT),
                 optionalPort(MEMBER_TLS_PORT), urls,
                 Optional.ofNullable(url).filter(set -> !settings.text(URL).isEmpty()).map(URI::getHost),
                 optionalPath(MEMBER_CERTIFICATE_FILE), optionalPath(MEMBER_KEY_FILE));

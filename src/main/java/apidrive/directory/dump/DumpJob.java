@@ -23,7 +23,7 @@ import apidrive.directory.Listing;
 import apidrive.directory.account.Accounts;
 import apidrive.object.ObjectPins;
 import apidrive.object.write.ObjectWriter;
-import apidrive.object.write.StorePreconditions;
+import apidrive.object.write.UploadPreconditions;
 
 /**
  * Stores a dump of the directory in the network once an hour, encrypted with the network's key. If this node is lost,
@@ -86,7 +86,7 @@ public final class DumpJob implements Job {
                 database.inTransaction(connection -> write(connection, file));
                 Label label = new Label("application/octet-stream", Optional.empty());
                 try (InputStream in = Files.newInputStream(file)) {
-                    ObjectPins.Stored dump = writer.write(in, StorePreconditions.NONE, label, writeConcern, () -> { },
+                    ObjectPins.Stored dump = writer.write(in, UploadPreconditions.NONE, label, writeConcern, () -> { },
                             pins.internalCommitter(LIFETIME));
                     list.add(dump.object().id(), url, now);
                     stored.add(dump.pin());

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.http.Bodies;
-import apidrive.http.StoreRequest;
+import apidrive.http.UploadRequest;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** The fields of a request's body, and at most one file. Not thread-safe. */
@@ -43,7 +43,7 @@ public final class Form {
      * been read to the end. Throws MALFORMED, UNSUPPORTED_MEDIA_TYPE, and TOO_LARGE above 64 KiB of fields.
      */
     public static Form read(HttpServletRequest request) {
-        StoreRequest.requireUnencoded(request);
+        UploadRequest.requireUnencoded(request);
         try {
             return read(String.valueOf(request.getHeader("Content-Type")), request.getInputStream());
         } catch (IOException e) {

@@ -19,7 +19,7 @@ import apidrive.http.Answer;
 import apidrive.http.RequestMetrics;
 import apidrive.http.RequestPath;
 import apidrive.http.auth.Authenticator;
-import apidrive.http.limit.StoreRateLimit;
+import apidrive.http.limit.UploadRateLimit;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;
@@ -108,7 +108,7 @@ public final class ProtocolFilter extends HttpFilter {
                 // The original dtfc does this too. Otherwise "curl -X HEAD" in its scripts would wait for a body.
                 answer.without("Content-Length").with("Connection", "close");
             }
-            StoreRateLimit.fields(request).forEach(answer::with);
+            UploadRateLimit.fields(request).forEach(answer::with);
             return answer;
         });
     }

@@ -13,13 +13,13 @@ import apidrive.common.tree.Label;
 import apidrive.directory.right.Caller;
 import apidrive.drive.Files;
 import apidrive.http.Conditions;
-import apidrive.http.StoreRequest;
+import apidrive.http.UploadRequest;
 import apidrive.http.download.ObjectResponder;
 import apidrive.http.limit.ClientAddressResolver;
 import apidrive.http.limit.ClientAddresses;
-import apidrive.http.limit.StoreRateLimit;
+import apidrive.http.limit.UploadRateLimit;
 import apidrive.object.write.ObjectWriter;
-import apidrive.object.write.StorePreconditions;
+import apidrive.object.write.UploadPreconditions;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Stores and deletes files. */
@@ -27,11 +27,11 @@ public final class UploadHandler {
     private final ObjectWriter writer;
     private final ReplicatedChunks chunks;
     private final DtfcFiles files;
-    private final StoreRateLimit rateLimit;
+    private final UploadRateLimit rateLimit;
     private final CopyRules rules;
     private final ClientAddresses addresses;
 
-    public UploadHandler(ObjectWriter writer, ReplicatedChunks chunks, DtfcFiles files, StoreRateLimit rateLimit,
+    public UploadHandler(ObjectWriter writer, ReplicatedChunks chunks, DtfcFiles files, UploadRateLimit rateLimit,
             CopyRules rules, ClientAddresses addresses) {
         this.writer = writer;
         this.chunks = chunks;
@@ -47,9 +47,9 @@ public final class UploadHandler {
             throw MALFORMED.because("a file cannot be stored in parts");
         }
         Label label = Label.of(FileNames.type(fileName).orElse(request.getHeader("Content-Type")), fileName);
-        writer.requireAllowed(request.getContentLengthLong(), StorePreconditions.NONE);
+        writer.requireAllowed(request.getContentLengthLong(), UploadPreconditions.NONE);
         rateLimit.requireRemaining(request, ObjectWriter.chunks(Math.max(0, request.getContentLengthLong())));
-        return write(request.getInputStream(), StorePreconditions.NONE, StoreRequest.withHeaders(label, request),
+        return write(request.getInputStream(), UploadPreconditions.NONE, UploadRequest.withHeaders(label, request),
                 label.fileName().orElseThrow(), request);
     }
 
@@ -60,10 +60,10 @@ public final class UploadHandler {
     DtfcFile storeDownload(String sha512, PeerDownload download, HttpServletRequest request) throws IOException {
         String fileName = download.fileName().orElse(sha512);
         Label label = Label.of(FileNames.type(fileName).orElse(null), fileName);
-        return write(download, StorePreconditions.ofSha512(sha512), label, fileName, request);
+        return write(download, UploadPreconditions.ofSha512(sha512), label, fileName, request);
     }
 
-    private DtfcFile write(InputStream in, StorePreconditions condition, Label label, String fileName,
+    private DtfcFile write(InputStream in, UploadPreconditions condition, Label label, String fileName,
             HttpServletRequest request) throws IOException {
         String sanitized = FileNames.sanitize(fileName);
         WriteConcern writeConcern = chunks.writeConcern(rules.of(sanitized, label.plainType()), null);

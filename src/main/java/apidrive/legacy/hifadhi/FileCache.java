@@ -16,7 +16,7 @@ import apidrive.directory.WrittenVersion;
 import apidrive.directory.legacy.HifadhiSpace;
 import apidrive.directory.right.Caller;
 import apidrive.drive.Files;
-import apidrive.object.write.StorePreconditions;
+import apidrive.object.write.UploadPreconditions;
 
 /**
  * Copies of the files of other instances. They are files without shares in the folder {@code @cache}. A full cache
@@ -86,7 +86,7 @@ final class FileCache {
             Map<String, String> metadata = Map.of(VALIDATOR, download.validator().orElse(""),
                     PUBLIC, Boolean.toString(download.isPublic()),
                     PRIORITY, space.find(path(file)).map(FileCache::priority).orElse(0L).toString());
-            written = files.write(request, download.bytes(), StorePreconditions.ofSha256(download.sha256()), metadata,
+            written = files.write(request, download.bytes(), UploadPreconditions.ofSha256(download.sha256()), metadata,
                     () -> new HifadhiSpace.Target(path(file), file.label(), false, true));
         } finally {
             if (!copying.remove(file)) {

@@ -19,14 +19,14 @@ import apidrive.http.auth.Authenticator;
 import apidrive.http.download.ObjectResponder;
 import apidrive.http.forward.DirectoryProxy;
 import apidrive.http.forward.ForwardedProtocol;
-import apidrive.http.limit.StoreRateLimit;
+import apidrive.http.limit.UploadRateLimit;
 import apidrive.http.route.Protocol;
 
 /** Creates the parts of the protocol, and owns their threads and connections. */
 public final class HifadhiModule implements AutoCloseable {
     /** The drive services that the protocol depends on. */
     public record Parts(Files files, Directory directory, HifadhiSpace space, HifadhiInstances instances,
-            ObjectResponder responder, Bulkhead downloads, WriteConcern writeConcern, StoreRateLimit rateLimit,
+            ObjectResponder responder, Bulkhead downloads, WriteConcern writeConcern, UploadRateLimit rateLimit,
             Authenticator authenticator, Supplier<Capacity> capacity) {
     }
 

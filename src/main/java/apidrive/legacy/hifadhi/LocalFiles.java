@@ -22,7 +22,7 @@ import apidrive.directory.WrittenVersion;
 import apidrive.directory.legacy.HifadhiSpace;
 import apidrive.directory.right.Caller;
 import apidrive.drive.Files;
-import apidrive.object.write.StorePreconditions;
+import apidrive.object.write.UploadPreconditions;
 
 /** The files of the instances in this directory. Thread-safe. */
 final class LocalFiles {
@@ -79,7 +79,7 @@ final class LocalFiles {
     }
 
     /** Stores the bytes, then asks {@code target} for their path. The chunks count against the client's rate limit. */
-    WrittenVersion write(HifadhiRequest request, InputStream bytes, StorePreconditions condition,
+    WrittenVersion write(HifadhiRequest request, InputStream bytes, UploadPreconditions condition,
             Map<String, String> metadata, Supplier<HifadhiSpace.Target> target) throws IOException {
         space.create();
         Files.Upload upload = new Files.Upload(bytes, -1, Label.NONE, metadata, condition, parts.writeConcern(),

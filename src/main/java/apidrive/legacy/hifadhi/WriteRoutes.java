@@ -19,7 +19,7 @@ import apidrive.directory.legacy.HifadhiSpace;
 import apidrive.http.Answer;
 import apidrive.http.form.Form;
 import apidrive.legacy.hifadhi.ShardClient.Message;
-import apidrive.object.write.StorePreconditions;
+import apidrive.object.write.UploadPreconditions;
 
 /** Stores and deletes files. */
 record WriteRoutes(LocalFiles files, FileCache cache, Shard shard, Supplier<Capacity> capacity) {
@@ -47,7 +47,7 @@ record WriteRoutes(LocalFiles files, FileCache cache, Shard shard, Supplier<Capa
     private WrittenVersion write(HifadhiRequest request) throws IOException {
         Form.FilePart part = request.form().file().orElseThrow(() -> MALFORMED.because(MISSING));
         try {
-            return files.write(request, part.bytes(), StorePreconditions.NONE, Map.of(), () -> target(request));
+            return files.write(request, part.bytes(), UploadPreconditions.NONE, Map.of(), () -> target(request));
         } catch (ProblemException e) {
             throw switch (e.problem()) {
                 case FILE_EXISTS -> new HifadhiError(409, "Filename Taken");

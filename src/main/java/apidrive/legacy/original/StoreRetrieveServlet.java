@@ -19,7 +19,7 @@ import apidrive.http.Bodies;
 import apidrive.http.ContentNegotiation;
 import apidrive.http.ProblemAnswers;
 import apidrive.http.RequestMetrics;
-import apidrive.http.limit.StoreRateLimit;
+import apidrive.http.limit.UploadRateLimit;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
@@ -36,7 +36,7 @@ public final class StoreRetrieveServlet extends ApiServlet {
 
     private final transient ReplicatedChunks chunks;
 
-    public StoreRetrieveServlet(ReplicatedChunks chunks, RequestMetrics requestMetrics, StoreRateLimit rateLimit) {
+    public StoreRetrieveServlet(ReplicatedChunks chunks, RequestMetrics requestMetrics, UploadRateLimit rateLimit) {
         super(requestMetrics, rateLimit);
         this.chunks = chunks;
     }

@@ -24,15 +24,15 @@ import apidrive.directory.WrittenVersion;
 import apidrive.directory.right.Caller;
 import apidrive.drive.Files;
 import apidrive.http.Answer;
-import apidrive.http.StoreRequest;
+import apidrive.http.UploadRequest;
 import apidrive.http.download.ObjectResponder;
 import apidrive.http.limit.ClientAddressResolver;
 import apidrive.http.limit.ClientAddresses;
-import apidrive.http.limit.StoreRateLimit;
+import apidrive.http.limit.UploadRateLimit;
 import apidrive.object.read.ObjectReader;
 import apidrive.object.read.OpenObject;
 import apidrive.object.write.ObjectWriter;
-import apidrive.object.write.StorePreconditions;
+import apidrive.object.write.UploadPreconditions;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
@@ -56,14 +56,14 @@ public final class Blobs {
 
     private final Services services;
     private final Bulkhead downloadLimit;
-    private final StoreRateLimit rateLimit;
+    private final UploadRateLimit rateLimit;
     private final boolean isStrict;
 
     /**
      * {@code downloadLimit} limits how many downloads run at the same time. If {@code isStrict}, an id that looks like
      * a SHA-1 must be the SHA-1 of the bytes.
      */
-    public Blobs(Services services, Bulkhead downloadLimit, StoreRateLimit rateLimit, boolean isStrict) {
+    public Blobs(Services services, Bulkhead downloadLimit, UploadRateLimit rateLimit, boolean isStrict) {
         this.services = services;
         this.downloadLimit = downloadLimit;
         this.rateLimit = rateLimit;
@@ -80,12 +80,12 @@ public final class Blobs {
      */
     Stored put(Optional<String> id, HttpServletRequest request) throws IOException {
         Map<String, String> metadata = Metadata.of(request);
-        StorePreconditions condition = id.filter(this::mustMatchSha1).map(StorePreconditions::ofSha1)
-                .orElse(StorePreconditions.NONE);
+        UploadPreconditions condition = id.filter(this::mustMatchSha1).map(UploadPreconditions::ofSha1)
+                .orElse(UploadPreconditions.NONE);
         services.writer().requireAllowed(request.getContentLengthLong(), condition);
         rateLimit.requireRemaining(request, ObjectWriter.chunks(Math.max(0, request.getContentLengthLong())));
         Files.Upload upload = new Files.Upload(request.getInputStream(), request.getContentLengthLong(),
-                StoreRequest.withHeaders(Metadata.label(metadata), request), metadata, condition,
+                UploadRequest.withHeaders(Metadata.label(metadata), request), metadata, condition,
                 services.chunks().writeConcern(null, null), () -> rateLimit.admit(request));
         WrittenVersion written = services.files().storePublic(upload, draft -> {
             FilePath path = path(id.orElse(draft.object().digests().sha1()));

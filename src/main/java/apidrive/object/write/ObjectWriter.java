@@ -58,7 +58,7 @@ public final class ObjectWriter {
      *
      * @param admission runs before each chunk
      */
-    public <T> T write(InputStream in, StorePreconditions condition, Label label, WriteConcern writeConcern,
+    public <T> T write(InputStream in, UploadPreconditions condition, Label label, WriteConcern writeConcern,
             Runnable admission, ObjectCommitter<T> committer) throws IOException {
         return write(in, writeConcern, admission, committer,
                 chunker -> chunker.finish(label, digests -> require(digests, condition)));
@@ -68,12 +68,12 @@ public final class ObjectWriter {
      * Encrypts all bytes of {@code in}, and stores them like {@link #write}. Only {@code committer} gets the label and
      * the hashes of the plain bytes.
      */
-    public <T> T writeEncrypted(InputStream in, ContentEncoding encoding, StorePreconditions condition, Label label,
+    public <T> T writeEncrypted(InputStream in, ContentEncoding encoding, UploadPreconditions condition, Label label,
             WriteConcern writeConcern, Runnable admission, ObjectCommitter<T> committer) throws IOException {
         ObjectHasher plain = new ObjectHasher();
         InputStream hashed = BlockStream.map(in, data -> {
             plain.update(data);
-            requireAllowed(plain.bytes(), StorePreconditions.NONE);
+            requireAllowed(plain.bytes(), UploadPreconditions.NONE);
             return data;
         });
         InputStream bytes = encoding.isCompressed() ? BlockCompression.compress(hashed) : hashed;
@@ -89,7 +89,7 @@ public final class ObjectWriter {
      * hash it, which counts against the limit on concurrent uploads; {@code observer} receives those bytes. Throws
      * MALFORMED for a wrong or missing key, DIGEST_MISMATCH or OBJECT_NOT_FOUND.
      */
-    public OpenObject openPlaintext(OpenObject stored, Optional<ContentKey> key, StorePreconditions condition,
+    public OpenObject openPlaintext(OpenObject stored, Optional<ContentKey> key, UploadPreconditions condition,
             Consumer<byte[]> observer) {
         if (lookup.find(stored.object().id()).isEmpty()) {  // a root that a client made can claim any hashes
             throw OBJECT_NOT_FOUND.because("these chunks were not stored as an object or a file");
@@ -141,7 +141,7 @@ public final class ObjectWriter {
      *
      * @param declared size in bytes; -1 if unknown
      */
-    public void requireAllowed(long declared, StorePreconditions condition) {
+    public void requireAllowed(long declared, UploadPreconditions condition) {
         if (declared > maxBytes) {
             throw tooLarge();
         }
@@ -156,7 +156,7 @@ public final class ObjectWriter {
         return bytes > 0 && bytes < Chunk.MAX_BYTES ? 1 : TreeShape.STANDARD.chunks(bytes);
     }
 
-    private void require(ObjectDigests digests, StorePreconditions condition) {
+    private void require(ObjectDigests digests, UploadPreconditions condition) {
         Digest sha256 = Digest.parse(digests.sha256()).orElseThrow();
         if (condition.expected().isPresent() && !condition.expected().get().equals(sha256)) {
             throw DIGEST_MISMATCH.because("these bytes have the SHA-256 " + sha256 + ", not "

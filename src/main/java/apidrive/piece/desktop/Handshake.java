@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.UUID;
 import javax.net.ssl.SSLSocket;
 
-import apidrive.common.wire.MemberProtocol;
+import apidrive.common.wire.DesktopProtocol;
 
 /**
  * A connection whose client has sent its GUID.
@@ -18,11 +18,12 @@ import apidrive.common.wire.MemberProtocol;
  */
 record Handshake(Socket tcp, Socket stream, UUID store, boolean isExtended) {
     /** Blocks until the GUID has arrived, or the socket is closed. */
-    static Handshake read(Socket tcp, Optional<MemberTls> tls) throws IOException {
+    static Handshake read(Socket tcp, Optional<DesktopTls> tls) throws IOException {
         tcp.setTcpNoDelay(true);
         Socket stream = tls.isPresent() ? tls.get().wrap(tcp) : tcp;
-        UUID store = MemberClient.storeId(MemberProtocol.readHello(stream.getInputStream()));
+        UUID store = DesktopClient.storeId(DesktopProtocol.readHello(stream.getInputStream()));
         return new Handshake(tcp, stream, store,
-                stream instanceof SSLSocket secure && MemberProtocol.EXTENDED.equals(secure.getApplicationProtocol()));
+                stream instanceof SSLSocket secure
+                        && DesktopProtocol.EXTENDED.equals(secure.getApplicationProtocol()));
     }
 }

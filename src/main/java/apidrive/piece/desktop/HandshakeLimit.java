@@ -37,11 +37,11 @@ final class HandshakeLimit {
     }
 
     synchronized void abortAll() {
-        tasks.keySet().forEach(MemberConnection::abort);
+        tasks.keySet().forEach(DesktopConnection::abort);
     }
 
     private void abort(Socket socket) {
-        MemberConnection.abort(socket);
+        DesktopConnection.abort(socket);
         tasks.remove(socket).cancel(true);
     }
 

@@ -7,7 +7,7 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-import apidrive.common.wire.MemberFrame;
+import apidrive.common.wire.DesktopFrame;
 
 /**
  * The unanswered commands of one connection, in the order in which they were sent. A member works on one command at a
@@ -16,12 +16,12 @@ import apidrive.common.wire.MemberFrame;
 final class PendingCommands {
     /** A command without its data. */
     static final class Pending {
-        private final MemberFrame.Type type;
+        private final DesktopFrame.Type type;
         private final String id;
-        private final CompletableFuture<MemberFrame> reply;
+        private final CompletableFuture<DesktopFrame> reply;
         private boolean isWritten;
 
-        private Pending(MemberFrame command, CompletableFuture<MemberFrame> reply) {
+        private Pending(DesktopFrame command, CompletableFuture<DesktopFrame> reply) {
             this.type = command.type();
             this.id = command.id();
             this.reply = reply;
@@ -39,7 +39,7 @@ final class PendingCommands {
     }
 
     /** Adds a command that is about to be written. {@code reply} fails at once after {@link #failAll}. */
-    synchronized Pending add(MemberFrame command, CompletableFuture<MemberFrame> reply) {
+    synchronized Pending add(DesktopFrame command, CompletableFuture<DesktopFrame> reply) {
         if (commands.isEmpty()) {
             lastProgress = System.nanoTime();
         }
@@ -69,10 +69,10 @@ final class PendingCommands {
     }
 
     /** Passes the reply to the oldest command with its type and id. Throws if there is none. */
-    synchronized void complete(MemberFrame reply) throws ProtocolException {
+    synchronized void complete(DesktopFrame reply) throws ProtocolException {
         Pending answered = commands.stream().filter(one -> one.type == reply.type() && one.id.equals(reply.id()))
                 .findFirst().orElseThrow(() -> new ProtocolException("its reply matches no command"));
-        if (reply.status() == MemberFrame.Status.NONE) {
+        if (reply.status() == DesktopFrame.Status.NONE) {
             throw new ProtocolException("it sent a command instead of a reply");
         }
         commands.remove(answered);

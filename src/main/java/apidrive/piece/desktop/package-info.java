@@ -2,7 +2,7 @@
  * Desktop members as stores: the node's side of Cloudstrype's array protocol.
  *
  * <p>Members are often behind NAT, so they connect to the node, and the node sends commands over that connection.
- * {@link apidrive.piece.desktop.Members} accepts and tracks the connections. Cloudstrype's client speaks the original
+ * {@link apidrive.piece.desktop.Desktops} accepts and tracks the connections. Cloudstrype's client speaks the original
  * protocol, with or without TLS. {@code apidrive member} asks for the extended protocol in the TLS handshake, so the
  * bytes that an original client sees never change.
  *

@@ -31,7 +31,7 @@ import java.util.logging.StreamHandler;
 
 import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
-import apidrive.cluster.membership.PeerStore;
+import apidrive.cluster.membership.PeerTable;
 import apidrive.cluster.membership.member.AnnouncedState;
 import apidrive.cluster.membership.member.Announcement;
 import apidrive.cluster.membership.member.Member;
@@ -65,7 +65,7 @@ class AdminAnswersTest {
         TestDatabase database = TestDatabase.migrated();
         Profile gone = new Profile(URI.create("http://127.0.0.1:1"), "", "", 1, 1, false, AnnouncedState.LEFT, "1");
         dead = Announcement.sign(NodeKey.generate(new SecureRandom()), "default", gone, 1);
-        new PeerStore(new Database(database.runner()))
+        new PeerTable(new Database(database.runner()))
                 .save("default", List.of(new Member(dead, ObservedState.DEAD, Duration.ZERO,
                 Optional.empty(), Optional.empty(), false)), List.of());
         node = TestNode.start(database, Map.of("allow-private-peers", "true"));

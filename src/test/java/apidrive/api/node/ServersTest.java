@@ -13,7 +13,7 @@ import java.util.Optional;
 
 import apidrive.api.chunks.Caller;
 import apidrive.app.TestNode;
-import apidrive.cluster.membership.PeerStore;
+import apidrive.cluster.membership.PeerTable;
 import apidrive.cluster.membership.member.AnnouncedState;
 import apidrive.cluster.membership.member.Announcement;
 import apidrive.cluster.membership.member.Member;
@@ -50,7 +50,7 @@ class ServersTest {
                     Duration.ofSeconds(5),
                     Optional.empty(), Optional.empty(), true));
         }
-        new PeerStore(new Database(database.runner())).save("default", saved, List.of());
+        new PeerTable(new Database(database.runner())).save("default", saved, List.of());
         node = TestNode.start(database, Map.of("zone", "mine"));
         caller = new Caller(node);
     }

@@ -10,7 +10,7 @@ import apidrive.api.accounts.Person;
 import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
 import apidrive.piece.cloud.TestBucket;
-import apidrive.testing.TestMember;
+import apidrive.testing.TestDesktop;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,7 +29,7 @@ class StoragePageIT {
     @BeforeAll
     static void start() {
         browser = new PageBrowser(folder);
-        node = TestNode.start(TestMember.nodeSettings(TestBucket.SETTINGS));
+        node = TestNode.start(TestDesktop.nodeSettings(TestBucket.SETTINGS));
         bucket = new TestBucket(node);
     }
 
@@ -62,7 +62,7 @@ class StoragePageIT {
         browser.screenshot("storage-add-computer");
         browser.click("Back");
         addBucket();
-        try (TestMember laptop = TestMember.register(node, mara, folder.resolve("Laptop"))) {
+        try (TestDesktop laptop = TestDesktop.register(node, mara, folder.resolve("Laptop"))) {
             browser.awaitText("1.1 GB free");
             choosePolicy();
             browser.awaitText("stored as 2 copies on your computers and in your cloud storage. They survive");

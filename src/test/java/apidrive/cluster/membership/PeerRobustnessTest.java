@@ -44,7 +44,7 @@ class PeerRobustnessTest {
     @Test
     void a_call_with_the_nodes_own_id_deletes_no_object() throws Exception {
         try (TestNode node = TestNode.start()) {
-            NodeKey own = new PeerStore(new Database(node.database().runner())).own().key();
+            NodeKey own = new PeerTable(new Database(node.database().runner())).own().key();
             RequestSigner stranger = signer(NodeKey.generate(new SecureRandom()));
             RequestSigner thief = signer(own);
             byte[] body = Format.BSON.write(new Document());

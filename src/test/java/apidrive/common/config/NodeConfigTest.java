@@ -214,7 +214,7 @@ class NodeConfigTest {
 
     @Test
     void opens_no_port_for_members_unless_one_is_set() {
-        MemberConfig set = NodeConfig.of(Settings.of(options,
+        DesktopConfig set = NodeConfig.of(Settings.of(options,
                 Map.of("APIDRIVE_MEMBER_TLS_PORT", "8766", "APIDRIVE_URL", "https://[::1]/drive"))).members();
 
         assertThat(NodeConfig.of(Settings.of(options, Map.of())).members().hasPort()).isFalse();

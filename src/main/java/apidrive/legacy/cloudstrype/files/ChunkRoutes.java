@@ -12,7 +12,7 @@ import apidrive.legacy.cloudstrype.Call;
 import apidrive.legacy.cloudstrype.Route;
 
 /** The chunk service: stores bytes under a new random id. */
-record ChunkRoutes(FilesProtocol.Parts parts, Transfers transfers) {
+record ChunkRoutes(FilesProtocol.Parts parts, FileBytes transfers) {
     /** Cloudstrype's documentation puts chunks at the service's root, but its code puts them below {@code /chunk}. */
     private static final String SERVICE = "/api/chunk(?:/chunk)?";
     private static final String CHUNK = SERVICE + "/([0-9a-f-]{36})";

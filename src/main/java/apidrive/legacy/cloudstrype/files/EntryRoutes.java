@@ -18,7 +18,7 @@ import apidrive.legacy.cloudstrype.Input;
 import apidrive.legacy.cloudstrype.Route;
 
 /** The first generation's directories and files, by path or uid. */
-record EntryRoutes(FilesProtocol.Parts parts, Locator locator, Transfers transfers) {
+record EntryRoutes(FilesProtocol.Parts parts, Locator locator, FileBytes transfers) {
     List<Route> routes() {
         return List.of(
                 Route.of("GET", Locator.FOLDER, this::list),

@@ -19,7 +19,7 @@ import apidrive.drive.Files;
 import apidrive.http.Answer;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.download.ObjectResponder;
-import apidrive.http.limit.StoreRateLimit;
+import apidrive.http.limit.UploadRateLimit;
 import apidrive.http.route.Protocol;
 import apidrive.legacy.cloudstrype.CloudstrypeProtocol;
 import apidrive.legacy.cloudstrype.Route;
@@ -34,7 +34,7 @@ public final class FilesProtocol {
     /** The objects that the routes call. */
     public record Parts(Files files, Directory directory, Catalog catalog, Annotations annotations, Trash trash,
             Shares shares, Spaces spaces, Accounts accounts, ReplicatedChunks chunks, Supplier<NetworkSlots> slots,
-            SpaceStorage storage, PieceMover mover, ObjectResponder responder, StoreRateLimit rateLimit,
+            SpaceStorage storage, PieceMover mover, ObjectResponder responder, UploadRateLimit rateLimit,
             Authenticator authenticator) {
     }
 
@@ -43,7 +43,7 @@ public final class FilesProtocol {
 
     public static Protocol of(Parts parts) {
         Locator locator = new Locator(parts.catalog());
-        Transfers transfers = new Transfers(parts);
+        FileBytes transfers = new FileBytes(parts);
         Route app = Route.open("GET", "/app",
                 call -> Answer.of(302).with("Location", call.request().getContextPath() + "/drive/"));
         List<Route> routes = Stream.of(

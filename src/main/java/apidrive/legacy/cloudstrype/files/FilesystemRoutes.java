@@ -19,7 +19,7 @@ import apidrive.legacy.cloudstrype.InvalidField;
 import apidrive.legacy.cloudstrype.Route;
 
 /** The filesystem service: the hierarchy, and the metadata and bytes of files by id. */
-record FilesystemRoutes(FilesProtocol.Parts parts, Locator locator, Transfers transfers) {
+record FilesystemRoutes(FilesProtocol.Parts parts, Locator locator, FileBytes transfers) {
     private static final String INFO = "/api/filesystem/info";
     private static final String ID = "/([^/]+)";
     /** The first generation's {@code fs} command says {@code file} instead of {@code data}. */

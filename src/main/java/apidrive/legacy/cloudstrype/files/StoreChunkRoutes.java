@@ -23,7 +23,7 @@ import apidrive.legacy.cloudstrype.Route;
  *
  * @param service {@code array} or {@code cloud}
  */
-record StoreChunkRoutes(FilesProtocol.Parts parts, Transfers transfers, String service, Location location) {
+record StoreChunkRoutes(FilesProtocol.Parts parts, FileBytes transfers, String service, Location location) {
     private static final int DEFAULT_COPIES = 1;  // as in Cloudstrype
 
     List<Route> routes() {

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import apidrive.common.tree.Label;
-import apidrive.http.StoreRequest;
+import apidrive.http.UploadRequest;
 import apidrive.http.form.Form;
 import apidrive.legacy.cloudstrype.Call;
 import apidrive.legacy.cloudstrype.InvalidField;
@@ -59,7 +59,7 @@ final class UploadBody {
         if (String.valueOf(request.getHeader("Content-Type")).toLowerCase(Locale.ROOT).startsWith("multipart/")) {
             return multipart(call);
         }
-        Label label = StoreRequest.of(request, null).label();
+        Label label = UploadRequest.of(request, null).label();
         return new UploadBody(call, Form.query(request),
                 new Form.FilePart(label.fileName(), Optional.of(label.mediaType()), request.getInputStream()));
     }

@@ -15,7 +15,7 @@ import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
 import apidrive.legacy.cloudstrype.files.Client.Reply;
 import apidrive.piece.cloud.TestBucket;
-import apidrive.testing.TestMember;
+import apidrive.testing.TestDesktop;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
@@ -30,7 +30,7 @@ class CloudstrypeStoresIT {
     private static final byte[] DATA = Web.random(70_000);
     private static final byte[] OTHER = Web.random(1_000);
     private static final Map<String, Client> USERS = new HashMap<>();
-    private static final Map<String, TestMember> MEMBERS = new HashMap<>();
+    private static final Map<String, TestDesktop> MEMBERS = new HashMap<>();
 
     @TempDir
     private static Path folder;
@@ -40,7 +40,7 @@ class CloudstrypeStoresIT {
 
     @BeforeAll
     static void start() {
-        node = TestNode.start(TestMember.nodeSettings(TestBucket.SETTINGS));
+        node = TestNode.start(TestDesktop.nodeSettings(TestBucket.SETTINGS));
         bucket = new TestBucket(node);
         Map.of("ada", 1, "ben", 2, "cleo", 2, "dora", 1, "finn", 3, "hal", 1).forEach(CloudstrypeStoresIT::addUser);
         ada = USERS.get("ada");
@@ -52,7 +52,7 @@ class CloudstrypeStoresIT {
 
     @AfterAll
     static void stop() {
-        MEMBERS.values().forEach(TestMember::close);
+        MEMBERS.values().forEach(TestDesktop::close);
         bucket.close();
         node.close();
     }
@@ -63,8 +63,8 @@ class CloudstrypeStoresIT {
 
         ben.call("POST", "/api/array/a?replicas=2", DATA).is(201);
 
-        assertThat(TestMember.pieces(folder.resolve("ben-1"))).hasSize(1);
-        assertThat(TestMember.pieces(folder.resolve("ben-2"))).hasSize(1);
+        assertThat(TestDesktop.pieces(folder.resolve("ben-1"))).hasSize(1);
+        assertThat(TestDesktop.pieces(folder.resolve("ben-2"))).hasSize(1);
         MEMBERS.get("ben-1").close();
         assertThat(ben.get("/api/array/a").is(200).http().body()).isEqualTo(DATA);
         MEMBERS.get("ben-2").close();
@@ -189,7 +189,7 @@ class CloudstrypeStoresIT {
         Client user = Client.create(node, name);
         USERS.put(name, user);
         IntStream.rangeClosed(1, members).mapToObj(number -> name + "-" + number).forEach(member ->
-                MEMBERS.put(member, TestMember.register(node, user.person(), folder.resolve(member))));
+                MEMBERS.put(member, TestDesktop.register(node, user.person(), folder.resolve(member))));
     }
 
     private static void await(ThrowingRunnable assertion) {

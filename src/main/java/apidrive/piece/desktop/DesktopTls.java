@@ -15,14 +15,14 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedKeyManager;
 
+import apidrive.common.wire.DesktopProtocol;
 import apidrive.common.wire.Digest;
-import apidrive.common.wire.MemberProtocol;
 
 /**
  * TLS for members. Clients of the extended protocol always get the node's self-signed certificate, so renewing the
  * configured one never breaks their pin. Thread-safe.
  */
-public final class MemberTls {
+public final class DesktopTls {
     private static final String SELF_SIGNED = "self-signed";
     private static final String CONFIGURED = "configured";
 
@@ -30,9 +30,9 @@ public final class MemberTls {
     private final Digest fingerprint;
 
     /** {@code configured} is for clients of the original protocol; if it is empty, they get {@code selfSigned}. */
-    public MemberTls(ServerCertificate selfSigned, Optional<ServerCertificate> configured)
+    public DesktopTls(ServerCertificate selfSigned, Optional<ServerCertificate> configured)
             throws GeneralSecurityException {
-        this.fingerprint = MemberProtocol.fingerprint(selfSigned.chain().get(0).getPublicKey());
+        this.fingerprint = DesktopProtocol.fingerprint(selfSigned.chain().get(0).getPublicKey());
         this.context = SSLContext.getInstance("TLS");
         KeyManager keys = new Keys(Map.of(SELF_SIGNED, selfSigned, CONFIGURED, configured.orElse(selfSigned)));
         context.init(new KeyManager[] {keys}, new TrustManager[0], null);
@@ -48,7 +48,7 @@ public final class MemberTls {
         SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(tcp, null, false);
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setProtocols(new String[] {"TLSv1.3", "TLSv1.2"});
-        parameters.setApplicationProtocols(new String[] {MemberProtocol.EXTENDED});
+        parameters.setApplicationProtocols(new String[] {DesktopProtocol.EXTENDED});
         socket.setSSLParameters(parameters);
         return socket;
     }
@@ -64,7 +64,7 @@ public final class MemberTls {
         @Override
         public String chooseServerAlias(String keyType, Principal[] issuers, Socket socket) {
             String protocol = ((SSLSocket) socket).getHandshakeApplicationProtocol();
-            String alias = MemberProtocol.EXTENDED.equals(protocol) ? SELF_SIGNED : CONFIGURED;
+            String alias = DesktopProtocol.EXTENDED.equals(protocol) ? SELF_SIGNED : CONFIGURED;
             return getPrivateKey(alias).getAlgorithm().equals(keyType) ? alias : null;
         }
 

@@ -5,31 +5,31 @@ import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
 
-import apidrive.api.storage.MemberResource;
-import apidrive.cluster.membership.PeerStore;
-import apidrive.common.config.MemberConfig;
+import apidrive.api.storage.DesktopResource;
+import apidrive.cluster.membership.PeerTable;
+import apidrive.common.config.DesktopConfig;
 import apidrive.directory.store.Store;
 import apidrive.directory.store.StoreStates;
 import apidrive.directory.store.Stores;
 import apidrive.http.auth.Authenticator;
 import apidrive.piece.StoreConnector;
-import apidrive.piece.desktop.MemberListener;
-import apidrive.piece.desktop.MemberTls;
-import apidrive.piece.desktop.Members;
+import apidrive.piece.desktop.DesktopListener;
+import apidrive.piece.desktop.DesktopTls;
+import apidrive.piece.desktop.Desktops;
 import apidrive.piece.desktop.ServerCertificate;
 
 /** The part of a node that registers desktop members and accepts their connections. */
-final class MemberModule implements AutoCloseable {
-    private final MemberConfig config;
+final class DesktopModule implements AutoCloseable {
+    private final DesktopConfig config;
     private final Stores stores;
-    private final Members members;
-    private final Optional<MemberTls> tls;
-    private MemberListener listener;
+    private final Desktops members;
+    private final Optional<DesktopTls> tls;
+    private DesktopListener listener;
 
-    MemberModule(NodeContext context, Stores stores) {
+    DesktopModule(NodeContext context, Stores stores) {
         this.config = context.config().members();
         this.stores = stores;
-        this.members = new Members(id -> stores.find(id).map(Store::address),
+        this.members = new Desktops(id -> stores.find(id).map(Store::address),
                 new StoreStates(context.directoryDatabase())::markHealthy);
         this.tls = config.tlsPort().map(port -> createTls(context));
     }
@@ -39,13 +39,13 @@ final class MemberModule implements AutoCloseable {
     }
 
     Object resource(Authenticator authenticator) {
-        return new MemberResource(authenticator, stores, config, tls.map(MemberTls::fingerprint));
+        return new DesktopResource(authenticator, stores, config, tls.map(DesktopTls::fingerprint));
     }
 
     /** Opens the ports. Throws {@link IllegalStateException} with a message for the operator if that fails. */
     void start() {
         if (config.hasPort()) {
-            listener = new MemberListener(members);
+            listener = new DesktopListener(members);
             config.port().ifPresent(port -> listen(port, Optional.empty()));
             config.tlsPort().ifPresent(port -> listen(port, tls));
         }
@@ -58,7 +58,7 @@ final class MemberModule implements AutoCloseable {
         }
     }
 
-    private void listen(int port, Optional<MemberTls> portTls) {
+    private void listen(int port, Optional<DesktopTls> portTls) {
         try {
             listener.listen(new InetSocketAddress(config.host(), port), portTls);
         } catch (IOException e) {
@@ -71,13 +71,13 @@ final class MemberModule implements AutoCloseable {
      * Derives the self-signed certificate from the directory's key. That key is the same for all WARs that use the
      * directory's database, and survives restarts and a restore from a dump.
      */
-    private MemberTls createTls(NodeContext context) {
-        byte[] secret = new PeerStore(context.directoryDatabase()).own().key().encoded();
+    private DesktopTls createTls(NodeContext context) {
+        byte[] secret = new PeerTable(context.directoryDatabase()).own().key().encoded();
         try {
             Optional<ServerCertificate> configured = config.keyFile().isEmpty() ? Optional.empty()
                     : Optional.of(ServerCertificate.read(config.certificateFile().orElseThrow(),
                             config.keyFile().get()));
-            return new MemberTls(ServerCertificate.derive(secret, context.config().url().getHost()), configured);
+            return new DesktopTls(ServerCertificate.derive(secret, context.config().url().getHost()), configured);
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             throw new IllegalStateException(
                     "APIDRIVE_MEMBER_CERTIFICATE_FILE or APIDRIVE_MEMBER_KEY_FILE cannot be used: " + e, e);

@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.common.wire.DesktopProtocol;
 import apidrive.common.wire.Digest;
-import apidrive.common.wire.MemberProtocol;
 import apidrive.directory.store.StoreAddress;
 import apidrive.directory.store.StoreKind;
 
 /** The program that a member is registered for. */
-public enum MemberClient {
+public enum DesktopClient {
     /** {@code apidrive member}. Its GUID is accepted only inside TLS, with the extended protocol. */
     APIDRIVE,
     /** Cloudstrype's array client. Its GUID is accepted on every port. */
@@ -27,7 +27,7 @@ public enum MemberClient {
     }
 
     /** Reads {@link #text()}; empty for any other text. */
-    public static Optional<MemberClient> parse(String text) {
+    public static Optional<DesktopClient> parse(String text) {
         return Arrays.stream(values()).filter(client -> client.text().equals(text)).findFirst();
     }
 
@@ -38,7 +38,7 @@ public enum MemberClient {
 
     /** Returns the first 16 bytes of the GUID's SHA-256, as a version 8 UUID (RFC 9562 §5.8). */
     static UUID storeId(UUID guid) {
-        ByteBuffer hash = ByteBuffer.wrap(Digest.of(MemberProtocol.hello(guid)).bytes());
+        ByteBuffer hash = ByteBuffer.wrap(Digest.of(DesktopProtocol.hello(guid)).bytes());
         return new UUID(hash.getLong() & ~0xF000L | 0x8000L, hash.getLong() & (-1L >>> 2) | Long.MIN_VALUE);
     }
 

@@ -20,7 +20,7 @@ import apidrive.app.TestNode;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Digest;
 import apidrive.piece.cloud.TestBucket;
-import apidrive.testing.TestMember;
+import apidrive.testing.TestDesktop;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 
 /** A space whose files are only on two desktop members and in one bucket. */
-class MembersAndBucketIT {
+class DesktopsAndBucketIT {
     private static final int MIB = 1 << 20;
     private static final String SECRET = "a secret line of the diary\n";
 
@@ -40,17 +40,17 @@ class MembersAndBucketIT {
     private static TestS3 s3;
     private static TestBucket bucket;
     private static StoredFiles files;
-    private static final List<TestMember> MEMBERS = new ArrayList<>();
+    private static final List<TestDesktop> MEMBERS = new ArrayList<>();
 
     @BeforeAll
     static void start() {
-        node = TestNode.start(TestMember.nodeSettings(TestBucket.SETTINGS));
+        node = TestNode.start(TestDesktop.nodeSettings(TestBucket.SETTINGS));
         s3 = TestS3.on(node, "ada");
         Person ada = s3.person();
         bucket = new TestBucket(node);
         bucket.addTo(ada, "ada", "bucket");
-        MEMBERS.add(TestMember.register(node, ada, memberFolder(0)));
-        MEMBERS.add(TestMember.register(node, ada, memberFolder(1)));
+        MEMBERS.add(TestDesktop.register(node, ada, memberFolder(0)));
+        MEMBERS.add(TestDesktop.register(node, ada, memberFolder(1)));
         files = new StoredFiles(ada, "ada");
         files.put("before-the-policy", Web.random(2 * MIB + 77));
         files.setPolicy("Location", "external", "DataPieces", 2, "ParityPieces", 1);
@@ -63,7 +63,7 @@ class MembersAndBucketIT {
 
     @AfterAll
     static void stop() {
-        MEMBERS.forEach(TestMember::close);
+        MEMBERS.forEach(TestDesktop::close);
         bucket.close();
         s3.close();
         node.close();
@@ -76,7 +76,7 @@ class MembersAndBucketIT {
             try {
                 files.assertAllReadable();
             } finally {
-                MEMBERS.set(number, TestMember.restart(memberFolder(number)));
+                MEMBERS.set(number, TestDesktop.restart(memberFolder(number)));
             }
         }
     }
@@ -93,20 +93,20 @@ class MembersAndBucketIT {
 
     @Test
     void the_loss_of_two_stores_is_an_error_and_not_a_short_file() {
-        MEMBERS.forEach(TestMember::close);
+        MEMBERS.forEach(TestDesktop::close);
         try {
             assertThat(s3.person().status("GET", files.url("before-the-policy"))).isEqualTo(503);
         } finally {
             for (int number = 0; number < MEMBERS.size(); number++) {
-                MEMBERS.set(number, TestMember.restart(memberFolder(number)));
+                MEMBERS.set(number, TestDesktop.restart(memberFolder(number)));
             }
         }
     }
 
     @Test
     void members_have_no_plain_text() throws IOException {
-        assertThat(TestMember.pieces(memberFolder(0))).isNotEmpty();
-        for (Path piece : TestMember.pieces(memberFolder(0))) {
+        assertThat(TestDesktop.pieces(memberFolder(0))).isNotEmpty();
+        for (Path piece : TestDesktop.pieces(memberFolder(0))) {
             assertThat(Files.readString(piece, ISO_8859_1)).doesNotContain("secret line");
         }
     }

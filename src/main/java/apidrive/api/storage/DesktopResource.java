@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.common.config.MemberConfig;
-import apidrive.common.net.MemberUrl;
+import apidrive.common.config.DesktopConfig;
+import apidrive.common.net.DesktopUrl;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -18,7 +18,7 @@ import apidrive.directory.store.StoreAddress;
 import apidrive.directory.store.Stores;
 import apidrive.http.Fields;
 import apidrive.http.auth.Authenticator;
-import apidrive.piece.desktop.MemberClient;
+import apidrive.piece.desktop.DesktopClient;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
@@ -29,14 +29,14 @@ import jakarta.ws.rs.core.Context;
 /** Registers desktop members. The answer has the member's secret GUID, of which the node stores only a hash. */
 @Path("/api/drive/storage/members")
 @Produces(Format.JSON_TYPE)
-public final class MemberResource {
+public final class DesktopResource {
     private final Authenticator authenticator;
     private final Stores stores;
-    private final MemberConfig config;
+    private final DesktopConfig config;
     private final Optional<Digest> fingerprint;
 
     /** {@code fingerprint} is empty if the node has no TLS port for members. */
-    public MemberResource(Authenticator authenticator, Stores stores, MemberConfig config,
+    public DesktopResource(Authenticator authenticator, Stores stores, DesktopConfig config,
             Optional<Digest> fingerprint) {
         this.authenticator = authenticator;
         this.stores = stores;
@@ -52,7 +52,7 @@ public final class MemberResource {
             identity.requireAccount();
         }
         Fields fields = new Fields(body).only("Name", "Space", "IsShared", "Zone", "Client");
-        MemberClient client = MemberClient.parse(fields.text("Client").orElse(MemberClient.APIDRIVE.text()))
+        DesktopClient client = DesktopClient.parse(fields.text("Client").orElse(DesktopClient.APIDRIVE.text()))
                 .orElseThrow(() -> MALFORMED.because("Client must be apidrive or cloudstrype"));
         UUID guid = UUID.randomUUID();  // 122 bits from SecureRandom
         StoreAddress address = client.address(guid);
@@ -62,7 +62,7 @@ public final class MemberResource {
         stores.add(space(fields, identity), draft, authenticator.requireCaller(request));
         Document answer = new Document().with("Id", address.id().toString()).with("Name", draft.name())
                 .with("Client", client.text()).with("Guid", guid.toString()).with("Servers", servers);
-        return client == MemberClient.APIDRIVE ? answer.with("Fingerprint", fingerprint.orElseThrow().toString())
+        return client == DesktopClient.APIDRIVE ? answer.with("Fingerprint", fingerprint.orElseThrow().toString())
                 : answer;
     }
 
@@ -76,10 +76,10 @@ public final class MemberResource {
         return Optional.empty();
     }
 
-    private List<String> servers(MemberClient client, String requestedHost) {
-        boolean needsTls = client == MemberClient.APIDRIVE;
+    private List<String> servers(DesktopClient client, String requestedHost) {
+        boolean needsTls = client == DesktopClient.APIDRIVE;
         List<String> servers = config.urlsFor(requestedHost).stream().filter(url -> url.isTls() || !needsTls)
-                .map(MemberUrl::toString).toList();
+                .map(DesktopUrl::toString).toList();
         if (servers.isEmpty() || needsTls && fingerprint.isEmpty()) {
             throw NO_MEMBER_PORT.because("this server has no port for this client; its operator can set "
                     + (needsTls ? "APIDRIVE_MEMBER_TLS_PORT" : "APIDRIVE_MEMBER_PORT or APIDRIVE_MEMBER_TLS_PORT"));

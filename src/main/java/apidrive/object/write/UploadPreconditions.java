@@ -14,23 +14,23 @@ import apidrive.common.wire.Digest;
  * @param onlyNew   whether to refuse the object if the network already has these bytes
  * @param noneMatch the object is refused if the network already has one with any of these SHA-256s
  */
-public record StorePreconditions(Optional<Digest> expected, Optional<String> sha1, Optional<String> sha512,
+public record UploadPreconditions(Optional<Digest> expected, Optional<String> sha1, Optional<String> sha512,
         boolean onlyNew, List<Digest> noneMatch) {
-    public static final StorePreconditions NONE = new StorePreconditions(Optional.empty(), Optional.empty(),
+    public static final UploadPreconditions NONE = new UploadPreconditions(Optional.empty(), Optional.empty(),
             Optional.empty(), false, List.of());
 
     /** Requires this SHA-256, if present. */
-    public static StorePreconditions ofSha256(Optional<Digest> sha256) {
-        return new StorePreconditions(sha256, Optional.empty(), Optional.empty(), false, List.of());
+    public static UploadPreconditions ofSha256(Optional<Digest> sha256) {
+        return new UploadPreconditions(sha256, Optional.empty(), Optional.empty(), false, List.of());
     }
 
     /** Requires this SHA-1, in lower-case hexadecimal digits. */
-    public static StorePreconditions ofSha1(String hex) {
-        return new StorePreconditions(Optional.empty(), Optional.of(hex), Optional.empty(), false, List.of());
+    public static UploadPreconditions ofSha1(String hex) {
+        return new UploadPreconditions(Optional.empty(), Optional.of(hex), Optional.empty(), false, List.of());
     }
 
     /** Requires this SHA-512, in lower-case hexadecimal digits. */
-    public static StorePreconditions ofSha512(String hex) {
-        return new StorePreconditions(Optional.empty(), Optional.empty(), Optional.of(hex), false, List.of());
+    public static UploadPreconditions ofSha512(String hex) {
+        return new UploadPreconditions(Optional.empty(), Optional.empty(), Optional.of(hex), false, List.of());
     }
 }

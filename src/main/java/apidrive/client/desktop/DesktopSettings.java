@@ -25,7 +25,7 @@ import apidrive.client.cli.UserFolders;
 import picocli.CommandLine.Option;
 
 /** The four settings of Cloudstrype's client. An option overrides a variable, which overrides the config file. */
-final class MemberSettings {
+final class DesktopSettings {
     private static final Pattern SIZE = Pattern.compile("(\\d{1,19}(?:\\.\\d*)?|\\.\\d+) *([A-Za-z]*)");
     private static final Pattern UNIT = Pattern.compile("([KMGT])(I?B)?");
     private static final Pattern GUID = Pattern.compile(

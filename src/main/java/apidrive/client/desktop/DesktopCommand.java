@@ -23,7 +23,7 @@ import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;
 import apidrive.client.cli.Report;
-import apidrive.common.wire.MemberProtocol;
+import apidrive.common.wire.DesktopProtocol;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
     description = {"Lends disk space of this computer to your drive, until you stop it.",
         "The first start registers the member with your login, and saves its identity in DIR. Later starts need only "
             + "--path and --size."})
-public final class MemberCommand implements Callable<Integer> {
+public final class DesktopCommand implements Callable<Integer> {
     private static final String LOCK_FILE = "member.lock";
     private static final long STOP_SECONDS = 30;
 
@@ -42,7 +42,7 @@ public final class MemberCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Mixin
-    private MemberSettings settings;
+    private DesktopSettings settings;
 
     @Mixin
     private Registration registration;
@@ -71,9 +71,9 @@ public final class MemberCommand implements Callable<Integer> {
             if (!tryLock(lock)) {
                 throw new CommandFailure(ExitCode.FAILED, "another member is running in " + folder);
             }
-            MemberIdentity identity = registration.identity(settings, folder, out);
+            DesktopIdentity identity = registration.identity(settings, folder, out);
             PieceFolder pieces = new PieceFolder(createPieceFolder(folder, identity), size);
-            MemberProtocol.Stat stat = pieces.stat();
+            DesktopProtocol.Stat stat = pieces.stat();
             out.println("lending " + Progress.bytes(size) + " in " + folder + ", " + Progress.bytes(stat.used())
                     + " used" + (stat.capacity() < size ? "; the disk has room for " + Progress.bytes(stat.capacity())
                     : ""));
@@ -91,7 +91,7 @@ public final class MemberCommand implements Callable<Integer> {
     }
 
     /** A member that acts as Cloudstrype's client uses that client's folder, so it can continue with its pieces. */
-    private static Path createPieceFolder(Path folder, MemberIdentity identity) throws IOException {
+    private static Path createPieceFolder(Path folder, DesktopIdentity identity) throws IOException {
         return DurableFiles.createFolder(identity.isExtended() ? folder.resolve("pieces")
                 : DurableFiles.createFolder(folder.resolve(".cloudstrype")).resolve(identity.guid().toString()));
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import apidrive.common.net.MemberUrl;
+import apidrive.common.net.DesktopUrl;
 
 /**
  * The ports to which desktop members connect.
@@ -15,16 +15,16 @@ import apidrive.common.net.MemberUrl;
  * @param publicHost      the host of the node's URL; empty if that URL is not set
  * @param certificateFile present exactly if {@code keyFile} is
  */
-public record MemberConfig(String host, Optional<Integer> port, Optional<Integer> tlsPort, List<MemberUrl> urls,
+public record DesktopConfig(String host, Optional<Integer> port, Optional<Integer> tlsPort, List<DesktopUrl> urls,
         Optional<String> publicHost, Optional<Path> certificateFile, Optional<Path> keyFile) {
     public boolean hasPort() {
         return port.isPresent() || tlsPort.isPresent();
     }
 
     /** Returns the addresses for a new member. {@code requestedHost} is the name by which it has reached the node. */
-    public List<MemberUrl> urlsFor(String requestedHost) {
+    public List<DesktopUrl> urlsFor(String requestedHost) {
         String name = publicHost.orElse(requestedHost);
-        return !urls.isEmpty() ? urls : Stream.concat(tlsPort.stream().map(one -> new MemberUrl(true, name, one)),
-                port.stream().map(one -> new MemberUrl(false, name, one))).toList();
+        return !urls.isEmpty() ? urls : Stream.concat(tlsPort.stream().map(one -> new DesktopUrl(true, name, one)),
+                port.stream().map(one -> new DesktopUrl(false, name, one))).toList();
     }
 }

@@ -13,16 +13,16 @@ import jakarta.ws.rs.core.Context;
  * Counts stored chunks against the client's quota, and reports the remainder in the RateLimit headers
  * (draft-ietf-httpapi-ratelimit-headers-10).
  */
-public final class StoreRateLimit implements ContainerResponseFilter {
+public final class UploadRateLimit implements ContainerResponseFilter {
     private static final String ALLOWANCE = "apidrive.allowance";
 
     @Context
     private HttpServletRequest servletRequest;
 
     private final ClientAddresses addresses;
-    private final StoreQuota quota;
+    private final UploadQuota quota;
 
-    public StoreRateLimit(ClientAddresses addresses, StoreQuota quota) {
+    public UploadRateLimit(ClientAddresses addresses, UploadQuota quota) {
         this.addresses = addresses;
         this.quota = quota;
     }

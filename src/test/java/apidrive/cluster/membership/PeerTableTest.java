@@ -24,9 +24,9 @@ import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class PeerStoreTest {
+class PeerTableTest {
     private final TestDatabase database = TestDatabase.migrated();
-    private final PeerStore store = new PeerStore(new Database(database.runner()));
+    private final PeerTable store = new PeerTable(new Database(database.runner()));
 
     private record Saved(byte[] announcement, ObservedState observed, Duration since) {
     }
@@ -38,7 +38,7 @@ class PeerStoreTest {
 
     @Test
     void concurrent_starts_all_get_the_same_key() {
-        List<CompletableFuture<PeerStore.Own>> all = IntStream.range(0, 4)
+        List<CompletableFuture<PeerTable.Own>> all = IntStream.range(0, 4)
                 .mapToObj(i -> CompletableFuture.supplyAsync(store::own)).toList();
         List<NodeId> ids = all.stream().map(one -> one.join().key().id()).distinct().toList();
 

@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Where a desktop member connects to a node: {@code ssl://HOST:PORT}, or {@code tcp://HOST:PORT} without TLS. */
-public record MemberUrl(boolean isTls, String host, int port) {
+public record DesktopUrl(boolean isTls, String host, int port) {
     private static final Pattern URL =
             Pattern.compile("(?i)(tcp|ssl)://([a-z0-9._-]+|\\[[0-9a-f:.]+])(?::([1-9]\\d{0,4}))?/?");
     private static final int DEFAULT_TCP_PORT = 8765;  // Cloudstrype's ports
@@ -13,7 +13,7 @@ public record MemberUrl(boolean isTls, String host, int port) {
     private static final int MAX_PORT = 65_535;
 
     /** Empty if the text is not such a URL. */
-    public static Optional<MemberUrl> parse(String text) {
+    public static Optional<DesktopUrl> parse(String text) {
         Matcher url = URL.matcher(text);
         if (!url.matches() || !Hosts.isCanonical(url.group(2))) {
             return Optional.empty();
@@ -21,7 +21,7 @@ public record MemberUrl(boolean isTls, String host, int port) {
         boolean isTls = url.group(1).equalsIgnoreCase("ssl");
         int defaultPort = isTls ? DEFAULT_TLS_PORT : DEFAULT_TCP_PORT;
         int port = url.group(3) == null ? defaultPort : Integer.parseInt(url.group(3));
-        return port > MAX_PORT ? Optional.empty() : Optional.of(new MemberUrl(isTls, url.group(2), port));
+        return port > MAX_PORT ? Optional.empty() : Optional.of(new DesktopUrl(isTls, url.group(2), port));
     }
 
     @Override

@@ -2,9 +2,9 @@ package apidrive.piece.desktop;
 
 import static apidrive.common.problem.Problem.STORE_FULL;
 import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
-import static apidrive.common.wire.MemberFrame.Type.GET;
-import static apidrive.common.wire.MemberFrame.Type.PUT;
-import static apidrive.common.wire.MemberFrame.command;
+import static apidrive.common.wire.DesktopFrame.Type.GET;
+import static apidrive.common.wire.DesktopFrame.Type.PUT;
+import static apidrive.common.wire.DesktopFrame.command;
 import static apidrive.piece.desktop.Wire.HELLO;
 import static apidrive.piece.desktop.Wire.PING;
 import static apidrive.piece.desktop.Wire.PING_REPLY;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
-import apidrive.common.wire.MemberFrame;
+import apidrive.common.wire.DesktopFrame;
 import apidrive.directory.store.StoreAddress;
 import apidrive.directory.store.StoreUsage;
 import apidrive.piece.ByteStore;
@@ -44,23 +44,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The node's side of the original protocol, byte for byte. The test plays the member. */
 @Timeout(120)
-class MemberProtocolIT {
+class DesktopProtocolIT {
     private static final Duration SOON = Duration.ofMillis(50);
     private static final Duration NEVER = Duration.ofHours(1);
     private static final Timeouts PATIENT = new Timeouts(NEVER, NEVER, NEVER, NEVER, NEVER);
-    private static final StoreAddress ADDRESS = MemberClient.CLOUDSTRYPE.address(UUID.fromString(Wire.GUID));
+    private static final StoreAddress ADDRESS = DesktopClient.CLOUDSTRYPE.address(UUID.fromString(Wire.GUID));
     private static final UUID KEY = UUID.randomUUID();
     private static final String KEY_ONLY = "24000000 00000000 '" + KEY + "'";
 
     private final AtomicBoolean isRegistered = new AtomicBoolean(true);
     private final CompletableFuture<StoreUsage> firstUsage = new CompletableFuture<>();
-    private final Members members =
-            new Members(id -> Optional.of(ADDRESS).filter(one -> one.id().equals(id) && isRegistered.get()),
+    private final Desktops members =
+            new Desktops(id -> Optional.of(ADDRESS).filter(one -> one.id().equals(id) && isRegistered.get()),
                     (id, usage) -> firstUsage.complete(usage));
     private final ByteStore store = members.open(ADDRESS);
     private final int port = Ports.next();
     private final List<Wire> wires = new ArrayList<>();
-    private MemberListener listener;
+    private DesktopListener listener;
 
     @AfterEach
     void stop() throws IOException {
@@ -77,8 +77,8 @@ class MemberProtocolIT {
         Wire wire = start(PATIENT).send(STAT_REPLY);
 
         for (List<String> step : Wire.GOLDEN_TRACE) {
-            MemberFrame command = MemberFrame.read(new ByteArrayInputStream(Wire.bytes(step.get(0))));
-            CompletableFuture<MemberFrame> reply = call(command);
+            DesktopFrame command = DesktopFrame.read(new ByteArrayInputStream(Wire.bytes(step.get(0))));
+            CompletableFuture<DesktopFrame> reply = call(command);
             wire.expect(step.get(0)).send(step.get(1));
 
             assertThat(reply.join().isSuccess()).isEqualTo(Wire.bytes(step.get(1))[1] == 1);
@@ -106,11 +106,11 @@ class MemberProtocolIT {
     @Test
     void matches_replies_by_type_and_id_in_any_order() throws IOException {
         Wire wire = start(PATIENT).send(STAT_REPLY);
-        CompletableFuture<MemberFrame> first = call(command(GET, "aaaa"));
+        CompletableFuture<DesktopFrame> first = call(command(GET, "aaaa"));
         wire.expect("00 00 04000000 00000000 'aaaa'");
-        CompletableFuture<MemberFrame> put = call(command(PUT, "bbbb"));
+        CompletableFuture<DesktopFrame> put = call(command(PUT, "bbbb"));
         wire.expect("01 00 04000000 00000000 'bbbb'");
-        CompletableFuture<MemberFrame> second = call(command(GET, "bbbb"));
+        CompletableFuture<DesktopFrame> second = call(command(GET, "bbbb"));
         wire.expect("00 00 04000000 00000000 'bbbb'");
 
         for (byte one : Wire.bytes("00 01 04000000 01000000 'bbbb' 02  01 02 04000000 00000000 'bbbb'"
@@ -129,7 +129,7 @@ class MemberProtocolIT {
         "00 01 00010000 00000000", "00 01 ffffffff 00000000", "00 01 04000000 01001000", "00 01 04000000 00000080"})
     void disconnects_a_member_whose_reply_is_wrong_or_too_large(String reply) throws IOException {
         Wire wire = start(PATIENT).send(STAT_REPLY);
-        CompletableFuture<MemberFrame> waiting = call(command(GET, "aaaa"));
+        CompletableFuture<DesktopFrame> waiting = call(command(GET, "aaaa"));
 
         wire.expect("00 00 04000000 00000000 'aaaa'").send(reply).expectReset();
 
@@ -155,7 +155,7 @@ class MemberProtocolIT {
     void disconnects_a_member_that_does_not_read() throws IOException {
         start(new Timeouts(NEVER, Duration.ofMillis(500), NEVER, NEVER, NEVER)).send(STAT_REPLY);
 
-        CompletableFuture<MemberFrame> blocked = call(command(PUT, "aaaa", new byte[32 << 20]));  // fills TCP buffers
+        CompletableFuture<DesktopFrame> blocked = call(command(PUT, "aaaa", new byte[32 << 20]));  // fills TCP buffers
 
         assertThatThrownBy(blocked::join).hasMessageContaining("did not read a command");
     }
@@ -253,7 +253,7 @@ class MemberProtocolIT {
     }
 
     private void listen(Timeouts timeouts) throws IOException {
-        listener = new MemberListener(members, timeouts);
+        listener = new DesktopListener(members, timeouts);
         listener.listen(new InetSocketAddress("127.0.0.1", port), Optional.empty());
     }
 
@@ -263,7 +263,7 @@ class MemberProtocolIT {
         return wire;
     }
 
-    private CompletableFuture<MemberFrame> call(MemberFrame command) {
+    private CompletableFuture<DesktopFrame> call(DesktopFrame command) {
         return async(() -> members.connection(ADDRESS.id()).call(command));
     }
 

@@ -20,13 +20,13 @@ import apidrive.client.ApiDriveCommand;
 import org.awaitility.Awaitility;
 
 /** The real {@code apidrive member}, on a thread of this JVM. */
-public final class TestMember implements AutoCloseable {
+public final class TestDesktop implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private final StringWriter output = new StringWriter();
     private final Thread thread;
 
-    private TestMember(String[] arguments) {
+    private TestDesktop(String[] arguments) {
         PrintWriter out = new PrintWriter(output, true);
         thread = new Thread(() -> ApiDriveCommand.commandLine().setOut(out).setErr(out).execute(arguments));
         thread.setDaemon(true);
@@ -48,16 +48,16 @@ public final class TestMember implements AutoCloseable {
      * @param owner   the browser session of an account
      * @param options such as {@code "--zone", "home"}, or {@code "--size", "2MB"}
      */
-    public static TestMember register(TestNode node, Person owner, Path folder, Object... options) {
+    public static TestDesktop register(TestNode node, Person owner, Path folder, Object... options) {
         return register(node, owner.ok("POST", "/api/drive/account/credentials", "Kind", "token", "Name", "member")
                 .text("Secret").orElseThrow(), folder, options);
     }
 
     /** Registers a member of 1 GB with a token. With an administrator's token, {@code "--shared"} is an option. */
-    public static TestMember register(TestNode node, String token, Path folder, Object... options) {
+    public static TestDesktop register(TestNode node, String token, Path folder, Object... options) {
         try {
             Path tokenFile = Files.writeString(Files.createDirectories(folder).resolve("token"), token);
-            TestMember member = restart(folder, Stream.concat(Stream.of(options), Stream.of("--server", node.uri(""),
+            TestDesktop member = restart(folder, Stream.concat(Stream.of(options), Stream.of("--server", node.uri(""),
                     "--name", folder.getFileName(), "--token-file", tokenFile)).toArray());
             Files.delete(tokenFile);
             return member;
@@ -67,15 +67,15 @@ public final class TestMember implements AutoCloseable {
     }
 
     /** Starts the member that is registered in this folder, and waits until it is connected. */
-    public static TestMember restart(Path folder, Object... options) {
+    public static TestDesktop restart(Path folder, Object... options) {
         Stream<Object> size = List.of(options).contains("--size") ? Stream.of() : Stream.of("--size", "1GB");
         return start(Stream.concat(Stream.concat(size, Stream.of("--path", folder)), Stream.of(options)).toArray())
                 .await("connected to ", 1);
     }
 
     /** Starts a member with exactly these options, and returns at once. */
-    public static TestMember start(Object... options) {
-        return new TestMember(Stream.concat(Stream.of("member"), Stream.of(options)).map(Object::toString)
+    public static TestDesktop start(Object... options) {
+        return new TestDesktop(Stream.concat(Stream.of("member"), Stream.of(options)).map(Object::toString)
                 .toArray(String[]::new));
     }
 
@@ -90,7 +90,7 @@ public final class TestMember implements AutoCloseable {
     }
 
     /** Waits until the member has printed this number of lines that contain the text. */
-    public TestMember await(String text, int lines) {
+    public TestDesktop await(String text, int lines) {
         Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(20))
                 .failFast(() -> assertThat(thread.isAlive()).as(output()).isTrue())
                 .untilAsserted(() -> assertThat(output().lines().filter(line -> line.contains(text)).count())

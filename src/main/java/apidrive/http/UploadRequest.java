@@ -16,7 +16,7 @@ import apidrive.common.tree.Label;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.Disposition;
 import apidrive.common.wire.HeaderText;
-import apidrive.object.write.StorePreconditions;
+import apidrive.object.write.UploadPreconditions;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
@@ -26,20 +26,20 @@ import jakarta.ws.rs.core.MediaType;
  *
  * @param length the Content-Length; -1 if unknown
  */
-public record StoreRequest(Label label, StorePreconditions condition, long length) {
+public record UploadRequest(Label label, UploadPreconditions condition, long length) {
     public static final String REPR_DIGEST = "Repr-Digest";
     private static final List<String> DIGESTS = List.of(REPR_DIGEST, "Content-Digest");
     private static final Pattern SHA256 = Pattern.compile("sha-256=:([A-Za-z0-9+/=]+):");
     private static final Pattern TAG = Pattern.compile("(?:W/)?\"([0-9A-Fa-f]{64})\"");
 
     /** Parses a request; {@code name} is from the query, or null. Throws MALFORMED, UNSUPPORTED_MEDIA_TYPE. */
-    public static StoreRequest of(HttpServletRequest request, String name) {
+    public static UploadRequest of(HttpServletRequest request, String name) {
         Optional<String> fileName = Optional.ofNullable(name)
                 .or(() -> Optional.ofNullable(request.getHeader(HttpHeaders.CONTENT_DISPOSITION))
                         .map(HeaderText::decode).flatMap(Disposition::fileName));
         Label label = Label.of(request.getHeader(HttpHeaders.CONTENT_TYPE), fileName.orElse(null));
         requireWhole(request, label);
-        return new StoreRequest(withHeaders(label, request), condition(request), request.getContentLengthLong());
+        return new UploadRequest(withHeaders(label, request), condition(request), request.getContentLengthLong());
     }
 
     /** Adds the request's headers that are stored with its body, in every protocol. Throws MALFORMED. */
@@ -66,11 +66,11 @@ public record StoreRequest(Label label, StorePreconditions condition, long lengt
         }
     }
 
-    private static StorePreconditions condition(HttpServletRequest request) {
+    private static UploadPreconditions condition(HttpServletRequest request) {
         Optional<Digest> expected = DIGESTS.stream().map(request::getHeader).filter(Objects::nonNull)
                 .flatMap(field -> matches(SHA256, field)).map(found -> sha256(found.group(1))).findFirst();
         String ifNoneMatch = Optional.ofNullable(request.getHeader(HttpHeaders.IF_NONE_MATCH)).orElse("");
-        return new StorePreconditions(expected, Optional.empty(), Optional.empty(), ifNoneMatch.strip().equals("*"),
+        return new UploadPreconditions(expected, Optional.empty(), Optional.empty(), ifNoneMatch.strip().equals("*"),
                 matches(TAG, ifNoneMatch).flatMap(tag -> Digest.parse(tag.group(1)).stream()).toList());
     }
 

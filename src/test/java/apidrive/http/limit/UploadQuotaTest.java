@@ -10,7 +10,7 @@ import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class StoreQuotaTest {
+class UploadQuotaTest {
     private static final Instant NOON = Instant.parse("2026-11-21T12:00:00Z");
     private static final Duration DAY = Duration.ofDays(1);
     private static final String CLIENT = "192.0.2.1/32";
@@ -25,8 +25,8 @@ class StoreQuotaTest {
 
     @Test
     void two_wars_share_a_count_after_saving_it() {
-        StoreQuota one = quota(5);
-        StoreQuota other = quota(5);
+        UploadQuota one = quota(5);
+        UploadQuota other = quota(5);
         one.tryAcquire(CLIENT, 2);
         other.tryAcquire(CLIENT, 2);
         one.step(now);
@@ -39,7 +39,7 @@ class StoreQuotaTest {
 
     @Test
     void does_not_count_refused_chunks() {
-        StoreQuota quota = quota(3);
+        UploadQuota quota = quota(3);
 
         assertThat(quota.tryAcquire(CLIENT, 4).orElseThrow().granted()).isFalse();
         assertThat(quota.tryAcquire(CLIENT, 3).orElseThrow().granted()).isTrue();
@@ -47,7 +47,7 @@ class StoreQuotaTest {
 
     @Test
     void starts_each_period_at_zero_and_deletes_old_rows() {
-        StoreQuota quota = quota(1);
+        UploadQuota quota = quota(1);
         quota.tryAcquire(CLIENT, 1);
         quota.step(now);
         assertThat(quota.tryAcquire(CLIENT, 1).orElseThrow().granted()).isFalse();
@@ -62,7 +62,7 @@ class StoreQuotaTest {
 
     @Test
     void counts_chunks_even_without_a_limit() {
-        StoreQuota quota = quota(0);
+        UploadQuota quota = quota(0);
 
         assertThat(quota.tryAcquire(CLIENT, 1_000_000)).isEmpty();
         quota.step(now);
@@ -71,7 +71,7 @@ class StoreQuotaTest {
 
     @Test
     void an_override_replaces_the_default_limit_on_every_war() {
-        StoreQuota quota = quota(5);
+        UploadQuota quota = quota(5);
         database.execute(
                 "INSERT INTO apidrive.client_limit (client, chunks) VALUES ('192.0.2.1', 7), ('192.0.2.2', NULL), "
                 + "('2001:db8::/64', 0)");
@@ -85,8 +85,8 @@ class StoreQuotaTest {
         assertThat(quota.tryAcquire("192.0.2.3/32", 6).orElseThrow().limit()).isEqualTo(5);
     }
 
-    private StoreQuota quota(long limit) {
+    private UploadQuota quota(long limit) {
         Database own = new Database(database.runner());
-        return new StoreQuota(own, () -> now, new ClientLimits(own, limit), DAY);
+        return new UploadQuota(own, () -> now, new ClientLimits(own, limit), DAY);
     }
 }

@@ -18,26 +18,26 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Accepts connections on the ports for members, authenticates them, and passes them to {@link Members}. */
-public final class MemberListener implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(MemberListener.class);
+/** Accepts connections on the ports for members, authenticates them, and passes them to {@link Desktops}. */
+public final class DesktopListener implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(DesktopListener.class);
     private static final int BACKLOG = 256;
     private static final long CHECK_MILLIS = 200;  // the precision of the timeouts
     private static final long PAUSE_MILLIS = 1_000;
     private static final long STOP_SECONDS = 10;
 
-    private final Members members;
+    private final Desktops members;
     private final Timeouts timeouts;
     private final HandshakeLimit handshakes = new HandshakeLimit();
     private final List<ServerSocket> ports = new CopyOnWriteArrayList<>();
-    private final ExecutorService threads = Executors.newCachedThreadPool(MemberListener::daemon);
-    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, MemberListener::daemon);
+    private final ExecutorService threads = Executors.newCachedThreadPool(DesktopListener::daemon);
+    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, DesktopListener::daemon);
 
-    public MemberListener(Members members) {
+    public DesktopListener(Desktops members) {
         this(members, Timeouts.DEFAULT);
     }
 
-    MemberListener(Members members, Timeouts timeouts) {
+    DesktopListener(Desktops members, Timeouts timeouts) {
         this.members = members;
         this.timeouts = timeouts;
         timer.setRemoveOnCancelPolicy(true);
@@ -45,7 +45,7 @@ public final class MemberListener implements AutoCloseable {
     }
 
     /** Opens a port, with or without TLS. */
-    public void listen(InetSocketAddress address, Optional<MemberTls> tls) throws IOException {
+    public void listen(InetSocketAddress address, Optional<DesktopTls> tls) throws IOException {
         ServerSocket port = new ServerSocket();
         ports.add(port);
         port.bind(address, BACKLOG);
@@ -75,7 +75,7 @@ public final class MemberListener implements AutoCloseable {
         }
     }
 
-    private void acceptAll(ServerSocket port, Optional<MemberTls> tls) {
+    private void acceptAll(ServerSocket port, Optional<DesktopTls> tls) {
         while (!port.isClosed()) {
             try {
                 start(port.accept(), tls);
@@ -88,32 +88,32 @@ public final class MemberListener implements AutoCloseable {
         }
     }
 
-    private void start(Socket tcp, Optional<MemberTls> tls) {
+    private void start(Socket tcp, Optional<DesktopTls> tls) {
         FutureTask<Void> task = new FutureTask<>(() -> serve(tcp, tls), null);
         handshakes.add(tcp, task);
         try {
             threads.execute(task);
         } catch (RejectedExecutionException e) {
-            MemberConnection.abort(tcp);  // the listener is closing
+            DesktopConnection.abort(tcp);  // the listener is closing
         }
     }
 
-    private void serve(Socket tcp, Optional<MemberTls> tls) {
+    private void serve(Socket tcp, Optional<DesktopTls> tls) {
         try {
-            authenticate(tcp, tls).ifPresent(handshake -> members.serve(new MemberConnection(handshake, timeouts)));
+            authenticate(tcp, tls).ifPresent(handshake -> members.serve(new DesktopConnection(handshake, timeouts)));
         } catch (IOException | RuntimeException e) {
             LOG.debug("the handshake of a member failed cause={}", e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            MemberConnection.abort(tcp);
+            DesktopConnection.abort(tcp);
         }
     }
 
-    private Optional<Handshake> authenticate(Socket tcp, Optional<MemberTls> tls)
+    private Optional<Handshake> authenticate(Socket tcp, Optional<DesktopTls> tls)
             throws IOException, InterruptedException {
         try {
-            Future<?> timeout = timer.schedule(() -> MemberConnection.abort(tcp), timeouts.hello().toMillis(),
+            Future<?> timeout = timer.schedule(() -> DesktopConnection.abort(tcp), timeouts.hello().toMillis(),
                     TimeUnit.MILLISECONDS);
             Handshake handshake;
             try {

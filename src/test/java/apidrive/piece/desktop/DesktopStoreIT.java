@@ -32,7 +32,7 @@ import apidrive.directory.store.StoreUsage;
 import apidrive.piece.ByteStore;
 import apidrive.piece.ByteStoreContract;
 import apidrive.testing.Ports;
-import apidrive.testing.TestMember;
+import apidrive.testing.TestDesktop;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -43,28 +43,28 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code apidrive member} as a store, over TLS. Each test has a member of its own. */
 @Timeout(180)
-class MemberStoreIT extends ByteStoreContract {
+class DesktopStoreIT extends ByteStoreContract {
     private static final int MIB = 1 << 20;
     private static final Executor THREAD = task -> new Thread(task).start();
     private static final int PORT = Ports.next();
     private static final Map<UUID, StoreAddress> REGISTERED = new ConcurrentHashMap<>();
-    private static final Members MEMBERS =
-            new Members(id -> Optional.ofNullable(REGISTERED.get(id)), (id, usage) -> { });
+    private static final Desktops MEMBERS =
+            new Desktops(id -> Optional.ofNullable(REGISTERED.get(id)), (id, usage) -> { });
 
-    private static MemberTls tls;
-    private static MemberListener listener;
+    private static DesktopTls tls;
+    private static DesktopListener listener;
 
     @TempDir
     private Path folder;
     private final UUID guid = UUID.randomUUID();
-    private final StoreAddress address = MemberClient.APIDRIVE.address(guid);
+    private final StoreAddress address = DesktopClient.APIDRIVE.address(guid);
     private final ByteStore store = MEMBERS.open(address);
-    private Optional<TestMember> member = Optional.empty();
+    private Optional<TestDesktop> member = Optional.empty();
 
     @BeforeAll
     static void listen() throws Exception {
-        tls = new MemberTls(ServerCertificate.derive(bytes(64), "127.0.0.1"), Optional.empty());
-        listener = new MemberListener(MEMBERS);
+        tls = new DesktopTls(ServerCertificate.derive(bytes(64), "127.0.0.1"), Optional.empty());
+        listener = new DesktopListener(MEMBERS);
         listener.listen(new InetSocketAddress("127.0.0.1", PORT), Optional.of(tls));
     }
 
@@ -75,7 +75,7 @@ class MemberStoreIT extends ByteStoreContract {
 
     @AfterEach
     void stopMember() {
-        member.ifPresent(TestMember::close);
+        member.ifPresent(TestDesktop::close);
     }
 
     @Override
@@ -158,7 +158,7 @@ class MemberStoreIT extends ByteStoreContract {
             assertFails(() -> store.put(UUID.randomUUID(), bytes(MIB)), STORE_FULL);  // 64 MiB stay free
             assertThat(run("cp", "/dev/zero", folder.resolve("other").toString())).isFalse();
 
-            TestMember restarted = start("1GB");
+            TestDesktop restarted = start("1GB");
 
             assertFails(() -> store.put(UUID.randomUUID(), bytes(1)), STORE_FULL);
             assertFails(() -> store.put(key, bytes(MIB)), STORE_FULL);  // this write really fails with ENOSPC
@@ -191,7 +191,7 @@ class MemberStoreIT extends ByteStoreContract {
             process.destroyForcibly().waitFor();
         }
 
-        member = Optional.of(TestMember.restart(folder));
+        member = Optional.of(TestDesktop.restart(folder));
 
         List<UUID> keys = keys(store);
         assertThat(keys).containsAll(confirmed).allSatisfy(key -> assertThat(store.get(key)).contains(bytes(MIB)));
@@ -200,11 +200,11 @@ class MemberStoreIT extends ByteStoreContract {
 
     @Test
     void ends_the_list_of_a_member_that_repeats_a_page() throws IOException {
-        Members members = new Members(id -> Optional.empty(), (id, usage) -> { });
+        Desktops members = new Desktops(id -> Optional.empty(), (id, usage) -> { });
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Wire wire = Wire.connect(port.getLocalPort()); Socket accepted = port.accept()) {
             Handshake handshake = new Handshake(accepted, accepted, address.id(), true);
-            new Thread(() -> members.serve(new MemberConnection(handshake, Timeouts.DEFAULT))).start();
+            new Thread(() -> members.serve(new DesktopConnection(handshake, Timeouts.DEFAULT))).start();
             wire.expect(Wire.STAT).send(Wire.STAT_REPLY);
             CompletableFuture<?> list = CompletableFuture.runAsync(() -> keys(members.open(address)), THREAD);
 
@@ -216,9 +216,9 @@ class MemberStoreIT extends ByteStoreContract {
     }
 
     /** Starts the member, after stopping it if it runs. */
-    private TestMember start(String size) {
+    private TestDesktop start(String size) {
         stopMember();
-        member = Optional.of(TestMember.start(options(size)).await("connected to", 1));
+        member = Optional.of(TestDesktop.start(options(size)).await("connected to", 1));
         return member.get();
     }
 

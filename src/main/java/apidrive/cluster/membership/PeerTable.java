@@ -23,7 +23,7 @@ import apidrive.common.sql.Sql;
 import apidrive.common.wire.NodeId;
 
 /** Stores this node's key and state, and the member list, so that membership survives a restart. */
-public final class PeerStore {
+public final class PeerTable {
     private static final int FETCH_SIZE = 1_000;
     private static final String OWN = "SELECT key, sequence, declared FROM apidrive.node";
     private static final String INIT_KEY = "SELECT apidrive.init_node_key(?, ?)";
@@ -74,7 +74,7 @@ public final class PeerStore {
 
     private final Database database;
 
-    public PeerStore(Database database) {
+    public PeerTable(Database database) {
         this.database = database;
     }
 
@@ -92,7 +92,7 @@ public final class PeerStore {
 
     /** The state that an administrator set for this node, through any of its WARs. */
     public AnnouncedState declared() {
-        return database.autocommit(connection -> Sql.first(connection, OWN, PeerStore::declared).orElseThrow());
+        return database.autocommit(connection -> Sql.first(connection, OWN, PeerTable::declared).orElseThrow());
     }
 
     /** Stores the sequence of this node's newest announcement, unless a higher one is already stored. */

@@ -19,12 +19,12 @@ import apidrive.piece.ByteStore;
 import apidrive.piece.StoreConnector;
 
 /** The members that are connected to this process, each with its newest connection. Thread-safe. */
-public final class Members implements StoreConnector {
+public final class Desktops implements StoreConnector {
     private static final int MAX_CONNECTED = 1_000;  // each has a thread
 
     private final Function<UUID, Optional<StoreAddress>> stores;
     private final BiConsumer<UUID, StoreUsage> markHealthy;
-    private final Map<UUID, MemberConnection> connections = new ConcurrentHashMap<>();
+    private final Map<UUID, DesktopConnection> connections = new ConcurrentHashMap<>();
     private final Lock lookupLock = new ReentrantLock();  // a flood of GUIDs gets only one database connection
     private boolean isStopped;
 
@@ -32,18 +32,18 @@ public final class Members implements StoreConnector {
      * @param stores      looks up a registered store by its id
      * @param markHealthy gets the id and usage of a member that has just connected; its exceptions are ignored
      */
-    public Members(Function<UUID, Optional<StoreAddress>> stores, BiConsumer<UUID, StoreUsage> markHealthy) {
+    public Desktops(Function<UUID, Optional<StoreAddress>> stores, BiConsumer<UUID, StoreUsage> markHealthy) {
         this.stores = stores;
         this.markHealthy = markHealthy;
     }
 
     @Override
     public ByteStore open(StoreAddress address) {
-        return new MemberStore(() -> connection(address.id()));
+        return new DesktopStore(() -> connection(address.id()));
     }
 
     /** Throws STORE_UNAVAILABLE if the member is not connected. */
-    MemberConnection connection(UUID store) {
+    DesktopConnection connection(UUID store) {
         return Optional.ofNullable(connections.get(store))
                 .orElseThrow(() -> STORE_UNAVAILABLE.because("the computer is not connected"));
     }
@@ -52,17 +52,17 @@ public final class Members implements StoreConnector {
     boolean mayConnect(UUID store, boolean isExtended) throws InterruptedException {
         lookupLock.lockInterruptibly();
         try {
-            return stores.apply(store).filter(address -> MemberClient.mayConnect(address, isExtended)).isPresent();
+            return stores.apply(store).filter(address -> DesktopClient.mayConnect(address, isExtended)).isPresent();
         } finally {
             lookupLock.unlock();
         }
     }
 
     /** Uses this connection instead of the member's previous one. Returns when it is closed. */
-    void serve(MemberConnection connection) {
+    void serve(DesktopConnection connection) {
         try {
             connection.run(() -> add(connection),
-                    stat -> markHealthy.accept(connection.store(), MemberStore.usage(stat)));
+                    stat -> markHealthy.accept(connection.store(), DesktopStore.usage(stat)));
         } finally {
             connections.remove(connection.store(), connection);
         }
@@ -70,7 +70,7 @@ public final class Members implements StoreConnector {
 
     /** Closes the connections whose members are late, and pings the idle ones on {@code executor}. Never blocks. */
     void check(Executor executor) {
-        for (MemberConnection connection : connections.values()) {
+        for (DesktopConnection connection : connections.values()) {
             connection.closeIfLate();
             if (connection.claimPing()) {
                 executor.execute(() -> pingUnlessRemoved(connection));
@@ -84,7 +84,7 @@ public final class Members implements StoreConnector {
         connections.values().forEach(connection -> connection.close("the node stops"));
     }
 
-    private synchronized void add(MemberConnection connection) {
+    private synchronized void add(DesktopConnection connection) {
         if (isStopped) {
             connection.close("the node stops");
         } else if (connections.size() >= MAX_CONNECTED && !connections.containsKey(connection.store())) {
@@ -96,7 +96,7 @@ public final class Members implements StoreConnector {
     }
 
     /** Removed members are disconnected at their next ping. */
-    private void pingUnlessRemoved(MemberConnection connection) {
+    private void pingUnlessRemoved(DesktopConnection connection) {
         if (isRemoved(connection)) {
             connection.close("it was removed");
         } else {
@@ -105,7 +105,7 @@ public final class Members implements StoreConnector {
     }
 
     /** Returns false if the database is busy or down, so that members still get their pings. */
-    private boolean isRemoved(MemberConnection connection) {
+    private boolean isRemoved(DesktopConnection connection) {
         if (!lookupLock.tryLock()) {
             return false;
         }

@@ -29,7 +29,7 @@ import apidrive.app.TestNode;
 import apidrive.client.Cli;
 import apidrive.common.wire.Document;
 import apidrive.testing.Ports;
-import apidrive.testing.TestMember;
+import apidrive.testing.TestDesktop;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Members and a whole node, seen from outside. */
 @Timeout(300)
-class MembersIT {
+class DesktopsIT {
     private static final String ROUTE = "/api/drive/storage/members";
     private static final String CONFIG = "XDG_CONFIG_HOME";
     private static final byte[] CONTENT = Cli.bytes(1_100_000, 1);
@@ -110,7 +110,7 @@ class MembersIT {
         assertThat(member.get("Servers")).contains(List.of(TLS_URL));
         try (Wire plain = Wire.connect(PLAIN_PORT).hello(guid(member));
                 Wire tls = connectWithTls().hello(guid(member));
-                TestMember own = TestMember.restart(folder, "--server", TLS_URL, "--name", guid(member),
+                TestDesktop own = TestDesktop.restart(folder, "--server", TLS_URL, "--name", guid(member),
                         "--fingerprint", member.text("Fingerprint").orElseThrow())) {
             plain.expectReset();
             tls.expectReset();
@@ -124,14 +124,14 @@ class MembersIT {
         String guid = guid(member);
         Files.createDirectory(folder.resolve("a"));
 
-        try (TestMember pinned = TestMember.start("-s", TLS_URL, "-n", guid, "-p", folder.resolve("a"), "-z", "1MB",
+        try (TestDesktop pinned = TestDesktop.start("-s", TLS_URL, "-n", guid, "-p", folder.resolve("a"), "-z", "1MB",
                 "--fingerprint", "0".repeat(64));
-                TestMember unpinned = TestMember.start("-s", TLS_URL, "-n", guid, "-p", folder, "-z", "1MB")) {
+                TestDesktop unpinned = TestDesktop.start("-s", TLS_URL, "-n", guid, "-p", folder, "-z", "1MB")) {
             pinned.await("its key is not that of the server where this member is registered", 1);
             unpinned.await("cannot connect to " + TLS_URL + ": PKIX", 1);
         }
 
-        TestMember.restart(folder.resolve("a"), "--fingerprint", member.text("Fingerprint").orElseThrow()).close();
+        TestDesktop.restart(folder.resolve("a"), "--fingerprint", member.text("Fingerprint").orElseThrow()).close();
     }
 
     @Test
@@ -164,11 +164,11 @@ class MembersIT {
         Path disk = folder.resolve("shared");
         Map<String, Person> people = Map.of("cy", administrator.invite("cy"), "di", administrator.invite("di"));
 
-        try (TestMember member = TestMember.register(node, adminToken, disk, "--shared")) {
+        try (TestDesktop member = TestDesktop.register(node, adminToken, disk, "--shared")) {
             people.forEach((name, person) -> storeOnMembers(name, person));
-            people.forEach(MembersIT::awaitReadFromMembers);
+            people.forEach(DesktopsIT::awaitReadFromMembers);
 
-            assertThat(TestMember.pieces(disk)).as(member.output()).hasSize(4);
+            assertThat(TestDesktop.pieces(disk)).as(member.output()).hasSize(4);
         }
 
         assertThat(people.get("cy").status("GET", Person.FILES + "cy/file")).isEqualTo(503);
@@ -181,7 +181,7 @@ class MembersIT {
         SSLContext.setDefault(trustingContext());
         try (TlsTerminator terminator = new TlsTerminator(
                 ServerCertificate.read(keys.resolve("chain.pem"), keys.resolve("key.pem")), PLAIN_PORT);
-                TestMember member = TestMember.restart(folder, "--server", terminator.url(), "--name", guid)) {
+                TestDesktop member = TestDesktop.restart(folder, "--server", terminator.url(), "--name", guid)) {
             awaitWorking("behind stunnel");
 
             assertThat(member.output()).contains("connected to " + terminator.url());
@@ -213,12 +213,12 @@ class MembersIT {
         assertThat(Cli.run("member", "--server", node.uri(""), "--size", "1GB", "--path", disk).err())
                 .contains("run apidrive login");
         assertThat(Cli.run("login", node.uri(""), "--user", "ada", "--password-file", password).code()).isZero();
-        try (TestMember first = TestMember.restart(disk, "--zone", "home")) {
+        try (TestDesktop first = TestDesktop.restart(disk, "--zone", "home")) {
             assertThat(first.output()).contains("registered as '", " disk' at ", "lending 1.0 GiB in " + disk);
         }
         assertThat(Cli.run("logout").code()).isZero();
 
-        try (TestMember second = TestMember.restart(disk, "--server", node.uri(""))) {
+        try (TestDesktop second = TestDesktop.restart(disk, "--server", node.uri(""))) {
             assertThat(second.output()).doesNotContain("registered");
         }
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(disk.resolve("member.json"))))
@@ -235,10 +235,10 @@ class MembersIT {
     void a_member_connects_to_every_war_and_again_after_a_restart() {
         int port = Ports.next();
         String url = "ssl://127.0.0.1:" + port;
-        Map<String, String> settings = TestMember.nodeSettings(
+        Map<String, String> settings = TestDesktop.nodeSettings(
                 Map.of("member-tls-port", "" + port, "member-urls", TLS_URL + "," + url));
         TestNode second = TestNode.start(node.database(), settings);
-        try (TestMember member = TestMember.register(second, token, folder.resolve("everywhere"))) {
+        try (TestDesktop member = TestDesktop.register(second, token, folder.resolve("everywhere"))) {
             try (second) {
                 member.await("connected to " + TLS_URL, 1).await("connected to " + url, 1);
             }
@@ -259,7 +259,7 @@ class MembersIT {
             assertThat(Web.text(ada.at(closed).json("POST", ROUTE, "Name", "a")))
                     .contains("no-member-port", "APIDRIVE_MEMBER_TLS_PORT");
             assertThatThrownBy(() -> TestNode.start(node.database(),
-                    TestMember.nodeSettings(Map.of("member-port", "" + taken.getLocalPort()))))
+                    TestDesktop.nodeSettings(Map.of("member-port", "" + taken.getLocalPort()))))
                     .hasMessageContaining("Cannot listen for desktop members on 127.0.0.1:" + taken.getLocalPort());
         }
     }

@@ -12,14 +12,14 @@ import apidrive.directory.FilePath;
 import apidrive.directory.legacy.EntryDetails;
 import apidrive.drive.Files;
 import apidrive.http.Answer;
-import apidrive.http.StoreRequest;
+import apidrive.http.UploadRequest;
 import apidrive.http.download.ContentHeaders;
 import apidrive.http.download.ObjectResponder;
 import apidrive.legacy.cloudstrype.Call;
-import apidrive.object.write.StorePreconditions;
+import apidrive.object.write.UploadPreconditions;
 
 /** Uploads and downloads the bytes of files and chunks. */
-record Transfers(FilesProtocol.Parts parts) {
+record FileBytes(FilesProtocol.Parts parts) {
     /** Writes a file, or a new version of it. */
     EntryDetails upload(Call call, FilePath path, UploadBody body) throws IOException {
         // The precondition runs again at commit, when the form fields that follow the file have been read.
@@ -59,8 +59,8 @@ record Transfers(FilesProtocol.Parts parts) {
 
     private Files.Upload content(Call call, UploadBody body, String name) {
         WriteConcern writeConcern = parts.chunks().writeConcern(body.durability().copies().orElse(null), null);
-        Label label = StoreRequest.withHeaders(new Label(body.mediaType(name), Optional.empty()), call.request());
+        Label label = UploadRequest.withHeaders(new Label(body.mediaType(name), Optional.empty()), call.request());
         return new Files.Upload(body.bytes(), -1, label, Map.of(),
-                StorePreconditions.NONE, writeConcern, () -> parts.rateLimit().admit(call.request()));
+                UploadPreconditions.NONE, writeConcern, () -> parts.rateLimit().admit(call.request()));
     }
 }

@@ -13,13 +13,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-import apidrive.common.wire.MemberFrame;
+import apidrive.common.wire.DesktopFrame;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The connection of an authenticated member. Callers write their commands; one thread reads. Thread-safe. */
-final class MemberConnection {
-    private static final Logger LOG = LoggerFactory.getLogger(MemberConnection.class);
+final class DesktopConnection {
+    private static final Logger LOG = LoggerFactory.getLogger(DesktopConnection.class);
     private static final int MAX_UNANSWERED = 4;  // hides the round trip, and keeps a health check's wait short
     private static final long MAX_WAIT_SECONDS = 120;  // for a turn, and again for a reply that others overtake
 
@@ -29,7 +29,7 @@ final class MemberConnection {
     private final Semaphore window = new Semaphore(MAX_UNANSWERED, true);
     private final Object writeLock = new Object();
 
-    MemberConnection(Handshake handshake, Timeouts timeouts) {
+    DesktopConnection(Handshake handshake, Timeouts timeouts) {
         this.store = handshake.store();
         this.handshake = handshake;
         this.pending = new PendingCommands(handshake.isExtended() ? timeouts.extended() : timeouts);
@@ -47,12 +47,12 @@ final class MemberConnection {
      * Runs {@code register}, sends STAT before any other command, and reads replies until the connection closes.
      * {@code onStat} gets the reply to that STAT; its exceptions are ignored.
      */
-    void run(Runnable register, Consumer<MemberFrame> onStat) {
-        CompletableFuture<MemberFrame> stat = new CompletableFuture<>();
+    void run(Runnable register, Consumer<DesktopFrame> onStat) {
+        CompletableFuture<DesktopFrame> stat = new CompletableFuture<>();
         LOG.info("member connected store={} extended={}", store, isExtended());
         synchronized (writeLock) {
             register.run();
-            send(MemberFrame.command(MemberFrame.Type.STAT, ""), stat);
+            send(DesktopFrame.command(DesktopFrame.Type.STAT, ""), stat);
         }
         try {
             InputStream in = handshake.stream().getInputStream();
@@ -69,12 +69,12 @@ final class MemberConnection {
     }
 
     /** Sends a command and returns its reply, whatever the status. Throws STORE_UNAVAILABLE if none arrives. */
-    MemberFrame call(MemberFrame command) {
+    DesktopFrame call(DesktopFrame command) {
         try {
             if (!window.tryAcquire(MAX_WAIT_SECONDS, TimeUnit.SECONDS)) {
                 throw STORE_UNAVAILABLE.because("the desktop member is busy with other commands");
             }
-            CompletableFuture<MemberFrame> reply = new CompletableFuture<>();
+            CompletableFuture<DesktopFrame> reply = new CompletableFuture<>();
             reply.whenComplete((frame, failure) -> window.release());
             send(command, reply);
             return reply.get(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
@@ -99,7 +99,7 @@ final class MemberConnection {
     }
 
     void ping() {
-        send(MemberFrame.command(MemberFrame.Type.PING, ""), new CompletableFuture<>());
+        send(DesktopFrame.command(DesktopFrame.Type.PING, ""), new CompletableFuture<>());
     }
 
     /** Fails all commands and closes the socket. Never blocks. */
@@ -120,12 +120,12 @@ final class MemberConnection {
     }
 
     private void readReply(InputStream in) throws IOException {
-        MemberFrame.Header header = MemberFrame.Header.read(in);
+        DesktopFrame.Header header = DesktopFrame.Header.read(in);
         pending.beginReply();
         pending.complete(header.readRest(in));
     }
 
-    private void send(MemberFrame command, CompletableFuture<MemberFrame> reply) {
+    private void send(DesktopFrame command, CompletableFuture<DesktopFrame> reply) {
         synchronized (writeLock) {
             PendingCommands.Pending added = pending.add(command, reply);
             try {

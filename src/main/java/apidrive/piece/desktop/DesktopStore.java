@@ -2,7 +2,7 @@ package apidrive.piece.desktop;
 
 import static apidrive.common.problem.Problem.STORE_FULL;
 import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
-import static apidrive.common.wire.MemberFrame.command;
+import static apidrive.common.wire.DesktopFrame.command;
 
 import java.util.List;
 import java.util.Optional;
@@ -12,21 +12,21 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 import apidrive.common.problem.ProblemException;
-import apidrive.common.wire.MemberFrame;
-import apidrive.common.wire.MemberFrame.Status;
-import apidrive.common.wire.MemberFrame.Type;
-import apidrive.common.wire.MemberProtocol;
+import apidrive.common.wire.DesktopFrame;
+import apidrive.common.wire.DesktopFrame.Status;
+import apidrive.common.wire.DesktopFrame.Type;
+import apidrive.common.wire.DesktopProtocol;
 import apidrive.directory.store.StoreUsage;
 import apidrive.piece.ByteStore;
 
 /** A desktop member as a store. The original protocol has one status for all errors, so further commands find out. */
-final class MemberStore implements ByteStore {
+final class DesktopStore implements ByteStore {
     private static final int MAX_PAGES = 20_000;  // 20 million pieces; ends the list of a member that invents ids
     private static final Pattern KEY = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
-    private final Supplier<MemberConnection> connection;
+    private final Supplier<DesktopConnection> connection;
 
-    MemberStore(Supplier<MemberConnection> connection) {
+    DesktopStore(Supplier<DesktopConnection> connection) {
         this.connection = connection;
     }
 
@@ -41,8 +41,8 @@ final class MemberStore implements ByteStore {
 
     @Override
     public Optional<byte[]> get(UUID key) {
-        MemberConnection member = connection.get();
-        MemberFrame reply = member.call(command(Type.GET, key.toString()));
+        DesktopConnection member = connection.get();
+        DesktopFrame reply = member.call(command(Type.GET, key.toString()));
         if (reply.isSuccess()) {
             return Optional.of(reply.data());
         }
@@ -62,7 +62,7 @@ final class MemberStore implements ByteStore {
 
     @Override
     public boolean list(Consumer<List<UUID>> pages) {
-        MemberConnection member = connection.get();
+        DesktopConnection member = connection.get();
         if (!member.isExtended()) {
             return false;
         }
@@ -84,20 +84,20 @@ final class MemberStore implements ByteStore {
     }
 
     /** Reads the reply to STAT. Throws STORE_UNAVAILABLE if it is an error. */
-    static StoreUsage usage(MemberFrame statReply) {
-        MemberProtocol.Stat stat = Optional.of(statReply)
-                .filter(MemberFrame::isSuccess).flatMap(reply -> MemberProtocol.Stat.parse(reply.data()))
+    static StoreUsage usage(DesktopFrame statReply) {
+        DesktopProtocol.Stat stat = Optional.of(statReply)
+                .filter(DesktopFrame::isSuccess).flatMap(reply -> DesktopProtocol.Stat.parse(reply.data()))
                 .orElseThrow(() -> failed("read its folder"));
         long used = Math.max(0, stat.used());  // the count of Cloudstrype's client can become negative
         return new StoreUsage(stat.capacity() < 0 ? Optional.empty() : Optional.of(Math.max(stat.capacity(), used)),
                 used);
     }
 
-    private static List<String> idsAfter(MemberConnection member, String last) {
-        MemberFrame reply = member.call(command(Type.LIST, last));
-        List<String> ids = MemberProtocol.readPage(reply.data());
-        if (!reply.isSuccess() || ids.size() > MemberProtocol.IDS_PER_PAGE
-                || !ids.stream().allMatch(id -> MemberProtocol.isId(id) && id.compareTo(last) > 0)) {
+    private static List<String> idsAfter(DesktopConnection member, String last) {
+        DesktopFrame reply = member.call(command(Type.LIST, last));
+        List<String> ids = DesktopProtocol.readPage(reply.data());
+        if (!reply.isSuccess() || ids.size() > DesktopProtocol.IDS_PER_PAGE
+                || !ids.stream().allMatch(id -> DesktopProtocol.isId(id) && id.compareTo(last) > 0)) {
             throw failed("list its pieces");
         }
         return ids;

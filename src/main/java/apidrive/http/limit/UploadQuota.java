@@ -18,7 +18,7 @@ import apidrive.common.sql.Sql;
  * Counts the chunks that each client stores in the current period, and decides whether it may store more. Periods are
  * aligned to the Unix epoch. As a job, it adds its counts to the database and reads those of other WARs. Thread-safe.
  */
-public final class StoreQuota implements Job {
+public final class UploadQuota implements Job {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
     private static final int BATCH = 1_000;  // clients per step
     private static final int KEPT_PERIODS = 2;
@@ -49,7 +49,7 @@ public final class StoreQuota implements Job {
     private final Duration period;
     private final Map<Key, Count> counts = new ConcurrentHashMap<>();
 
-    public StoreQuota(Database database, InstantSource clock, ClientLimits limits, Duration period) {
+    public UploadQuota(Database database, InstantSource clock, ClientLimits limits, Duration period) {
         this.database = database;
         this.clock = clock;
         this.limits = limits;

@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
 
 /**
  * The parts of Cloudstrype's array protocol besides its frames. A desktop member connects and sends its GUID; then the
- * node sends commands, and the member answers each with one {@link MemberFrame}.
+ * node sends commands, and the member answers each with one {@link DesktopFrame}.
  */
-public final class MemberProtocol {
+public final class DesktopProtocol {
     /** The name by which a member asks for the extended protocol in the TLS handshake (ALPN, RFC 7301). */
     public static final String EXTENDED = "apidrive-member/1";
     /** A reply to LIST has at most this many ids, in ascending order. A reply without ids ends the list. */
@@ -40,7 +40,7 @@ public final class MemberProtocol {
         }
     }
 
-    private MemberProtocol() {
+    private DesktopProtocol() {
     }
 
     /** Returns the first bytes of a connection: the GUID in the big-endian order of RFC 9562. */
@@ -50,7 +50,7 @@ public final class MemberProtocol {
     }
 
     public static UUID readHello(InputStream in) throws IOException {
-        ByteBuffer bytes = ByteBuffer.wrap(MemberFrame.readFully(in, GUID_BYTES));
+        ByteBuffer bytes = ByteBuffer.wrap(DesktopFrame.readFully(in, GUID_BYTES));
         return new UUID(bytes.getLong(), bytes.getLong());
     }
 

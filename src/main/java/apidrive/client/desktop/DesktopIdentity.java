@@ -12,7 +12,7 @@ import java.util.UUID;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.http.ServerUrl;
-import apidrive.common.net.MemberUrl;
+import apidrive.common.net.DesktopUrl;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
@@ -26,19 +26,19 @@ import apidrive.common.wire.Format;
  * @param fingerprint  of the server's key; empty if the member acts as Cloudstrype's client
  * @param registeredAt the server where the member has registered itself
  */
-record MemberIdentity(UUID guid, List<MemberUrl> servers, Optional<Digest> fingerprint,
+record DesktopIdentity(UUID guid, List<DesktopUrl> servers, Optional<Digest> fingerprint,
         Optional<ServerUrl> registeredAt) {
     private static final String FILE = "member.json";
 
     /** Throws a {@link CommandFailure} rather than send the secret of a member with a pinned key without TLS. */
-    MemberIdentity {
-        if (fingerprint.isPresent() && !servers.stream().allMatch(MemberUrl::isTls)) {
+    DesktopIdentity {
+        if (fingerprint.isPresent() && !servers.stream().allMatch(DesktopUrl::isTls)) {
             throw new CommandFailure(ExitCode.USAGE, "this member connects only to ssl:// addresses");
         }
     }
 
     /** Returns the identity that is saved in the folder; empty if there is none. */
-    static Optional<MemberIdentity> read(Path folder) throws IOException {
+    static Optional<DesktopIdentity> read(Path folder) throws IOException {
         Path file = folder.resolve(FILE);
         try {
             Document saved = Format.JSON.readDocument(Files.readAllBytes(file));
@@ -51,11 +51,11 @@ record MemberIdentity(UUID guid, List<MemberUrl> servers, Optional<Digest> finge
     }
 
     /** Reads the file, or the answer to a registration. Throws a {@link CommandFailure} that names {@code source}. */
-    static MemberIdentity parse(Document document, Optional<ServerUrl> registeredAt, String source) {
+    static DesktopIdentity parse(Document document, Optional<ServerUrl> registeredAt, String source) {
         try {
             List<?> urls = document.get("Servers", List.class).filter(list -> !list.isEmpty()).orElseThrow();
-            return new MemberIdentity(UUID.fromString(document.text("Guid").orElseThrow()),
-                    urls.stream().map(url -> MemberUrl.parse(String.valueOf(url)).orElseThrow()).distinct().toList(),
+            return new DesktopIdentity(UUID.fromString(document.text("Guid").orElseThrow()),
+                    urls.stream().map(url -> DesktopUrl.parse(String.valueOf(url)).orElseThrow()).distinct().toList(),
                     Optional.of(document.text("Fingerprint").flatMap(Digest::parse).orElseThrow()), registeredAt);
         } catch (NoSuchElementException | IllegalArgumentException e) {
             throw invalid(source);
@@ -68,15 +68,15 @@ record MemberIdentity(UUID guid, List<MemberUrl> servers, Optional<Digest> finge
     }
 
     /** Replaces the addresses and the fingerprint by those arguments that are not empty. */
-    MemberIdentity with(List<MemberUrl> otherServers, Optional<Digest> otherFingerprint) {
-        return new MemberIdentity(guid, otherServers.isEmpty() ? servers : otherServers,
+    DesktopIdentity with(List<DesktopUrl> otherServers, Optional<Digest> otherFingerprint) {
+        return new DesktopIdentity(guid, otherServers.isEmpty() ? servers : otherServers,
                 otherFingerprint.or(() -> fingerprint), registeredAt);
     }
 
     /** Saves an identity that has a fingerprint, in a file that only its owner can read. */
     void save(Path folder) throws IOException {
         Document saved = new Document().with("Url", registeredAt.map(ServerUrl::toString).orElse(null))
-                .with("Guid", guid.toString()).with("Servers", servers.stream().map(MemberUrl::toString).toList())
+                .with("Guid", guid.toString()).with("Servers", servers.stream().map(DesktopUrl::toString).toList())
                 .with("Fingerprint", fingerprint.orElseThrow().toString());
         DurableFiles.write(folder.resolve(FILE), Format.JSON.write(saved), folder.resolve(FILE + ".tmp"));
     }

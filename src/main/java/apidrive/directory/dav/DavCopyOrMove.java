@@ -34,14 +34,14 @@ import apidrive.directory.right.Right;
  * @param condition   the condition on {@code from}
  * @param toCondition the condition on {@code replaced}
  */
-public record Transfer(Directory directory, Caller caller, FilePath from, FilePath to, Optional<FilePath> replaced,
-        Precondition condition, Precondition toCondition) {
+public record DavCopyOrMove(Directory directory, Caller caller, FilePath from, FilePath to,
+        Optional<FilePath> replaced, Precondition condition, Precondition toCondition) {
     private static final String RESTORE_TYPE = """
             UPDATE apidrive.version SET media_type = ?
              WHERE space = ? AND entry = ? AND version > ? AND media_type = ?""";
 
     /** Throws FORBIDDEN if one path contains the other. */
-    public Transfer {
+    public DavCopyOrMove {
         if (from.contains(to) || replaced.filter(path -> path.contains(from)).isPresent()) {
             throw FORBIDDEN.because("the source and the destination are the same, or one contains the other");
         }

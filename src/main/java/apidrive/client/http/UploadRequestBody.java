@@ -8,14 +8,14 @@ import java.nio.charset.StandardCharsets;
  * Builds the BSON body of a store request, so that a file can be read directly into it. The result equals
  * {@code Format.BSON.write} of the data and the write concern, but avoids copying 64 KiB three times.
  */
-public final class StoreRequestBody {
+public final class UploadRequestBody {
     /** Where the data begins. */
     public static final int OFFSET = 15;
     private static final byte BINARY = 5;
     private static final byte GENERIC = 0;
     private static final byte INT32 = 16;
 
-    private StoreRequestBody() {
+    private UploadRequestBody() {
     }
 
     /**

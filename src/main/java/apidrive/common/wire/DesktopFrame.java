@@ -17,7 +17,7 @@ import java.nio.ByteOrder;
  * @param id   0 to 255 ASCII characters; a reply repeats the type and id of its command
  * @param data 0 to {@link #MAX_DATA_BYTES} bytes
  */
-public record MemberFrame(Type type, Status status, String id, byte[] data) {
+public record DesktopFrame(Type type, Status status, String id, byte[] data) {
     public static final int MAX_DATA_BYTES = 1 << 20;
     private static final int MAX_ID_BYTES = 255;
     private static final int HEADER_BYTES = 10;
@@ -31,7 +31,7 @@ public record MemberFrame(Type type, Status status, String id, byte[] data) {
         PING,
         /** The reply has the capacity and the bytes in use, as little-endian 64-bit numbers. */
         STAT,
-        /** Only in the extended protocol. The reply has the next ids above the command's id: see MemberProtocol. */
+        /** Only in the extended protocol. The reply has the next ids above the command's id: see DesktopProtocol. */
         LIST
     }
 
@@ -57,8 +57,8 @@ public record MemberFrame(Type type, Status status, String id, byte[] data) {
         }
 
         /** Reads the id and data that follow this header. */
-        public MemberFrame readRest(InputStream in) throws IOException {
-            return new MemberFrame(type, status, new String(readFully(in, idLength), ISO_8859_1),
+        public DesktopFrame readRest(InputStream in) throws IOException {
+            return new DesktopFrame(type, status, new String(readFully(in, idLength), ISO_8859_1),
                     readFully(in, dataLength));
         }
 
@@ -70,25 +70,25 @@ public record MemberFrame(Type type, Status status, String id, byte[] data) {
         }
     }
 
-    public static MemberFrame command(Type type, String id) {
+    public static DesktopFrame command(Type type, String id) {
         return command(type, id, NO_DATA);
     }
 
-    public static MemberFrame command(Type type, String id, byte[] data) {
-        return new MemberFrame(type, Status.NONE, id, data);
+    public static DesktopFrame command(Type type, String id, byte[] data) {
+        return new DesktopFrame(type, Status.NONE, id, data);
     }
 
-    public static MemberFrame read(InputStream in) throws IOException {
+    public static DesktopFrame read(InputStream in) throws IOException {
         return Header.read(in).readRest(in);
     }
 
-    public MemberFrame reply(Status result) {
-        return new MemberFrame(type, result, id, NO_DATA);
+    public DesktopFrame reply(Status result) {
+        return new DesktopFrame(type, result, id, NO_DATA);
     }
 
     /** Returns a reply with the status SUCCESS. */
-    public MemberFrame reply(byte[] result) {
-        return new MemberFrame(type, Status.SUCCESS, id, result);
+    public DesktopFrame reply(byte[] result) {
+        return new DesktopFrame(type, Status.SUCCESS, id, result);
     }
 
     public boolean isSuccess() {

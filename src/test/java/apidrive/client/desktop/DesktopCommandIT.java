@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 import apidrive.client.Cli;
 import apidrive.piece.desktop.Wire;
-import apidrive.testing.TestMember;
+import apidrive.testing.TestDesktop;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,12 +28,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code apidrive member} in the place of Cloudstrype's client, byte for byte. The test plays the server. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class MemberCommandIT {
+class DesktopCommandIT {
     @TempDir
     private Path folder;
     private ServerSocket server;
     private String url;
-    private TestMember member;
+    private TestDesktop member;
 
     @BeforeEach
     void listen() throws IOException {
@@ -85,7 +85,7 @@ class MemberCommandIT {
         Files.createDirectory(folder.resolve("lent"));
         Map<String, String> variables = Map.of("HOME", folder.toString(), "ARRAY_SERVER", url, "ARRAY_SIZE", "2GB");
         variables.forEach(System::setProperty);  // the client prefers a system property to its variable
-        member = TestMember.start("--config", config, "--size=1KB");
+        member = TestDesktop.start("--config", config, "--size=1KB");
         try (Wire wire = Wire.of(server.accept())) {
             wire.expect(HELLO).send(STAT).expect(Wire.STAT_REPLY);
         } finally {
@@ -99,7 +99,7 @@ class MemberCommandIT {
     @CsvSource({"7, 7", "7BYTES, 7", "7apples, 7", "1kb, 1024", "1.5MB, 1572864", ".5Gb, 536870912",
         "2TB, 2199023255552", "1 GiB, 1073741824", "1G, 1073741824", "99999999999TB, 9223372036854775807"})
     void cs_44_reads_sizes_in_powers_of_1024(String text, long bytes) {
-        assertThat(MemberSettings.parseSize(text)).isEqualTo(bytes);
+        assertThat(DesktopSettings.parseSize(text)).isEqualTo(bytes);
     }
 
     @Test
@@ -167,7 +167,7 @@ class MemberCommandIT {
     }
 
     private Wire start() throws IOException {
-        member = TestMember.start("-s", url, "-n", GUID, "-p", folder, "-z", "1KB");
+        member = TestDesktop.start("-s", url, "-n", GUID, "-p", folder, "-z", "1KB");
         return Wire.of(server.accept()).expect(HELLO);
     }
 }
