@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Hifadhi's protocol on a single instance. */
 @Timeout(120)
-class InstanceIT {
+class InstanceTest {
     private static TestInstance instance;
 
     @BeforeAll

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import org.junit.jupiter.api.Test;
 
-class OpenLoopTest {
+class OpenLoopIT {
     private static final Duration TIME = Duration.ofMillis(200);
     private static final int HANG_MILLIS = 100;
 

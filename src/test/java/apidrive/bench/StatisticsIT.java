@@ -7,7 +7,7 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
-class StatisticsTest {
+class StatisticsIT {
     @Test
     void the_median_is_the_middle_one_whatever_the_order() {
         assertThat(Statistics.median(List.of(9.0, 1.0, 4.0))).isEqualTo(4);

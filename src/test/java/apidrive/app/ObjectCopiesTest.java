@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Objects in a real network of nodes, each with a database of its own. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class ObjectsTest {
+class ObjectCopiesTest {
     private final HttpClient http = HttpClient.newHttpClient();
 
     @Test

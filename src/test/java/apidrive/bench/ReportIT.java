@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import org.junit.jupiter.api.Test;
 
-class ReportTest {
+class ReportIT {
     @Test
     void replaces_the_previous_report_between_the_markers() {
         String document = "before\n" + Report.BEGIN + "old\n" + Report.END + "\nafter\n";

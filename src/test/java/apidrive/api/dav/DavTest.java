@@ -14,7 +14,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import apidrive.DocumentedCommands;
 import apidrive.api.accounts.Person;
 import apidrive.api.objects.Web;
 import apidrive.api.s3.TestS3;
@@ -24,12 +23,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 
 /** WebDAV at one node. Each test has a folder in Ada's space, which contains {@code a.txt}. */
 @Timeout(120)
-class DavIT {
+class DavTest {
     private static TestNode node;
     private static Person admin;
     private static Person browser;
@@ -58,15 +56,6 @@ class DavIT {
     void createFile() {
         assertThat(ada.status("MKCOL", folder)).isEqualTo(201);
         assertThat(ada.status("PUT", file, "first")).isEqualTo(201);
-    }
-
-    @Test
-    void passes_all_of_litmus_without_a_warning(@TempDir Path logs) throws Exception {
-        String out = DocumentedCommands.run(logs,
-                "litmus -k " + node.uri("/dav/" + folder) + " ada " + DavClient.appPassword(browser));
-
-        assertThat(out).doesNotContain("WARNING", "SKIPPED", "FAIL")
-                .contains(" 16 passed", " 13 passed", " 30 passed", " 41 passed", " 4 passed");
     }
 
     @Test

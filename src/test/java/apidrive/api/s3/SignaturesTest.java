@@ -44,7 +44,7 @@ import software.amazon.awssdk.http.auth.spi.signer.SignedRequest;
 
 /** The HTTP side of S3. The AWS SDK signs requests; the tests change them and send them over a socket. */
 @Timeout(120)
-class SignaturesIT {
+class SignaturesTest {
     private static final String DATA = "payload-".repeat(20_000);  // two chunks
     private static final int PORT = Ports.next();
 
@@ -315,7 +315,7 @@ class SignaturesIT {
         }
 
         String send() throws IOException {
-            return SignaturesIT.send(sign());
+            return SignaturesTest.send(sign());
         }
     }
 }

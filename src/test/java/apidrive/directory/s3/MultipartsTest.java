@@ -39,7 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Which pins multipart uploads release, and which bytes they count. Runs without a node. */
-class MultipartsIT {
+class MultipartsTest {
     private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
     private static final Instant TOMORROW = NOON.plus(Duration.ofDays(1));
     private static final Duration RESTORE_WINDOW = Duration.ofDays(2);

@@ -35,7 +35,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 import software.amazon.awssdk.services.s3.model.Tag;
 
 /** Buckets, objects, listings and versions, through the AWS SDK and the native API. */
-class ObjectsIT {
+class ObjectsTest {
 
     private static final String MD5_OF_ONE = "\"f97c5d29941bfb1b2fdab0874906ab82\"";
     private static final Comparator<String> BY_BYTES =

@@ -6,7 +6,7 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
-class MarkdownTest {
+class MarkdownIT {
     @Test
     void a_table_has_a_separator_below_its_header() {
         assertThat(new Markdown("what", "ms").row("store", "3")).hasToString("""

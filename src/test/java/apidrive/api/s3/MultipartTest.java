@@ -61,7 +61,7 @@ import software.amazon.awssdk.services.s3.model.UploadPartCopyRequest;
 import software.amazon.awssdk.services.s3.model.UploadPartResponse;
 
 /** Multipart uploads with the AWS SDK, through the node that has the directory and through one that forwards. */
-class MultipartIT {
+class MultipartTest {
     private static final int SPLIT = (5 << 20) + 7;
     private static final byte[] DATA = Web.random(SPLIT + 100_000);
     private static final byte[] SMALL = "a small part".getBytes(UTF_8);
@@ -129,8 +129,8 @@ class MultipartIT {
         HeadObjectResponse head =
                 client.headObject(request -> request.bucket(large).key("file").checksumMode(ChecksumMode.ENABLED));
 
-        assertThat(head.eTag()).isEqualTo('"' + HexFormat.of().formatHex(composite(MultipartIT::md5)) + "-2\"");
-        assertThat(head.checksumCRC32()).isEqualTo(base64(composite(MultipartIT::crc32)) + "-2");
+        assertThat(head.eTag()).isEqualTo('"' + HexFormat.of().formatHex(composite(MultipartTest::md5)) + "-2\"");
+        assertThat(head.checksumCRC32()).isEqualTo(base64(composite(MultipartTest::crc32)) + "-2");
         assertThat(head.contentType()).isEqualTo("video/webm");
         assertThat(head.metadata()).isEqualTo(Map.of("by", "alice"));
         assertThat(head.tagCount()).isEqualTo(1);

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every right against every route and protocol. A route without a row in these tables fails a test. */
 @Timeout(240)
-class RightsTableIT {
+class RightsTableTest {
     /** The rights that a request in a shared folder needs. Each request has a file or folder of its own. */
     private static final List<Row> BY_PATH = rows("""
             see                     | GET ?recursive, GET file?versions

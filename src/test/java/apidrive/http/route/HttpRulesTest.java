@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rules of HTTP that hold in all routes and protocols. */
-class HttpRulesIT {
+class HttpRulesTest {
     private static final String PUBLIC = Person.FILES + "public/";
     private static final String OBJECT = "/api/drive/object";
     private static final String LISTED = "https://app.example";

@@ -9,7 +9,7 @@ import java.util.OptionalLong;
 
 import org.junit.jupiter.api.Test;
 
-class ArrivalsTest {
+class ArrivalsIT {
     @Test
     void are_evenly_spaced_from_the_start() {
         Arrivals arrivals = new Arrivals(4, 3);

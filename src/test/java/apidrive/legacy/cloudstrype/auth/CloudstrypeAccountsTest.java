@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Cloudstrype's accounts, on a node that is closed to the public and has a mail server. */
 @Timeout(60)
-class CloudstrypeAccountsIT {
+class CloudstrypeAccountsTest {
     private static final String NEW = "another long password";
     private static final String LOGIN = "POST /api/rest-auth/login/";
     private static final String CHANGE = "POST /api/rest-auth/password/change/";

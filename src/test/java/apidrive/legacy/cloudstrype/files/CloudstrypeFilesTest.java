@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Cloudstrype's chunks and files on one node. The numbers are those of the table in cloudstrype.md. */
 @Timeout(120)
-class CloudstrypeFilesIT {
+class CloudstrypeFilesTest {
     private static final String CHUNK = "/api/chunk/";
     private static final String INFO = "/api/filesystem/info";
     private static final String DATA = "/api/filesystem/data";

@@ -6,7 +6,7 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
-class RateTablesTest {
+class RateTablesIT {
     private final Entry bare = new Entry(named("bare"));
     private final Entry node = new Entry(named("node"), Entry.atLeast(0.75, bare));
 

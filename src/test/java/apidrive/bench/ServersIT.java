@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 /** How the benchmark addresses and configures servers. */
-class ServersTest {
+class ServersIT {
     @Test
     void a_foreign_server_is_found_by_its_url() throws Exception {
         assertThat(ForeignServer.at(URI.create("http://127.0.0.1:3001/store/"), 7))
