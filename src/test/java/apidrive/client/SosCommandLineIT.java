@@ -27,7 +27,7 @@ class SosCommandLineIT {
     private Path folder;
 
     @Test
-    void sos_17_accepts_a_comma_separated_list_of_servers() throws Exception {
+    void accepts_a_comma_separated_list_of_servers() throws Exception {
         try (TestNode one = TestNode.start(); TestNode two = TestNode.start(); TestNode three = TestNode.start()) {
             Path manifest = put(one.uri("") + "," + two.uri(""), 2);
             List.of(one, two).forEach(node -> assertThat(node.database().number(COUNT)).isEqualTo(CHUNKS));
@@ -40,7 +40,7 @@ class SosCommandLineIT {
     }
 
     @Test
-    void sos_24_verbose_lists_copies_and_help_lists_options() throws Exception {
+    void verbose_lists_copies_and_help_lists_options() throws Exception {
         try (TestNode one = TestNode.start(); TestNode two = TestNode.start()) {
             Path manifest = put(one.uri("").toString(), 1);
             Cli.Run quiet = Cli.run("replicate", "--min-copies", 1, "--verbose", manifest);
@@ -64,7 +64,7 @@ class SosCommandLineIT {
     }
 
     @Test
-    void sos_25_the_daemon_survives_failed_rounds_until_stopped() throws Exception {
+    void the_daemon_survives_failed_rounds_until_stopped() throws Exception {
         Map<String, String> uncached = Map.of("cache-bytes", "0");  // a cache would hide the deleted rows
         try (TestNode one = TestNode.start(uncached); TestNode two = TestNode.start(uncached)) {
             Path manifest = put(one.uri("") + "," + two.uri(""), 2);
@@ -96,7 +96,7 @@ class SosCommandLineIT {
     }
 
     @Test
-    void sos_36_offers_version_help_flags_and_commands() {
+    void offers_version_help_flags_and_commands() {
         assertThat(Cli.run("version").out().lines()).singleElement()
                 .satisfies(line -> assertThat(line).startsWith("apidrive "));
         for (String verbose : List.of("--verbose", "-v", "-verbose")) {  // the last is Go's spelling

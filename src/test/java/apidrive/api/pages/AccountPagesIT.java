@@ -262,7 +262,7 @@ class AccountPagesIT {
     }
 
     @Test
-    void cs_41_a_person_refuses_connects_and_disconnects_an_application() {
+    void a_person_refuses_connects_and_disconnects_an_application() {
         String id = new FormClient(Person.stranger(node)).bearer(mara).expect(201, "POST /oauth2/applications/",
                 "name", MARKUP, "redirect_uris", node.uri("/").toString()).get("client_id");
         String request = "/oauth2/authorize/?response_type=code&state=a/b&client_id=" + id;
@@ -284,7 +284,7 @@ class AccountPagesIT {
     }
 
     @Test
-    void cs_41_consent_applies_only_to_the_displayed_redirect_uri() {
+    void consent_applies_only_to_the_displayed_redirect_uri() {
         FormClient developer = new FormClient(Person.stranger(node)).bearer(mara);
         String id = developer.expect(201, "POST /oauth2/applications/", "name", "Bank",
                 "redirect_uris", "https.evil://bank.example/").get("client_id");

@@ -39,7 +39,7 @@ class OperatorsIT {
     private Path folder;
 
     @Test
-    void sos_17_joins_servers_from_options_and_an_optional_file() throws Exception {
+    void joins_servers_from_options_and_an_optional_file() throws Exception {
         try (TestNode one = TestNode.start(OWN_NETWORK); TestNode two = TestNode.start(OWN_NETWORK);
              TestNode listedInFile = TestNode.start(OWN_NETWORK);
                      TestDatabase database = TestDatabase.withPartitions()) {
@@ -67,7 +67,7 @@ class OperatorsIT {
     }
 
     @Test
-    void dt_32_needs_no_external_program_even_for_metadata() throws Exception {
+    void needs_no_external_program_even_for_metadata() throws Exception {
         try (TestDatabase database = TestDatabase.withPartitions();
              WarProcess node = WarProcess.start(List.of("/usr/bin/env", "PATH=/nonexistent"), folder.resolve("log"),
                      Path.of(System.getProperty("apidrive-test.war")), options(database, List.of("--port", "0")))) {
@@ -82,7 +82,7 @@ class OperatorsIT {
     }
 
     @Test
-    void dt_33_logs_each_request_without_ids_or_secrets() throws Exception {
+    void logs_each_request_without_ids_or_secrets() throws Exception {
         Path log = folder.resolve("access.log");
         try (TestDatabase database = TestDatabase.withPartitions();
              WarProcess node = begin(database, List.of("--port", "0", "--access-log", log.toString()))) {
@@ -108,7 +108,7 @@ class OperatorsIT {
     }
 
     @Test
-    void dt_26_stores_all_data_in_one_folder_and_reports_usage() throws Exception {
+    void stores_all_data_in_one_folder_and_reports_usage() throws Exception {
         Path data = folder.resolve("data");
         byte[] file = new byte[5_000_000];
         new Random(5).nextBytes(file);

@@ -50,7 +50,7 @@ class DesktopCommandIT {
     }
 
     @Test
-    void cs_44_answers_the_golden_trace() throws IOException {
+    void answers_the_golden_trace() throws IOException {
         try (Wire wire = start()) {
             wire.send(STAT).expect(Wire.STAT_REPLY).send(Wire.PING).expect(Wire.PING_REPLY);
             for (List<String> step : Wire.GOLDEN_TRACE) {
@@ -60,7 +60,7 @@ class DesktopCommandIT {
     }
 
     @Test
-    void cs_44_continues_with_the_files_of_the_original_and_overwrites_them_whole() throws IOException {
+    void continues_with_the_files_of_the_original_and_overwrites_them_whole() throws IOException {
         Path file = Files.createDirectories(folder.resolve(".cloudstrype/" + GUID + "/ab/cd")).resolve("abcdef");
         Files.writeString(file, "hello");
 
@@ -74,7 +74,7 @@ class DesktopCommandIT {
     }
 
     @Test
-    void cs_44_options_override_variables_which_override_the_config_file() throws IOException {
+    void options_override_variables_which_override_the_config_file() throws IOException {
         Path config = Files.writeString(folder.resolve("app.config"), """
                 \uFEFF<?xml version="1.0" encoding="utf-8"?>
                 <configuration><appSettings>
@@ -98,7 +98,7 @@ class DesktopCommandIT {
     @ParameterizedTest
     @CsvSource({"7, 7", "7BYTES, 7", "7apples, 7", "1kb, 1024", "1.5MB, 1572864", ".5Gb, 536870912",
         "2TB, 2199023255552", "1 GiB, 1073741824", "1G, 1073741824", "99999999999TB, 9223372036854775807"})
-    void cs_44_reads_sizes_in_powers_of_1024(String text, long bytes) {
+    void reads_sizes_in_powers_of_1024(String text, long bytes) {
         assertThat(DesktopSettings.parseSize(text)).isEqualTo(bytes);
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Seed files in the formats of SOS (SOS-15, 16, 18, 26), and handwritten variations. */
+/** Seed files in the formats of SOS, and handwritten variations. */
 class SeedFileTest {
     @Test
     void reads_one_url_per_line_and_skips_comments() {

@@ -128,7 +128,7 @@ final class Oracle {
     }
 
     /**
-     * Checks invariant 1: an acknowledged chunk is on the disks that the response names. The lease counts from the
+     * Checks that an acknowledged chunk is on the disks that the response names. The lease counts from the
      * start of the write, because days may pass and clocks may jump before the response.
      */
     void onAcknowledged(Chunk chunk, WriteConcern writeConcern, int promised, WriteResult stored, WriteStart begun) {
@@ -195,7 +195,7 @@ final class Oracle {
                 .forEach(history -> history.state = State.NO_GUARANTEE);
     }
 
-    /** Checks invariant 2: a read never returns wrong bytes. */
+    /** Checks that a read never returns wrong bytes. */
     void onRead(Chunk requested, Optional<Chunk> got) {
         count(got.isPresent() ? "retrieved" : "not found");
         if (got.isPresent() && !Arrays.equals(got.get().data(), requested.data())) {
@@ -270,7 +270,7 @@ final class Oracle {
         }
     }
 
-    /** Checks invariant 7: a node deletes its copy only if other nodes have all wanted copies. */
+    /** Checks that a node deletes its copy only if other nodes have all wanted copies. */
     void beforeRelease(SimulatedNode node, ChunkId id) {
         count("released");
         if (world.pins.has(id)) {

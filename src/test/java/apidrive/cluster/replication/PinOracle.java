@@ -65,7 +65,7 @@ final class PinOracle {
         histories.put(pin, new ObjectHistory(pin, owner, chunks, world.timeline.millis()));
     }
 
-    /** Invariant 1: an acknowledged chunk is on as many disks as the answer says, with its pin. */
+    /** Checks that an acknowledged chunk is on as many disks as the answer says, with its pin. */
     void onAcknowledged(UUID pin, Chunk chunk, WriteResult stored) {
         ObjectHistory history = histories.get(pin);
         long intact = world.members().stream().filter(node -> node.disk.hasPin(chunk.id(), pin)).count();

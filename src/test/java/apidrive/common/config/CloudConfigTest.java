@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class CloudConfigTest {
     @Test
-    void cs_12_reads_the_variables_of_cloudstrype_only_in_pairs() {
+    void reads_the_variables_of_cloudstrype_only_in_pairs() {
         CloudConfig clouds = read(Map.of("BOX_CLIENT_ID", "theirs", "BOX_CLIENT_SECRET", "b",
                 "APIDRIVE_BOX_CLIENT_ID", "ours", "GOOGLE_CLIENT_ID", "of another program")).clouds();
 

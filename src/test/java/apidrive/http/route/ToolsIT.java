@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Uses curl, wget and aria2 with every protocol: SOS-11, DT-15, DT-29, DT-34. */
+/** Uses curl, wget and aria2 with every protocol. */
 @Timeout(180)
 class ToolsIT {
     private static final byte[] DATA = random(20_000_003);

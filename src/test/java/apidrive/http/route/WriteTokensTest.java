@@ -38,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** DT-25 and C9a: one setting requires a token for every write in every protocol. */
+/** One setting requires a token for every write in every protocol. */
 @Timeout(120)
 class WriteTokensTest {
     private static final String ENTRIES = "SELECT count(*) FROM apidrive.entry";

@@ -43,7 +43,7 @@ class ContractTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/dtfc"})
-    void dt_1_put_returns_the_exact_attachment_stub(String prefix) {
+    void put_returns_the_exact_attachment_stub(String prefix) {
         byte[] data = bytes("1 in '" + prefix + "'");
         HttpResponse<byte[]> answer = web.call("PUT", prefix + "/My%20File_Name%20(1).TXT", data, "Content-Type",
                 "image/png");
@@ -57,7 +57,7 @@ class ContractTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/dtfc"})
-    void dt_2_and_29_get_returns_an_attachment(String prefix) {
+    void get_returns_an_attachment(String prefix) {
         byte[] data = random(100_000 + prefix.length());
         String hash = put(prefix + "/Two.JPG", data);
         HttpResponse<byte[]> got = web.call("GET", prefix + "/" + hash, null);
@@ -74,7 +74,7 @@ class ContractTest {
     }
 
     @Test
-    void dt_3_and_4_options_select_bytes_or_metadata() {
+    void options_select_bytes_or_metadata() {
         byte[] data = bytes("three");
         String hash = put("/three.txt", data);
 
@@ -84,7 +84,7 @@ class ContractTest {
     }
 
     @Test
-    void dt_5_head_reports_existence_and_type() {
+    void head_reports_existence_and_type() {
         byte[] data = random(70_000);
         String hash = put("/five.bin", data);
         HttpResponse<byte[]> head = web.call("HEAD", "/" + hash, null);
@@ -101,7 +101,7 @@ class ContractTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/allpeers"})
-    void dt_6_and_7_delete_describes_the_file_and_hides_it(String option) {
+    void delete_describes_the_file_and_hides_it(String option) {
         byte[] data = bytes("six " + option);
         String hash = put("/six.txt", data);
         HttpResponse<byte[]> deleted = web.call("DELETE", "/" + hash + option, null);
@@ -115,21 +115,21 @@ class ContractTest {
         assertNotFound(web.call("GET", "/" + hash + "/nopeerload", null));
         assertNotFound(web.call("GET", "/" + hash + "/ffmetadata", null));
         assertNotFound(web.call("GET", "/dtfc/six.txt/sha512", null));
-        assertThat(web.call("HEAD", "/" + hash, null).statusCode()).as("fault 1").isEqualTo(404);
+        assertThat(web.call("HEAD", "/" + hash, null).statusCode()).as("a deleted file").isEqualTo(404);
         assertNotFound(web.call("DELETE", "/" + hash, null));
         put("/six.txt", data);
-        assertThat(web.call("GET", "/" + hash, null).body()).as("fault 2: an acknowledged write is readable")
+        assertThat(web.call("GET", "/" + hash, null).body()).as("an acknowledged write is readable")
                 .isEqualTo(data);
     }
 
     @Test
-    void dt_6_delete_reports_an_unknown_type_as_empty() {
+    void delete_reports_an_unknown_type_as_empty() {
         String hash = put("/nothing", bytes("nothing is known of it"));
         assertThat(text(web.call("DELETE", "/" + hash, null))).contains("\"content_type\":\"\"");
     }
 
     @Test
-    void dt_6_delete_does_not_affect_other_protocols() {
+    void delete_does_not_affect_other_protocols() {
         byte[] data = bytes("also kept by another protocol");
         String root = web.store(data);
         String hash = put("/also.txt", data);
@@ -140,7 +140,7 @@ class ContractTest {
     }
 
     @Test
-    void fault_4_deleting_an_unknown_hash_leaves_no_tombstone() {
+    void deleting_an_unknown_hash_leaves_no_tombstone() {
         byte[] data = bytes("not here yet");
         String hash = Sha512.of(data);
         assertNotFound(web.call("DELETE", "/" + hash, null));
@@ -150,7 +150,7 @@ class ContractTest {
     }
 
     @Test
-    void fault_5_hashes_may_be_in_upper_case() {
+    void hashes_may_be_in_upper_case() {
         String hash = put("/capitals.txt", bytes("capitals"));
         assertThat(text(web.call("GET", "/" + hash.toUpperCase(), null))).isEqualTo("capitals");
         assertThat(web.call("HEAD", "/dtfc/" + hash.toUpperCase(), null).statusCode()).isEqualTo(200);
@@ -158,7 +158,7 @@ class ContractTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/dtfc"})
-    void dt_8_health(String prefix) {
+    void answers_the_health_check(String prefix) {
         HttpResponse<byte[]> health = web.call("GET", prefix + "/health.html", null);
         assertThat(health.statusCode()).isEqualTo(200);
         assertThat(text(health)).isEqualTo("All systems go.");
@@ -166,7 +166,7 @@ class ContractTest {
     }
 
     @Test
-    void dt_9_refreshpeers_needs_put_and_returns_no_body() {
+    void refreshpeers_needs_put_and_returns_no_body() {
         HttpResponse<byte[]> answer = web.call("PUT", "/refreshpeers.html", bytes("whatever"));
         assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(answer.body()).isEmpty();
@@ -174,7 +174,7 @@ class ContractTest {
     }
 
     @Test
-    void dt_17_and_fault_11_the_last_name_counts_and_a_deletion_removes_all() {
+    void the_last_name_counts_and_a_deletion_removes_all() {
         byte[] data = bytes("seventeen");
         for (int i = 0; i < 20; i++) {
             put("/name" + i + ".txt", data);
@@ -194,7 +194,7 @@ class ContractTest {
     }
 
     @Test
-    void dt_23_a_name_resolves_to_its_latest_hash() {
+    void a_name_resolves_to_its_latest_hash() {
         put("/mapped.txt", bytes("first"));
         String hash = put("/Mapped.TXT", bytes("second"));
         HttpResponse<byte[]> answer = web.call("GET", "/dtfc/mapped.txt/sha512", null);
@@ -206,7 +206,7 @@ class ContractTest {
     }
 
     @Test
-    void dt_29_honours_ranges_and_conditions() {
+    void honours_ranges_and_conditions() {
         byte[] data = bytes("0123456789");
         String path = "/" + put("/ten.txt", data);
         HttpResponse<byte[]> part = web.call("GET", path, null, "Range", "bytes=0-4");
@@ -259,7 +259,7 @@ class ContractTest {
     }
 
     @Test
-    void c_1_finds_objects_of_other_protocols_by_hash() {
+    void finds_objects_of_other_protocols_by_hash() {
         byte[] data = random(200_000);
         web.call("PUT", "/api/drive/object?name=Film%20(2).mp4", data, "Content-Type", "video/mp4");
         HttpResponse<byte[]> got = web.call("GET", "/" + Sha512.of(data), null);
@@ -281,13 +281,13 @@ class ContractTest {
     @CsvSource({"GET,/nothing", "GET,/nothing/at/all", "POST,/nothing", "OPTIONS,/nothing", "DELETE,/nothing",
             "PUT,/a/b",
         "GET,/robots.txt", "DELETE,/x.html", "GET,/refreshpeers.html", "GET,/apidrive", "GET,/healthy"})
-    void c2b_unclaimed_root_paths_get_the_dtfc_404(String method, String path) {
+    void unclaimed_root_paths_get_the_dtfc_404(String method, String path) {
         assertNotFound(web.call(method, path, method.equals("PUT") || method.equals("POST") ? bytes("x") : null));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/api/drive/nothing", "/API/nothing", "/health/nothing", "/api"})
-    void c2b_unknown_native_paths_get_a_problem_document(String path) {
+    void unknown_native_paths_get_a_problem_document(String path) {
         HttpResponse<byte[]> missing = web.call("GET", path, null);
         assertThat(missing.statusCode()).isEqualTo(404);
         assertThat(Web.problem(missing)).isEqualTo("not-found");
@@ -304,7 +304,7 @@ class ContractTest {
     }
 
     @Test
-    void c2b_without_dtfc_unknown_paths_get_a_problem_document() {
+    void without_dtfc_unknown_paths_get_a_problem_document() {
         try (TestNode withoutDtfc = TestNode.start(Map.of("protocols", "sos"))) {
             assertThat(Web.problem(new Web(withoutDtfc).call("GET", "/nothing", null))).isEqualTo("not-found");
         }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** DT-24: CouchDB sessions distinguish clients that share an address. */
+/** CouchDB sessions distinguish clients that share an address. */
 @Timeout(120)
 class CouchSessionsTest {
     private static final String CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n";
@@ -56,7 +56,7 @@ class CouchSessionsTest {
     }
 
     @Test
-    void dt_24_clients_with_a_session_are_limited_per_user() throws IOException {
+    void clients_with_a_session_are_limited_per_user() throws IOException {
         try (Socket anna = startUpload("AuthSession=" + ANNA)) {
             assertThat(anna.isConnected()).isTrue();
             Awaitility.await().untilAsserted(() -> assertThat(get("AuthSession=" + ANNA)).isEqualTo(429));
@@ -69,7 +69,7 @@ class CouchSessionsTest {
     }
 
     @Test
-    void dt_24_ignores_unknown_and_malformed_cookies() throws IOException {
+    void ignores_unknown_and_malformed_cookies() throws IOException {
         try (Socket anonymous = startUpload(null)) {
             assertThat(anonymous.isConnected()).isTrue();
             Awaitility.await().untilAsserted(() -> assertThat(get(null)).isEqualTo(429));
@@ -83,7 +83,7 @@ class CouchSessionsTest {
     }
 
     @Test
-    void dt_24_limits_by_address_if_couchdb_fails() throws IOException {
+    void limits_by_address_if_couchdb_fails() throws IOException {
         for (String badBody : new String[] {"", "[]", "{\"userCtx\":7}",
                 "{\"userCtx\":{\"name\":" + "\"x\"".repeat(40_000)}) {
             broken = badBody;

@@ -33,7 +33,7 @@ class DtfcLimitsTest {
     private static final String BUSY = "Service Unavailable. Try again in 2 minutes.\n";
 
     @Test
-    void dt_28_redirects_to_https_except_for_health_and_peers() throws Exception {
+    void redirects_to_https_except_for_health_and_peers() throws Exception {
         try (TestNode node = TestNode.start(Map.of("dtfc-https", "true", "trusted-proxies", "127.0.0.1"))) {
             Web web = new Web(node);
             String hash = put(web, "/a.txt", bytes("a"));
@@ -45,7 +45,7 @@ class DtfcLimitsTest {
                     .contains("\r\nLocation: https://files.example/dtfc/no-such?x=1\r\n");
             assertThat(raw(node, get + " HTTP/1.1\r\nHost: files.example\r\nX-Forwarded-Proto: https\r\n"))
                     .startsWith("HTTP/1.1 200 ");
-            assertThat(raw(node, get + "/nopeerload HTTP/1.1\r\nHost: files.example\r\n")).as("fault 7")
+            assertThat(raw(node, get + "/nopeerload HTTP/1.1\r\nHost: files.example\r\n")).as("from a peer")
                     .startsWith("HTTP/1.1 200 ");
             assertThat(raw(node, "GET /health.html HTTP/1.1\r\nHost: files.example\r\n")).startsWith("HTTP/1.1 200 ");
             assertThat(raw(node, "HEAD /" + hash + " HTTP/1.1\r\nHost: files.example\r\n"))
@@ -62,7 +62,7 @@ class DtfcLimitsTest {
     }
 
     @Test
-    void fault_2_a_setting_makes_deletions_permanent() {
+    void a_setting_makes_deletions_permanent() {
         try (TestNode node = TestNode.start(Map.of("dtfc-permanent-deletes", "true"))) {
             Web web = new Web(node);
             String hash = put(web, "/gone.txt", bytes("gone"));
@@ -76,7 +76,7 @@ class DtfcLimitsTest {
     }
 
     @Test
-    void dt_24_limits_concurrent_requests_per_address() throws Exception {
+    void limits_concurrent_requests_per_address() throws Exception {
         try (TestNode node = TestNode.start(Map.of("dtfc-transfers", "1"))) {
             Web web = new Web(node);
             String hash = put(web, "/a.txt", bytes("a"));
@@ -101,7 +101,7 @@ class DtfcLimitsTest {
     }
 
     @Test
-    void fault_13_size_rate_and_capacity_limits_return_errors() {
+    void size_rate_and_capacity_limits_return_errors() {
         try (TestNode node = TestNode.start(Map.of("object-bytes", "100KiB", "rate-chunks", "10", "uploads", "1"))) {
             Web web = new Web(node);
             HttpResponse<byte[]> large = web.call("PUT", "/large.bin", random(102_401));
@@ -122,7 +122,7 @@ class DtfcLimitsTest {
     }
 
     @Test
-    void dt_16_a_busy_node_answers_503_with_retry_after() throws Exception {
+    void a_busy_node_answers_503_with_retry_after() throws Exception {
         try (TestNode node = TestNode.start(Map.of("uploads", "1", "transfer-wait", "PT0S"))) {
             Web web = new Web(node);
             try (Socket slow = open(node, SLOW_PUT)) {
@@ -152,7 +152,7 @@ class DtfcLimitsTest {
     }
 
     @Test
-    void dt_22_the_first_matching_rule_sets_the_copies() {
+    void the_first_matching_rule_sets_the_copies() {
         try (TestNode node = TestNode.start(Map.of("dtfc-copies", "*.log=1, video/*=5"))) {
             Web web = new Web(node);
             put(web, "/a.log", bytes("a log"));
@@ -165,7 +165,7 @@ class DtfcLimitsTest {
     }
 
     @Test
-    void dt_20_and_fault_3_bytes_that_were_tampered_with_are_not_served() throws Exception {
+    void bytes_that_were_tampered_with_are_not_served() throws Exception {
         try (TestNode node = TestNode.start(Map.of("cache-bytes", "0"))) {
             Web web = new Web(node);
             String hash = put(web, "/small.bin", random(1_000));
@@ -184,7 +184,7 @@ class DtfcLimitsTest {
     }
 
     @Test
-    void dt_20_detects_a_forged_root_before_the_last_chunk() throws Exception {
+    void detects_a_forged_root_before_the_last_chunk() throws Exception {
         try (TestNode node = TestNode.start()) {
             Web web = new Web(node);
             byte[] wanted = random(150_000);
@@ -203,7 +203,7 @@ class DtfcLimitsTest {
     }
 
     @Test
-    void dt_20_an_entry_pointing_to_other_bytes_is_404() throws Exception {
+    void an_entry_pointing_to_other_bytes_is_404() throws Exception {
         try (TestNode node = TestNode.start()) {
             Web web = new Web(node);
             String hash = put(web, "/wanted.bin", random(1_000));

@@ -44,7 +44,7 @@ class DtfcNetworkIT {
     }
 
     @Test
-    void dt_13_and_21_uploads_are_replicated_and_readable_everywhere() {
+    void uploads_are_replicated_and_readable_everywhere() {
         byte[] data = random(300_000);
         String hash = put(0, "/Holiday%20Film.mp4", data);
         assertThat(copies(Arrays.copyOf(data, Chunk.MAX_BYTES))).as("of the first leaf").isGreaterThanOrEqualTo(2);
@@ -58,7 +58,7 @@ class DtfcNetworkIT {
     }
 
     @Test
-    void dt_3_an_original_peer_loads_a_file_that_no_node_has_whole() throws Exception {
+    void an_original_peer_loads_a_file_that_no_node_has_whole() throws Exception {
         byte[] data = random(2_000_000);
         String hash = put(1, "/spread.mp4", data);
 
@@ -69,7 +69,7 @@ class DtfcNetworkIT {
     }
 
     @Test
-    void dt_14_reads_use_all_replicas_and_skip_a_hanging_one() throws Exception {
+    void reads_use_all_replicas_and_skip_a_hanging_one() throws Exception {
         byte[] data = random(40_000);
         String hash = put(0, "/spread.bin", data);
         Awaitility.await().atMost(TIMEOUT).until(() -> copies(data) == 3);
@@ -105,7 +105,7 @@ class DtfcNetworkIT {
     }
 
     @Test
-    void dt_15_an_original_peer_resumes_downloads_from_our_nodes() throws Exception {
+    void an_original_peer_resumes_downloads_from_our_nodes() throws Exception {
         byte[] data = random(50_000);
         String hash = put(0, "/To%20Load.bin", data);
         Awaitility.await().atMost(TIMEOUT).until(() -> copies(data) == 3);

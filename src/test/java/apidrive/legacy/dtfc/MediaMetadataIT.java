@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** DT-4: reading the metadata of files, including malicious ones. */
+/** Reads the metadata of files, including malicious ones. */
 @Timeout(120)
 class MediaMetadataIT {
     private static TestNode node;

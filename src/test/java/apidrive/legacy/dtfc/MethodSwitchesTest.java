@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** DT-11: HTTP methods that an administrator turns off while the node runs. */
+/** HTTP methods that an administrator turns off while the node runs. */
 @Timeout(120)
 class MethodSwitchesTest {
     private static TestNode node;
@@ -46,7 +46,7 @@ class MethodSwitchesTest {
 
     @ParameterizedTest
     @CsvSource({"put,Uploading", "get,Downloading", "delete,Deletion"})
-    void dt_11_a_disabled_method_is_refused_on_both_wars(String method, String action) {
+    void a_disabled_method_is_refused_on_both_wars(String method, String action) {
         assertThat(set(method, true)).isEqualTo("{\"Off\":[\"" + method + "\"]}");
         HttpResponse<byte[]> refused = call(node, method);
         assertThat(refused.statusCode()).isEqualTo(403);
@@ -59,7 +59,7 @@ class MethodSwitchesTest {
     }
 
     @Test
-    void dt_11_head_can_be_disabled_but_health_cannot() {
+    void head_can_be_disabled_but_health_cannot() {
         set("head", true);
         HttpResponse<byte[]> refused = new Web(node).call("HEAD", "/dtfc/" + hash, null);
         assertThat(refused.statusCode()).isEqualTo(403);

@@ -51,7 +51,7 @@ class PeerLoadTest {
     }
 
     @Test
-    void dt_13_loads_stores_and_serves_a_file_from_a_peer() throws Exception {
+    void loads_stores_and_serves_a_file_from_a_peer() throws Exception {
         byte[] data = random(200_000);
         String hash = original.store(data, "two.jpg");
         try (TestNode node = node(original.url())) {
@@ -72,7 +72,7 @@ class PeerLoadTest {
     }
 
     @Test
-    void dt_13_tries_peers_in_order_and_skips_this_node() throws Exception {
+    void tries_peers_in_order_and_skips_this_node() throws Exception {
         byte[] data = random(70_000);
         String hash = other.store(data, "a.txt");
         Path list = folder.resolve("peers");
@@ -88,7 +88,7 @@ class PeerLoadTest {
     }
 
     @Test
-    void dt_3_and_5_nopeerload_head_and_local_files_skip_peers() throws Exception {
+    void nopeerload_head_and_local_files_skip_peers() throws Exception {
         String hash = original.store(random(1_000), "a.txt");
         try (TestNode node = node(original.url())) {
             Web web = new Web(node);
@@ -101,7 +101,7 @@ class PeerLoadTest {
     }
 
     @Test
-    void dt_6_and_12_never_loads_files_with_a_tombstone() throws Exception {
+    void never_loads_files_with_a_tombstone() throws Exception {
         String deleted = original.store(random(1_000), "a.txt");
         String marked = original.store(random(1_001), "b.txt");
         try (TestNode node = node(original.url())) {
@@ -117,7 +117,7 @@ class PeerLoadTest {
     }
 
     @Test
-    void dt_19_discards_wrong_bytes_and_tries_the_next_peer() throws Exception {
+    void discards_wrong_bytes_and_tries_the_next_peer() throws Exception {
         byte[] data = random(150_000);
         String hash = original.store(data, "a.txt");
         original.behave(Behaviour.OTHER_BYTES);
@@ -136,7 +136,7 @@ class PeerLoadTest {
 
     @ParameterizedTest
     @EnumSource(value = Behaviour.class, names = {"ENDLESS", "HUGE_LENGTH", "BROKEN", "WRONG_RANGE"})
-    void fault_13_skips_a_faulty_peer_and_answers_503_if_unsure(Behaviour behaviour) throws Exception {
+    void skips_a_faulty_peer_and_answers_503_if_unsure(Behaviour behaviour) throws Exception {
         byte[] data = random(90_000);
         String hash = original.store(data, "a.txt");
         String unknown = original.store(random(5), "b.txt");
@@ -156,7 +156,7 @@ class PeerLoadTest {
 
     @ParameterizedTest
     @EnumSource(value = Behaviour.class, names = {"SLOW", "SILENT"})
-    void fault_13_a_slow_peer_times_out(Behaviour behaviour) throws Exception {
+    void a_slow_peer_times_out(Behaviour behaviour) throws Exception {
         String hash = original.store(random(10_000), "a.txt");
         original.behave(behaviour);
         PeerReader.Timeouts timeouts = new PeerReader.Timeouts(Duration.ofMillis(500), Duration.ofSeconds(1), 10_000);
@@ -174,7 +174,7 @@ class PeerLoadTest {
     }
 
     @Test
-    void dt_15_resumes_an_interrupted_download_and_keeps_the_name() throws Exception {
+    void resumes_an_interrupted_download_and_keeps_the_name() throws Exception {
         byte[] data = random(300_000);
         String hash = original.store(data, "broken.bin");
         original.behave(Behaviour.DISCONNECTS);
@@ -187,7 +187,7 @@ class PeerLoadTest {
     }
 
     @Test
-    void dt_16_concurrent_requests_for_a_loading_file_get_503() throws Exception {
+    void concurrent_requests_for_a_loading_file_get_503() throws Exception {
         byte[] data = random(100_000);
         String hash = original.store(data, "a.txt");
         CountDownLatch gate = new CountDownLatch(1);
@@ -209,7 +209,7 @@ class PeerLoadTest {
     }
 
     @Test
-    void dt_9_and_10_reloads_the_list_on_change_or_request() throws Exception {
+    void reloads_the_list_on_change_or_request() throws Exception {
         byte[] data = random(100);
         String hash = original.store(data, "a.txt");
         Path list = folder.resolve("peers");
@@ -263,7 +263,7 @@ class PeerLoadTest {
     }
 
     @Test
-    void dt_24_loading_counts_against_the_client_quota() throws Exception {
+    void loading_counts_against_the_client_quota() throws Exception {
         String hash = original.store(random(500_000), "a.txt");
         Path list = Files.writeString(folder.resolve("peers"), original.url());
         try (TestNode node = TestNode.start(Map.of("allow-private-peers", "true", "dtfc-peer-file", list.toString(),

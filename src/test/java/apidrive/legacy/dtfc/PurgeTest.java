@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** DT-24: an administrator previews, and then deletes, the files that CouchDB does not track. */
+/** An administrator previews, and then deletes, the files that CouchDB does not track. */
 @Timeout(120)
 class PurgeTest {
     private static final String PURGE = "/api/admin/dtfc/purge";

@@ -41,7 +41,7 @@ class ToolsIT {
     }
 
     @Test
-    void dt_15_curl_uploads_downloads_and_resumes_a_file() throws Exception {
+    void curl_uploads_downloads_and_resumes_a_file() throws Exception {
         String hash = store("Holiday Film.mp4");
         Files.createDirectory(folder.resolve("downloads"));
         run("curl", "-fsSOJ", "--output-dir", "downloads", url("/" + hash));
@@ -53,7 +53,7 @@ class ToolsIT {
     }
 
     @Test
-    void dt_15_wget_resumes_a_download() throws Exception {
+    void wget_resumes_a_download() throws Exception {
         String hash = store("film.mp4");
         Files.write(folder.resolve(hash), Arrays.copyOf(DATA, 1_234_567));
         run("wget", "-q", "-c", url("/" + hash));
@@ -76,7 +76,7 @@ class ToolsIT {
 
     /** Imports a folder of the original dtfc with the documented commands. */
     @Test
-    void dt_18_imports_a_dtfc_directory_with_names_and_tombstones() throws Exception {
+    void imports_a_dtfc_directory_with_names_and_tombstones() throws Exception {
         byte[] film = random(70_000);
         byte[] secret = "a secret".getBytes(StandardCharsets.UTF_8);
         writeDtfcFile(film, "first.mp4\nholiday-film.mp4\n");
@@ -106,7 +106,6 @@ class ToolsIT {
         return layout;
     }
 
-    /** DT-11, 12 and 24. */
     @Test
     void documented_admin_commands_work() throws Exception {
         String token = new AdminCaller(node).signedIn().token("token");
@@ -120,7 +119,6 @@ class ToolsIT {
                 + "\",\"Status\":403}").contains("{\"Off\":[]}{\"Tracked\":1,\"Untracked\":0,\"Removed\":0,");
     }
 
-    /** DT-31. */
     @Test
     void the_couchdb_example_matches_the_answers_to_put() throws Exception {
         String page = Files.readString(Path.of("ops/dtfc/README.md"));

@@ -37,7 +37,7 @@ class InstanceTest {
     }
 
     @Test
-    void hf_01_04_stores_and_downloads_a_file() {
+    void stores_and_downloads_a_file() {
         assertThat(instance.store("hello", "filename=f.txt", "=")).isEqualTo("200 Kalahari@f.txt");
         assertThat(instance.store("other", "filename=f.txt")).isEqualTo("409 Filename Taken");
 
@@ -51,7 +51,7 @@ class InstanceTest {
     }
 
     @Test
-    void hf_01_keeps_unusual_names_and_refuses_paths() {
+    void keeps_unusual_names_and_refuses_paths() {
         assertThat(instance.store("", "filename=ä 1+1;@%&.txt")).isEqualTo("200 Kalahari@ä 1+1;@%&.txt");
         assertThat(instance.get("stream/Kalahari@%C3%A4%201+1;@%25&.txt")).isEqualTo("200 ");
         assertThat(instance.call("GET", "information")).contains("\\u00e4 1+1");
@@ -62,7 +62,7 @@ class InstanceTest {
     }
 
     @Test
-    void hf_01_03_frees_the_bytes_of_a_refused_store() {
+    void frees_the_bytes_of_a_refused_store() {
         assertThat(instance.store("x")).isEqualTo("400 Missing Parameters");
         assertThat(instance.post("store", "filename=x")).isEqualTo("400 Missing Parameters");
         assertThat(instance.store("x", "filename=x", "mode=secret"))
@@ -74,7 +74,7 @@ class InstanceTest {
     }
 
     @Test
-    void hf_02_03_an_override_ends_signatures_grants_and_the_old_mode() {
+    void an_override_ends_signatures_grants_and_the_old_mode() {
         instance.store("old", "filename=o", "mode=PRIVATE");
         String signed = instance.presign("Kalahari@o", 60);
         instance.call("GET", "ipv4access/Kalahari@o?duration=60&ipv4=127.0.0.1");
@@ -87,7 +87,7 @@ class InstanceTest {
     }
 
     @Test
-    void hf_02_concurrent_overrides_neither_reveal_nor_hide_a_file() {
+    void concurrent_overrides_neither_reveal_nor_hide_a_file() {
         instance.store("public", "filename=race");
 
         Person.concurrently(6, client -> {
@@ -105,7 +105,7 @@ class InstanceTest {
     }
 
     @Test
-    void hf_05_streams_ranges_with_the_type_of_the_name() {
+    void streams_ranges_with_the_type_of_the_name() {
         instance.store("0123456789", "filename=v.mp4");
         instance.store("<script>", "filename=page.html");
 
@@ -119,7 +119,7 @@ class InstanceTest {
     }
 
     @Test
-    void hf_06_07_presigns_a_private_file_and_revokes_the_signature() {
+    void presigns_a_private_file_and_revokes_the_signature() {
         instance.store("secret", "filename=p", "mode=private");
         instance.store("other", "filename=q", "mode=private");
         instance.store("open", "filename=r");
@@ -138,7 +138,7 @@ class InstanceTest {
     }
 
     @Test
-    void hf_08_grants_access_to_an_address_that_clients_cannot_forge() {
+    void grants_access_to_an_address_that_clients_cannot_forge() {
         instance.store("secret", "filename=g", "mode=private");
 
         assertThat(instance.call("GET", "ipv4access/Kalahari@g?duration=60&ipv4=10.0.0.7")).isEqualTo("200 10.0.0.7");
@@ -155,7 +155,7 @@ class InstanceTest {
     }
 
     @Test
-    void hf_09_checks_the_path_then_the_method_then_the_key() {
+    void checks_the_path_then_the_method_then_the_key() {
         assertThat(instance.get("logs/")).startsWith("404 ");
         assertThat(instance.get("store")).isEqualTo("405 {\"detail\":\"Method \\\"GET\\\" not allowed.\"}");
         assertThat(instance.get("logs")).isEqualTo("400 Missing Header SHARD-KEY ");
@@ -164,7 +164,7 @@ class InstanceTest {
     }
 
     @Test
-    void hf_09_opens_neither_other_spaces_nor_links_with_passwords() {
+    void opens_neither_other_spaces_nor_links_with_passwords() {
         Person admin = Person.administrator(instance.node());
         admin.ok("POST", "/api/admin/accounts", "Name", "ada");
         admin.write(Person.FILES + "ada/diary", "treasure");
@@ -179,7 +179,7 @@ class InstanceTest {
     }
 
     @Test
-    void hf_16_sends_a_private_file_to_an_entitled_instance() {
+    void sends_a_private_file_to_an_entitled_instance() {
         instance.store("secret", "filename=s", "mode=private");
 
         assertThat(instance.call("GET", "shard_download/Kalahari@s?signature=None")).startsWith("401 Access denied");
@@ -193,7 +193,7 @@ class InstanceTest {
     }
 
     @Test
-    void hf_21_23_refuses_a_store_over_the_quota_and_deletes_a_file() {
+    void refuses_a_store_over_the_quota_and_deletes_a_file() {
         instance.store("x", "filename=d");
         instance.node().database().execute("UPDATE apidrive.space SET quota = 9, used = 9 WHERE name = 'hifadhi'");
         String refused = instance.store("x", "filename=e");
@@ -205,7 +205,7 @@ class InstanceTest {
     }
 
     @Test
-    void hf_25_lists_the_files_in_pages() {
+    void lists_the_files_in_pages() {
         Stream.of("z1", "z2", "z3").forEach(name -> instance.store("abc", "filename=" + name));
 
         assertThat(instance.call("GET", "information?after=z1&count=1").replaceAll("\"\\d{14}\"", "T"))
@@ -216,7 +216,7 @@ class InstanceTest {
     }
 
     @Test
-    void hf_26_logs_requests_without_their_signatures() {
+    void logs_requests_without_their_signatures() {
         assertThat(instance.call("DELETE", "logs")).isEqualTo("200 Flushed log file");
         instance.get("stream/Kalahari@no?signature=secret");
 
@@ -226,7 +226,7 @@ class InstanceTest {
     }
 
     @Test
-    void hf_27_40_is_healthy_with_the_variables_of_the_original_image() {
+    void is_healthy_with_the_variables_of_the_original_image() {
         assertThat(instance.get("health", "Apidrive-Instance", "Forged%40x").replaceFirst("\\d+\\.\\d+", "N"))
                 .isEqualTo("""
                         200 {"status": "healthy", "uptime": N, "instance": "Kalahari", "known_instances": null}""");
@@ -234,13 +234,13 @@ class InstanceTest {
     }
 
     @Test
-    void hf_29_the_landing_page_names_instance_host_and_client() {
+    void the_landing_page_names_instance_host_and_client() {
         assertThat(Stream.of("/", "/hifadhi/").map(Person.stranger(instance.node())::read)).allSatisfy(page ->
                 assertThat(page).contains("<h1>Kalahari", instance.address(), "Your address is 127.0.0.1"));
     }
 
     @Test
-    void hf_30_administrators_see_files_and_grants_but_not_the_keys() {
+    void administrators_see_files_and_grants_but_not_the_keys() {
         instance.store("x", "filename=managed", "mode=private");
         instance.call("GET", "ipv4access/Kalahari@managed?duration=60&ipv4=192.0.2.7");
         Person admin = Person.administrator(instance.node());
@@ -251,7 +251,7 @@ class InstanceTest {
     }
 
     @Test
-    void hf_31_expired_signatures_and_grants_fail_and_are_deleted() {
+    void expired_signatures_and_grants_fail_and_are_deleted() {
         instance.store("x", "filename=late", "mode=private");
         String valid = instance.presign("Kalahari@late", 60);
         String expired = instance.presign("Kalahari@late", 0);
@@ -266,7 +266,7 @@ class InstanceTest {
     }
 
     @Test
-    void hf_33_browsers_of_any_origin_may_send_the_key() {
+    void browsers_of_any_origin_may_send_the_key() {
         HttpResponse<byte[]> preflight = instance.web()
                 .call("OPTIONS", API + "store", null, "Origin", "http://a.test",
                         "Access-Control-Request-Method", "POST", "Access-Control-Request-Headers", "shard-key");
@@ -279,7 +279,7 @@ class InstanceTest {
     }
 
     @Test
-    void hf_37_38_streams_from_memory_after_a_request_to_load_the_file() {
+    void streams_from_memory_after_a_request_to_load_the_file() {
         instance.store("x".repeat(200_000), "filename=hot");
 
         assertThat(instance.post("cache", "priority=1&in_memory=true&query_string=Kalahari@hot"))
@@ -290,13 +290,13 @@ class InstanceTest {
     }
 
     @Test
-    void hf_37_41_sizes_the_cache_and_the_transfers_like_the_original_image() {
+    void sizes_the_cache_and_the_transfers_like_the_original_image() {
         assertThat(Person.administrator(instance.node()).read("/api/admin/settings"))
                 .contains("\"128\"", Long.toString(Runtime.getRuntime().maxMemory() / 100 * 40));
     }
 
     @Test
-    void hf_42_supports_host_port_and_an_application_only_password() {
+    void supports_host_port_and_an_application_only_password() {
         assertThat(instance.get("information", "SHARD-KEY", "for-applications")).startsWith("200 ");
         assertThat(instance.get("shard_download/Kalahari@x", "SHARD-KEY", "for-applications")).isEqualTo("401 Denied");
         assertThat(Stream.of(Map.of("HOST_PORT", "81", "SHARD_KEY", KEY), Map.of("HOST_PORT", "81"))

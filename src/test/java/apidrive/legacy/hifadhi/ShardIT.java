@@ -66,7 +66,7 @@ class ShardIT {
     }
 
     @Test
-    void hf_10_11_12_28_registers_and_lists_instances() {
+    void registers_and_lists_instances() {
         assertThat(sahara.get("health")).contains("\"Kalahari\": {\"ipv4\": \"" + kalahari.address());
         assertThat(summary(kalahari.web().call("GET", API + "shard_instance", "instance_name=Sahara".getBytes(UTF_8),
                 "SHARD-KEY", KEY))).isEqualTo("200 " + sahara.address());
@@ -80,7 +80,7 @@ class ShardIT {
     }
 
     @Test
-    void hf_13_44_reads_the_files_of_other_instances_in_both_directions() {
+    void reads_the_files_of_other_instances_in_both_directions() {
         kalahari.store("from Kalahari", "filename=same name");
         sahara.store("from Sahara", "filename=same name");
 
@@ -92,7 +92,7 @@ class ShardIT {
     }
 
     @Test
-    void hf_14_15_finds_an_original_instance_and_refetches_on_changed_timestamps() throws IOException {
+    void finds_an_original_instance_and_refetches_on_changed_timestamps() throws IOException {
         AtomicReference<List<String>> stampAndText = new AtomicReference<>(List.of("20200101000005", "one"));
         HttpServer original = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         original.createContext(API + "shard_download/", exchange -> {
@@ -120,7 +120,7 @@ class ShardIT {
     }
 
     @Test
-    void hf_15_notices_a_change_in_the_same_second() {
+    void notices_a_change_in_the_same_second() {
         kalahari.store("one", "filename=changed");
         sahara.get("stream/Kalahari@changed");
 
@@ -132,7 +132,7 @@ class ShardIT {
     }
 
     @Test
-    void hf_16_43_the_owner_checks_the_signature_and_the_address_behind_a_proxy() {
+    void the_owner_checks_the_signature_and_the_address_behind_a_proxy() {
         kalahari.store("secret", "filename=p", "mode=private");
         String signed = sahara.presign("Kalahari@p", 60);
         sahara.call("GET", "ipv4access/Kalahari@p?duration=60&ipv4=10.0.0.7");
@@ -148,7 +148,7 @@ class ShardIT {
     }
 
     @Test
-    void hf_17_18_23_24_fills_and_empties_the_caches() {
+    void fills_and_empties_the_caches() {
         String form = "priority=1&query_string=Kalahari@c";
         String statuses = "200 [{\"Sahara\": {\"ipv4\": \"" + sahara.address() + "\", \"status\": 200}}]";
         kalahari.store("x", "filename=c", "mode=private");
@@ -165,7 +165,7 @@ class ShardIT {
     }
 
     @Test
-    void hf_19_32_evicts_by_reads_and_priority_and_resets_the_reads() {
+    void evicts_by_reads_and_priority_and_resets_the_reads() {
         Stream.of("a", "b", "c", "d", "e").forEach(name -> kalahari.store("x".repeat(270_000), "filename=e" + name));
         sahara.post("cache", "priority=9&query_string=Kalahari@ea");
 
@@ -177,7 +177,7 @@ class ShardIT {
     }
 
     @Test
-    void hf_20_passes_on_a_file_that_is_larger_than_the_cache() {
+    void passes_on_a_file_that_is_larger_than_the_cache() {
         String large = "x".repeat(1_100_000) + "end";
         kalahari.store(large, "filename=large");
 
@@ -187,7 +187,7 @@ class ShardIT {
     }
 
     @Test
-    void hf_21_22_redirects_a_store_once_to_protect_the_cache_reserve() {
+    void redirects_a_store_once_to_protect_the_cache_reserve() {
         try (TestInstance small = TestInstance.start("Small", "slots", "8")) {
             String content = "x".repeat(450_000);
             assertThat(small.store(content, "filename=x")).isEqualTo("409 Will consume the cache ");
@@ -202,7 +202,7 @@ class ShardIT {
     }
 
     @Test
-    void hf_13_34_35_survives_the_loss_of_the_gossip_instance() throws IOException {
+    void survives_the_loss_of_the_gossip_instance() throws IOException {
         List<String> warnings = new ArrayList<>();
         HifadhiAdapter adapter;
         String signed;
@@ -229,7 +229,7 @@ class ShardIT {
     }
 
     @Test
-    void hf_36_the_adapter_stores_shares_caches_and_deletes() throws IOException {
+    void the_adapter_stores_shares_caches_and_deletes() throws IOException {
         Path file = Files.writeString(folder.resolve("file"), "text");
         HifadhiAdapter inTurn = adapter(kalahari, KEY, Algorithm.ROUND_ROBIN, new ArrayList<>());
         HifadhiAdapter adapter = adapter(kalahari, KEY, Algorithm.BALANCED, new ArrayList<>());
@@ -254,7 +254,7 @@ class ShardIT {
     }
 
     @Test
-    void hf_39_other_instances_cache_a_file_that_is_read_often() {
+    void other_instances_cache_a_file_that_is_read_often() {
         kalahari.store("x", "filename=popular");
 
         IntStream.range(0, 100).forEach(read -> kalahari.get("stream/Kalahari@popular"));
@@ -263,7 +263,7 @@ class ShardIT {
     }
 
     @Test
-    void hf_43_44_a_closed_node_that_forwards_to_the_directory_is_an_instance() throws IOException {
+    void a_closed_node_that_forwards_to_the_directory_is_an_instance() throws IOException {
         Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
         kalahari.store("far", "filename=far");
         try (TestInstance first = TestInstance.start("First", "network-key-file", key.toString(),

@@ -47,7 +47,7 @@ class ContractTest {
     }
 
     @Test
-    void ad_10_the_home_page_also_answers_at_the_paths_of_the_original() {
+    void the_home_page_also_answers_at_the_paths_of_the_original() {
         Web web = new Web(node);
         Map.of("/Home", "./", "/home/", "./../", "/Home/Index", "./../", "/HOME/index/", "./../../")
                 .forEach((path, root) -> {

@@ -79,7 +79,7 @@ class AbortedTransferTest {
 
     @Test
     @Timeout(300)
-    void sos_3_lists_several_pages_of_ids_in_order() throws Exception {
+    void lists_several_pages_of_ids_in_order() throws Exception {
         try (TestNode many = TestNode.start()) {
             Web there = new Web(many);
             int count = IdList.PAGE + 1;

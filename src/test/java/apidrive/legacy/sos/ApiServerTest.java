@@ -39,7 +39,7 @@ class ApiServerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/sos"})
-    void sos_10_and_11_fetches_an_upload_by_its_sha_1(String prefix) {
+    void fetches_an_upload_by_its_sha_1(String prefix) {
         for (int size : new int[] {0, 1, 200_000}) {
             byte[] data = random(size);
             HttpResponse<byte[]> stored = web.call("POST", prefix + "/upload", data);
@@ -59,7 +59,7 @@ class ApiServerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/sos"})
-    void sos_12_head_reports_whether_a_blob_exists(String prefix) {
+    void head_reports_whether_a_blob_exists(String prefix) {
         web.call("POST", prefix + "/blob/head", random(321));
         HttpResponse<byte[]> there = web.call("HEAD", prefix + "/fetch/head.jpg", null);
         assertThat(there.statusCode()).isEqualTo(200);
@@ -71,7 +71,7 @@ class ApiServerTest {
     }
 
     @Test
-    void sos_13_drops_only_the_last_extension() {
+    void drops_only_the_last_extension() {
         web.call("POST", "/blob/abc", random(10));
         for (String file : new String[] {"abc", "abc.jpg", "abc.", "abc.tar%3F"}) {
             assertThat(web.call("GET", "/fetch/" + file, null).body()).as(file).isEqualTo(random(10));
@@ -82,7 +82,7 @@ class ApiServerTest {
     @ParameterizedTest
     @ValueSource(strings = {"unknown", "unknown.txt", "ABC", "a-b", ".jpg",
             "da39a3ee5e6b4b0d3255bfef95601890afd80700"})
-    void sos_11_a_missing_blob_is_404_without_a_body(String file) {
+    void a_missing_blob_is_404_without_a_body(String file) {
         HttpResponse<byte[]> missing = web.call("GET", "/fetch/" + file, null);
         assertThat(missing.statusCode()).isEqualTo(404);
         assertThat(missing.body()).isEmpty();
@@ -90,7 +90,7 @@ class ApiServerTest {
     }
 
     @Test
-    void sos_8_and_9_keeps_metadata_and_media_type() {
+    void keeps_metadata_and_media_type() {
         byte[] data = random(77);
         web.call("POST", "/upload", data, "X-Colour", "blue", "X-Mime-Type", "image/png", "X-Forwarded-For",
                 "192.0.2.1");
@@ -101,7 +101,7 @@ class ApiServerTest {
     }
 
     @Test
-    void sos_11_a_range_of_a_fetch_is_honoured() {
+    void a_range_of_a_fetch_is_honoured() {
         byte[] data = random(70_000);
         web.call("POST", "/upload", data);
         HttpResponse<byte[]> part = web.call("GET", "/fetch/" + Sha1.of(data), null, "Range", "bytes=-5");
@@ -113,7 +113,7 @@ class ApiServerTest {
     @CsvSource({"GET,/upload", "DELETE,/upload", "POST,/upload/x", "POST,/fetch/x", "DELETE,/fetch/x", "PUT,/fetch/x",
             "GET,/fetch",
             "GET,/fetch/", "GET,/fetch/a/b"})
-    void sos_6_other_requests_get_the_sos_404(String method, String path) {
+    void other_requests_get_the_sos_404(String method, String path) {
         for (String prefix : new String[] {"", "/sos"}) {
             HttpResponse<byte[]> answer = web.call(method, prefix + path, method.equals("GET") ? null : new byte[3]);
             assertThat(answer.statusCode()).as(prefix + path).isEqualTo(404);
@@ -122,7 +122,7 @@ class ApiServerTest {
     }
 
     @Test
-    void c2_put_of_a_single_name_goes_to_dtfc() {
+    void put_of_a_single_name_goes_to_dtfc() {
         assertThat(text(web.call("PUT", "/upload", random(3)))).contains("\"sha512\"");
         assertThat(text(web.call("PUT", "/alive", random(3)))).contains("\"sha512\"");
         assertThat(web.call("GET", "/health/ready", null).statusCode()).isEqualTo(200);
@@ -130,7 +130,7 @@ class ApiServerTest {
     }
 
     @Test
-    void fault_2_a_full_node_refuses_with_507_and_keeps_no_name() {
+    void a_full_node_refuses_with_507_and_keeps_no_name() {
         try (TestNode full = TestNode.start(Map.of("slots", "2"))) {
             Web there = new Web(full);
             byte[] data = random(400_000);
@@ -147,7 +147,7 @@ class ApiServerTest {
     }
 
     @Test
-    void fault_10_enforces_rate_and_size_limits() {
+    void enforces_rate_and_size_limits() {
         try (TestNode limited = TestNode.start(Map.of("rate-chunks", "4", "object-bytes", "1MiB"))) {
             Web there = new Web(limited);
             HttpResponse<byte[]> upload = there.call("POST", "/upload", random(300_000));
@@ -163,7 +163,7 @@ class ApiServerTest {
     }
 
     @Test
-    void sos_32_only_strict_mode_verifies_sha_1_ids() {
+    void only_strict_mode_verifies_sha_1_ids() {
         try (TestNode tolerant = TestNode.start(Map.of("sos-strict", "false"))) {
             String sha1 = Sha1.of(random(9));
             Web there = new Web(tolerant);
@@ -179,7 +179,7 @@ class ApiServerTest {
     }
 
     @Test
-    void sos_29_a_database_failure_gives_server_errors() {
+    void a_database_failure_gives_server_errors() {
         try (TestNode node = TestNode.start()) {
             Web there = new Web(node);
             there.call("POST", "/blob/kept", random(5));

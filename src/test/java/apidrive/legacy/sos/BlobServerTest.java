@@ -42,7 +42,7 @@ class BlobServerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/sos"})
-    void sos_1_and_2_stores_and_returns_blobs_of_any_size(String prefix) {
+    void stores_and_returns_blobs_of_any_size(String prefix) {
         for (int size : new int[] {0, 1, 65_536, 200_000}) {
             byte[] data = random(size);
             HttpResponse<byte[]> stored = web.call("POST", prefix + "/blob/size" + size, data, "Content-Type",
@@ -64,7 +64,7 @@ class BlobServerTest {
     }
 
     @Test
-    void sos_2_a_blob_that_is_missing_is_404() {
+    void a_blob_that_is_missing_is_404() {
         HttpResponse<byte[]> missing = web.call("GET", "/blob/unknown", null);
         assertThat(missing.statusCode()).isEqualTo(404);
         assertThat(text(missing)).isEqualTo("404 page not found\n");
@@ -73,7 +73,7 @@ class BlobServerTest {
     }
 
     @Test
-    void sos_2_honours_ranges_and_conditions() {
+    void honours_ranges_and_conditions() {
         byte[] data = random(100_000);
         web.call("POST", "/blob/ranged", data);
         HttpResponse<byte[]> part = web.call("GET", "/blob/ranged", null, "Range", "bytes=65530-65545");
@@ -103,7 +103,7 @@ class BlobServerTest {
     }
 
     @Test
-    void sos_3_lists_sorted_ids_at_the_paths_of_both_versions() {
+    void lists_sorted_ids_at_the_paths_of_both_versions() {
         try (TestNode other = TestNode.start()) {
             Web there = new Web(other);
             assertThat(text(there.call("GET", "/blobs", null))).isEqualTo("[]");
@@ -120,7 +120,7 @@ class BlobServerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/sos"})
-    void sos_4_answers_the_liveness_check(String prefix) {
+    void answers_the_liveness_check(String prefix) {
         HttpResponse<byte[]> alive = web.call("GET", prefix + "/alive", null);
         assertThat(alive.statusCode()).isEqualTo(200);
         assertThat(text(alive)).isEqualTo("alive");
@@ -129,7 +129,7 @@ class BlobServerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/sos"})
-    void sos_5_head_reports_whether_a_blob_exists(String prefix) {
+    void head_reports_whether_a_blob_exists(String prefix) {
         web.call("POST", prefix + "/blob/head", random(12_345));
         HttpResponse<byte[]> there = web.call("HEAD", prefix + "/blob/head", null);
         assertThat(there.statusCode()).isEqualTo(200);
@@ -145,7 +145,7 @@ class BlobServerTest {
     @CsvSource({"GET,/alive/", "POST,/alive", "HEAD,/alive", "PUT,/blob/x", "DELETE,/blob/x", "OPTIONS,/blob/x",
             "GET,/blob/x/y",
             "POST,/blobs", "DELETE,/blob", "GET,/blobs/x"})
-    void sos_6_other_requests_get_the_sos_404(String method, String path) {
+    void other_requests_get_the_sos_404(String method, String path) {
         for (String prefix : new String[] {"", "/sos"}) {
             HttpResponse<byte[]> answer = web.call(method, prefix + path, method.equals("GET") ? null : new byte[3]);
             assertThat(answer.statusCode()).as(prefix + path).isEqualTo(404);
@@ -155,7 +155,7 @@ class BlobServerTest {
 
     @ParameterizedTest
     @CsvSource({"GET,/", "GET,/anything", "PUT,/alive", "PUT,/blob", "PUT,/blobs", "DELETE,/a/b/c"})
-    void sos_6_unknown_paths_under_the_prefix_get_the_sos_404(String method, String path) {
+    void unknown_paths_under_the_prefix_get_the_sos_404(String method, String path) {
         HttpResponse<byte[]> answer = web.call(method, "/sos" + path, null);
         assertThat(answer.statusCode()).isEqualTo(404);
         assertThat(text(answer)).isEqualTo(CATCH_ALL);
@@ -163,7 +163,7 @@ class BlobServerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ABC", "a-b", "a.b", "a_b", "%C3%A9"})
-    void sos_7_an_id_has_lower_case_letters_and_digits_only(String id) {
+    void an_id_has_lower_case_letters_and_digits_only(String id) {
         for (String method : new String[] {"GET", "POST"}) {
             HttpResponse<byte[]> answer = web.call(method, "/blob/" + id, method.equals("POST") ? random(100_000)
                     : null);
@@ -174,7 +174,7 @@ class BlobServerTest {
     }
 
     @Test
-    void sos_8_returns_the_first_value_of_each_metadata_header() {
+    void returns_the_first_value_of_each_metadata_header() {
         web.call("POST", "/blob/meta", random(3), "x-lower-case", "one", "X-Twice", "first", "X-Twice", "second",
                 "Y-Other", "no");
         HttpResponse<byte[]> got = web.call("GET", "/blob/meta", null);
@@ -185,7 +185,7 @@ class BlobServerTest {
     }
 
     @Test
-    void sos_8_metadata_has_canonical_names_and_utf_8_values() throws Exception {
+    void metadata_has_canonical_names_and_utf_8_values() throws Exception {
         String value = new String("größe 漢".getBytes(UTF_8), ISO_8859_1);
         Raw.exchange(web.uri("/").getPort(),
                 "POST /blob/letters HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: 1\r\n"
@@ -197,7 +197,7 @@ class BlobServerTest {
     }
 
     @Test
-    void sos_9_only_x_mime_type_sets_the_media_type() {
+    void only_x_mime_type_sets_the_media_type() {
         web.call("POST", "/blob/page", "<script>alert(1)</script>".getBytes(UTF_8), "X-Mime-Type", "text/html",
                 "Content-Type", "image/png");
         HttpResponse<byte[]> page = web.call("GET", "/blob/page", null);
@@ -213,7 +213,7 @@ class BlobServerTest {
     }
 
     @Test
-    void sos_32_and_fault_3_overwriting_replaces_bytes_and_metadata() {
+    void overwriting_replaces_bytes_and_metadata() {
         web.call("POST", "/blob/again", random(10), "X-Old", "old", "X-Mime-Type", "image/png");
         web.call("POST", "/blob/again", random(20), "X-New", "new");
         HttpResponse<byte[]> got = web.call("GET", "/blob/again", null);
@@ -250,7 +250,7 @@ class BlobServerTest {
     }
 
     @Test
-    void sos_32_and_fault_6_sha_1_ids_must_match_the_bytes() {
+    void sha_1_ids_must_match_the_bytes() {
         byte[] data = random(70_000);
         String sha1 = Sha1.of(data);
         HttpResponse<byte[]> poison = web.call("POST", "/blob/" + sha1, random(5));
@@ -265,7 +265,7 @@ class BlobServerTest {
     }
 
     @Test
-    void fault_1_preserves_all_bytes_including_percent_signs() {
+    void preserves_all_bytes_including_percent_signs() {
         byte[] data = new byte[65_536];
         IntStream.range(0, data.length).forEach(i -> data[i] = (byte) (i % 2 == 0 ? '%' : i / 2));
         web.call("POST", "/blob/percent", data);
@@ -274,7 +274,7 @@ class BlobServerTest {
     }
 
     @Test
-    void fault_6_finds_objects_of_other_protocols_by_sha_1() {
+    void finds_objects_of_other_protocols_by_sha_1() {
         byte[] data = random(80_000);
         web.store(data, "Content-Type", "image/png");
         HttpResponse<byte[]> got = web.call("GET", "/blob/" + Sha1.of(data), null);
@@ -285,7 +285,7 @@ class BlobServerTest {
     }
 
     @Test
-    void fault_7_ignores_proxy_browser_and_web_server_headers() {
+    void ignores_proxy_browser_and_web_server_headers() {
         String[] ignored = {"X-Forwarded-For", "X-Forwarded-Proto", "X-Real-Ip", "X-Request-Id", "X-Amzn-Trace-Id",
                 "X-Frame-Options",
             "X-Xss-Protection", "X-Accel-Redirect", "X-Accel-Buffering", "X-Sendfile", "X-Csrf-Token"};
@@ -301,7 +301,7 @@ class BlobServerTest {
     }
 
     @Test
-    void fault_10_limits_the_size_of_metadata() {
+    void limits_the_size_of_metadata() {
         assertThat(web.call("POST", "/blob/toomuch", random(3), "X-A", "a".repeat(2_000), "X-B", "b".repeat(2_100))
                 .statusCode()).isEqualTo(413);
         assertThat(web.call("GET", "/blob/toomuch", null).statusCode()).isEqualTo(404);

@@ -28,7 +28,7 @@ class OriginalClientsIT {
     private static final Map<String, String> FAST = Map.of("gossip-period", "PT0.2S", "allow-private-peers", "true");
 
     @Test
-    void sos_19_and_20_an_original_api_server_uses_our_nodes() throws Exception {
+    void an_original_api_server_uses_our_nodes() throws Exception {
         try (TestNode one = TestNode.start(); TestNode other = TestNode.start()) {
             OriginalApi api = new OriginalApi(UNREACHABLE, one.uri("/sos").toString(), other.uri("").toString());
             byte[] data = random(300_000);
@@ -46,7 +46,7 @@ class OriginalClientsIT {
     }
 
     @Test
-    void sos_23_and_fault_9_original_replication_copies_each_blob_once() throws Exception {
+    void original_replication_copies_each_blob_once() throws Exception {
         try (TestNode one = TestNode.start(); TestNode other = TestNode.start()) {
             Web here = new Web(one);
             Web there = new Web(other);
@@ -71,7 +71,7 @@ class OriginalClientsIT {
     }
 
     @Test
-    void sos_27_and_31_serves_blobs_everywhere_with_two_nodes_down(@TempDir Path folder)
+    void serves_blobs_everywhere_with_two_nodes_down(@TempDir Path folder)
             throws Exception {
         Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
         try (TestNetwork network = TestNetwork.startWithDirectory(5, key)) {
@@ -110,7 +110,7 @@ class OriginalClientsIT {
 
     /** No location cache is needed, because an id determines its replicas. */
     @Test
-    void sos_34_fetches_directly_from_replicas_and_caches_the_result() throws Exception {
+    void fetches_directly_from_replicas_and_caches_the_result() throws Exception {
         try (TestNetwork network = TestNetwork.start(6, FAST)) {
             byte[] data = random(60_000);
             String path = "/fetch/" + Sha1.of(data);
@@ -139,7 +139,7 @@ class OriginalClientsIT {
 
     /** Millions of ids are too slow to insert here; ops/bench/run checks that they do not slow requests down. */
     @Test
-    void sos_38_works_with_a_hundred_thousand_ids() throws Exception {
+    void works_with_a_hundred_thousand_ids() throws Exception {
         try (TestNode node = TestNode.start()) {
             Web web = new Web(node);
             web.call("POST", "/blob/id000000", random(100));
@@ -164,7 +164,7 @@ class OriginalClientsIT {
     }
 
     @Test
-    void sos_19_and_fault_2_a_full_node_stores_on_its_peers() throws Exception {
+    void a_full_node_stores_on_its_peers() throws Exception {
         try (TestNetwork network = TestNetwork.start(3, FAST);
              TestNode full = TestNode.start(Map.of("slots", "1", "gossip-period", "PT0.2S", "allow-private-peers",
                      "true", "join",

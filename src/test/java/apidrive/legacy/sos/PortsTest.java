@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** SOS-14: uploads, downloads and blobs each have a dedicated port that serves nothing else. */
+/** Uploads, downloads and blobs each have a dedicated port that serves nothing else. */
 class PortsTest {
     private static final String INVALID = "Invalid method or location.";
     private static final String NOT_HOSTED = "404 - content is not hosted here.";
@@ -47,7 +47,7 @@ class PortsTest {
     }
 
     @Test
-    void sos_14_all_three_ports_share_the_same_blobs() throws Exception {
+    void all_three_ports_share_the_same_blobs() throws Exception {
         assertThat(call(UPLOAD, "POST", "/upload").body()).contains("\"id\":\"" + ID + "\"");
         assertThat(HTTP.send(HttpRequest.newBuilder(uri(DOWNLOAD, "/fetch/" + ID + ".bin")).build(),
                 BodyHandlers.ofByteArray()).body())
@@ -64,7 +64,7 @@ class PortsTest {
             "GET,/health/ready", "GET,/metrics", "GET,/api/drive/slots", "PUT,/api/drive/chunk", "POST,/api/peer/ping",
             "GET,/sos/fetch/x",
             "GET,/sos/alive", "GET,/sos/"})
-    void sos_14_the_upload_port_serves_nothing_else(String method, String path) throws Exception {
+    void the_upload_port_serves_nothing_else(String method, String path) throws Exception {
         assertRefused(call(UPLOAD, method, path), INVALID);
     }
 
@@ -72,14 +72,14 @@ class PortsTest {
     @CsvSource({"POST,/upload", "POST,/fetch/x", "GET,/blob/x", "POST,/blob/x", "GET,/alive", "GET,/",
             "GET,/health/ready", "GET,/api/drive/slots",
             "POST,/sos/upload"})
-    void sos_14_the_download_port_serves_nothing_else(String method, String path) throws Exception {
+    void the_download_port_serves_nothing_else(String method, String path) throws Exception {
         assertRefused(call(DOWNLOAD, method, path), INVALID);
     }
 
     @ParameterizedTest
     @CsvSource({"POST,/upload", "GET,/fetch/x", "GET,/", "GET,/health/ready", "GET,/api/drive/slots", "PUT,/blob",
             "POST,/sos/upload"})
-    void sos_14_the_blob_port_serves_nothing_else(String method, String path) throws Exception {
+    void the_blob_port_serves_nothing_else(String method, String path) throws Exception {
         assertRefused(call(BLOB, method, path), NOT_HOSTED);
     }
 

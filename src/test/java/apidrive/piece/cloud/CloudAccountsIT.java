@@ -88,7 +88,7 @@ class CloudAccountsIT {
     }
 
     @Test
-    void cs_12_a_user_connects_each_provider_that_the_node_lists() {
+    void a_user_connects_each_provider_that_the_node_lists() {
         List<Document> listed =
                 Format.JSON.readDocuments(visitor.json("GET", "/api/drive/storage/providers").body());
         assertThat(listed).extracting(one -> one.text("Url").orElseThrow()).containsExactlyElementsOf(
@@ -102,7 +102,7 @@ class CloudAccountsIT {
     }
 
     @Test
-    void cs_12_answers_wrong_requests_as_cloudstrype_does() {
+    void answers_wrong_requests_as_cloudstrype_does() {
         assertThat(visitor.status("GET", login("amazon"))).isEqualTo(404);
         assertThat(visitor.read(login("box") + "complete/?code=a")).contains("Missing state");
         assertThat(location(visitor.call("GET", "/accounts/login/", null))).isEqualTo(url + "/account/");
@@ -112,7 +112,7 @@ class CloudAccountsIT {
     }
 
     @Test
-    void cs_12_a_code_works_once_and_only_in_the_browser_that_asked_for_it() {
+    void a_code_works_once_and_only_in_the_browser_that_asked_for_it() {
         Return mine = begin(person, DROPBOX, "");
         Return other = begin(visitor, DROPBOX, "");
         String otherCode = other.path().replaceAll(".*&code=", "");
@@ -142,7 +142,7 @@ class CloudAccountsIT {
     }
 
     @Test
-    void cs_12_connects_nothing_after_the_session_has_ended() {
+    void connects_nothing_after_the_session_has_ended() {
         Return back = begin(person, DROPBOX, "");
 
         person.ok("DELETE", "/api/drive/session");
@@ -174,7 +174,7 @@ class CloudAccountsIT {
     }
 
     @Test
-    void cs_3_a_visitor_signs_in_only_with_the_same_provider_and_uid() {
+    void a_visitor_signs_in_only_with_the_same_provider_and_uid() {
         connect(person, DROPBOX, "");
 
         assertThat(signIn(visitor, DROPBOX)).contains(name);
@@ -185,7 +185,7 @@ class CloudAccountsIT {
     }
 
     @Test
-    void cs_3_only_a_store_that_its_owner_connected_allows_a_sign_in() {
+    void only_a_store_that_its_owner_connected_allows_a_sign_in() {
         administrator.ok("POST", "/api/admin/accounts", "Name", "team", "IsGroup", true);
         administrator.ok("PUT", "/api/admin/accounts/team/members/" + name);
         Person boss = administrator.invite("boss");
@@ -206,7 +206,7 @@ class CloudAccountsIT {
     }
 
     @Test
-    void cs_3_a_new_password_locks_out_the_provider_account_of_an_intruder() {
+    void a_new_password_locks_out_the_provider_account_of_an_intruder() {
         connect(person, DROPBOX, "");
         Person first = session(begin(visitor, DROPBOX, "").complete());
         person.ok("PUT", "/api/drive/account/password", "OldPassword", Person.PASSWORD, "Password", "a new password");
@@ -224,7 +224,7 @@ class CloudAccountsIT {
     }
 
     @Test
-    void cs_1_a_visitor_gets_an_account_only_if_registration_is_open() {
+    void a_visitor_gets_an_account_only_if_registration_is_open() {
         BOX.user = new TestProvider.Account("77", name + "@example.org");
         assertThat(signIn(visitor, BOX)).isEmpty();
 
@@ -254,7 +254,7 @@ class CloudAccountsIT {
     }
 
     @Test
-    void cs_13_two_nodes_refresh_a_rotating_token_once_and_save_it_encrypted() {
+    void two_nodes_refresh_a_rotating_token_once_and_save_it_encrypted() {
         String file = storeFileIn(BOX);
 
         for (int round = 1; round <= 2; round++) {
@@ -268,7 +268,7 @@ class CloudAccountsIT {
     }
 
     @Test
-    void cs_13_connecting_again_repairs_a_store_whose_grant_was_revoked() {
+    void connecting_again_repairs_a_store_whose_grant_was_revoked() {
         String file = storeFileIn(GOOGLE);
         Optional<String> id = store().text("Id");
 
@@ -289,7 +289,7 @@ class CloudAccountsIT {
     }
 
     @Test
-    void cs_46_the_user_sees_the_quota_and_use_that_each_provider_reports() {
+    void the_user_sees_the_quota_and_use_that_each_provider_reports() {
         for (TestProvider provider : PROVIDERS) {
             provider.user = TestProvider.Account.random();  // else a store could count the test piece of the next one
             provider.user.capacity = 5_000_000_000L;

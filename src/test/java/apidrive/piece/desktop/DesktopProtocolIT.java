@@ -73,7 +73,7 @@ class DesktopProtocolIT {
     }
 
     @Test
-    void cs_08_sends_the_golden_trace_and_understands_its_replies() throws IOException {
+    void sends_the_golden_trace_and_understands_its_replies() throws IOException {
         Wire wire = start(PATIENT).send(STAT_REPLY);
 
         for (List<String> step : Wire.GOLDEN_TRACE) {

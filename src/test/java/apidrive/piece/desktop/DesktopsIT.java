@@ -83,7 +83,7 @@ class DesktopsIT {
     }
 
     @Test
-    void cs_08_a_registered_client_gets_stat_and_an_unknown_one_is_dropped() throws IOException {
+    void a_registered_client_gets_stat_and_an_unknown_one_is_dropped() throws IOException {
         Document member = ada.ok("POST", ROUTE, "Name", "plain", "Client", "cloudstrype");
 
         assertThat(member.get("Servers")).contains(List.of(TLS_URL, "tcp://127.0.0.1:" + PLAIN_PORT));
@@ -97,7 +97,7 @@ class DesktopsIT {
     }
 
     @Test
-    void cs_44_an_original_client_connects_with_tls_1_2_and_the_configured_certificate() throws Exception {
+    void an_original_client_connects_with_tls_1_2_and_the_configured_certificate() throws Exception {
         try (Wire wire = connectWithTls().hello(guid(ada.ok("POST", ROUTE, "Name", "tls", "Client", "cloudstrype")))) {
             wire.expect(STAT);
         }
@@ -157,7 +157,7 @@ class DesktopsIT {
     }
 
     @Test
-    void cs_45_an_administrator_shares_a_member_and_every_space_stores_files_on_it() {
+    void an_administrator_shares_a_member_and_every_space_stores_files_on_it() {
         assertThat(ada.json("POST", ROUTE, "Name", "for all", "IsShared", true).statusCode()).isEqualTo(403);
         String adminToken = administrator.ok("POST", "/api/admin/tokens", "Name", "a", "Kind", "token").text("Token")
                 .orElseThrow();
@@ -175,7 +175,7 @@ class DesktopsIT {
     }
 
     @Test
-    void cs_50_a_member_works_through_a_tls_terminator() throws Exception {
+    void a_member_works_through_a_tls_terminator() throws Exception {
         String guid = guid(ada.ok("POST", ROUTE, "Name", "behind stunnel", "Client", "cloudstrype"));
         SSLContext before = SSLContext.getDefault();
         SSLContext.setDefault(trustingContext());

@@ -74,7 +74,7 @@ class CloudstrypeAccountsTest {
     }
 
     @Test
-    void cs_01_registers_an_ordinary_account_with_a_free_name() {
+    void registers_an_ordinary_account_with_a_free_name() {
         Map<String, String> user = stranger.expect(201, "PUT /api/auth/user/", "email", "Ada@Other.example",
                 "password", PASSWORD, "full_name", "Ada of Lovelace", "is_admin", "true");
 
@@ -88,7 +88,7 @@ class CloudstrypeAccountsTest {
     }
 
     @Test
-    void cs_02_only_the_owner_and_administrators_manage_a_user() {
+    void only_the_owner_and_administrators_manage_a_user() {
         FormClient ben = admin.createUser("ben");
         String path = " /api/auth/user/" + ben.expect(200, "GET /api/auth/me/").get("id") + "/";
 
@@ -104,7 +104,7 @@ class CloudstrypeAccountsTest {
     }
 
     @Test
-    void cs_02_cs_05_members_of_a_group_are_authorized_in_its_space() {
+    void members_of_a_group_are_authorized_in_its_space() {
         String question = "GET /api/auth/authorize?space=team&path=/&right=add";
         admin.expect(201, "PUT /api/auth/group/", "name", "team");
         ada.expect(403, question);
@@ -121,7 +121,7 @@ class CloudstrypeAccountsTest {
     }
 
     @Test
-    void cs_03_cs_04_a_jwt_is_valid_from_login_until_logout() {
+    void a_jwt_is_valid_from_login_until_logout() {
         stranger.expect(401, "POST /api/auth/login", "email", "ada@example.org", "password", NEW);
         Map<String, String> first = stranger.expect(200, "POST /api/auth/login/", "email", "ada@example.org",
                 "password", PASSWORD);
@@ -138,7 +138,7 @@ class CloudstrypeAccountsTest {
     }
 
     @Test
-    void cs_03_the_name_and_the_address_share_one_lock_out() {
+    void the_name_and_the_address_share_one_lock_out() {
         IntStream.range(0, 5).forEach(i -> assertThat(stranger.expect(400, LOGIN, "username", "ada", "password", NEW))
                 .containsOnlyKeys("non_field_errors"));
 
@@ -146,7 +146,7 @@ class CloudstrypeAccountsTest {
     }
 
     @Test
-    void cs_03_the_cookie_of_a_login_needs_its_csrf_token() {
+    void the_cookie_of_a_login_needs_its_csrf_token() {
         HttpResponse<byte[]> login = stranger.send("POST", "/api/rest-auth/login/", "username", "ada",
                 "password", PASSWORD);
         List<String> cookies = login.headers().allValues("Set-Cookie");
@@ -164,7 +164,7 @@ class CloudstrypeAccountsTest {
     }
 
     @Test
-    void cs_03_only_a_new_key_changes_the_password_without_the_old_one() {
+    void only_a_new_key_changes_the_password_without_the_old_one() {
         FormClient jwt = admin.createUser("cleo");
         FormClient key = stranger.with("Authorization",
                 "Token " + stranger.expect(200, LOGIN, "username", "cleo", "password", PASSWORD).get("key"));
@@ -179,7 +179,7 @@ class CloudstrypeAccountsTest {
     }
 
     @Test
-    void cs_06_cs_07_cs_24_one_jwt_names_the_user_under_every_prefix() {
+    void one_jwt_names_the_user_under_every_prefix() {
         Map<String, String> me = ada.expect(200, "GET /api/v1/me/");
 
         assertThat(me).containsOnlyKeys("uid", "email", "full_name", "first_name", "last_name");
@@ -199,7 +199,7 @@ class CloudstrypeAccountsTest {
     }
 
     @Test
-    void cs_39_answers_with_an_escaped_page_unless_json_is_requested() {
+    void answers_with_an_escaped_page_unless_json_is_requested() {
         ada.expect(200, "PATCH /api/rest-auth/user/", "first_name", "<b>{root}$1");
 
         assertThat(Stream.of("/api/v1/me/", "/api/v1/me.html", "/api/v1/me/?format=api").map(ada.person()::read))
@@ -210,7 +210,7 @@ class CloudstrypeAccountsTest {
     }
 
     @Test
-    void cs_40_the_administration_shows_users_files_versions_and_chunks() {
+    void the_administration_shows_users_files_versions_and_chunks() {
         ada.person().write(Person.FILES + "ada/a.txt", "text");
 
         assertThat(stranger.person().status("GET", "/admin/")).isEqualTo(200);
@@ -221,7 +221,7 @@ class CloudstrypeAccountsTest {
     }
 
     @Test
-    void cs_42_mails_a_welcome_and_a_reset_link_that_works_once() throws Exception {
+    void mails_a_welcome_and_a_reset_link_that_works_once() throws Exception {
         FormClient dan = admin.createUser("dan");
         assertThat(mail("dan", 0)).contains("\"dan\" is ready");
 
@@ -237,7 +237,7 @@ class CloudstrypeAccountsTest {
     }
 
     @Test
-    void cs_42_changing_the_address_invalidates_links_sent_to_the_old_one() throws Exception {
+    void changing_the_address_invalidates_links_sent_to_the_old_one() throws Exception {
         admin.createUser("eve");
         stranger.expect(200, RESET, "email", "eve@example.org");
         String[] fields = confirmation(mail("eve", 1));
@@ -248,19 +248,19 @@ class CloudstrypeAccountsTest {
     }
 
     @Test
-    void cs_42_a_client_can_request_only_five_resets() {
+    void a_client_can_request_only_five_resets() {
         IntStream.range(0, 6).forEach(i -> stranger.expect(i < 5 ? 200 : 429, RESET, "email", i + "@example.org"));
     }
 
     @Test
-    void cs_01_cs_03_refuses_cross_site_login_registration_and_reset() {
+    void refuses_cross_site_login_registration_and_reset() {
         for (String request : List.of("POST /api/auth/login", "POST /api/auth/register", RESET)) {
             stranger.with("Origin", "https://evil.example").expect(403, request, "email", "a@b.c", "password", NEW);
         }
     }
 
     @Test
-    void cs_41_a_read_token_can_list_clouds_but_not_store_chunks() {
+    void a_read_token_can_list_clouds_but_not_store_chunks() {
         Map<String, String> app = ada.expect(201, "POST /oauth2/applications/", "name", "Reader",
                 "redirect_uris", "https://app.example/");
         String code = ada.expect(200, "POST /oauth2/authorize/", "client_id", app.get("client_id"),
@@ -275,7 +275,7 @@ class CloudstrypeAccountsTest {
     }
 
     @Test
-    void cs_42_an_address_that_is_being_replaced_gets_no_link() throws Exception {
+    void an_address_that_is_being_replaced_gets_no_link() throws Exception {
         admin.createUser("fay");
         try (Connection change = node.database().owner().getConnection()) {
             change.setAutoCommit(false);

@@ -24,7 +24,7 @@ class CloudstrypeCopiesIT {
     private static final int CHUNKS = 9;  // eight with data, and their root
 
     @Test
-    void cs_18_33_37_stores_the_wanted_copies_and_repairs_to_that_number(@TempDir Path folder) throws IOException {
+    void stores_the_wanted_copies_and_repairs_to_that_number(@TempDir Path folder) throws IOException {
         Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
         try (TestNetwork network = TestNetwork.startWithDirectory(4, key)) {
             Client ada = new Client(Client.create(network.node(0), "ada").person().at(network.node(1)));

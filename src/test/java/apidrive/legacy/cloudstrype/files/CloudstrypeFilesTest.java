@@ -44,7 +44,7 @@ class CloudstrypeFilesTest {
     }
 
     @Test
-    void cs_15_16_17_stores_reads_and_deletes_a_chunk_in_every_spelling() {
+    void stores_reads_and_deletes_a_chunk_in_every_spelling() {
         for (String service : List.of("/api/chunk", "/api/chunk/chunk", "/cloudstrype/api/chunk")) {
             Map.of("PUT", "/", "POST", "").forEach((method, slash) -> {
                 Reply stored = ada.call(method, service + slash, HELLO).is(201);
@@ -63,7 +63,7 @@ class CloudstrypeFilesTest {
     }
 
     @Test
-    void cs_15_accepts_the_malformed_example_of_the_introduction() {
+    void accepts_the_malformed_example_of_the_introduction() {
         for (String newline : List.of("\n", "\r\n")) {
             String body = String.join(newline, "--foo", "Content-Disposition: name=encryption", "", "aes256-md5", "",
                     "--foo", "Content-Disposition: name=durability", "", "raid1(3)", "", "--foo", "<chunk_data>");
@@ -77,7 +77,7 @@ class CloudstrypeFilesTest {
     }
 
     @Test
-    void cs_18_names_the_replicas_and_refuses_other_durabilities() {
+    void names_the_replicas_and_refuses_other_durabilities() {
         for (String query : List.of("durability=raid1(2)", "durability=raid1-2", "replicas=2")) {
             Reply stored = ada.call("PUT", CHUNK + "?" + query, HELLO);
             String id = stored.one("chunk_id");
@@ -91,7 +91,7 @@ class CloudstrypeFilesTest {
     }
 
     @Test
-    void cs_19_26_keeps_chunks_encrypted_in_postgresql() {
+    void keeps_chunks_encrypted_in_postgresql() {
         String count = "SELECT count(*) FROM apidrive.chunk_data WHERE position('my treasure'::bytea IN data) > 0";
         String id = ada.form(CHUNK, "encryption=aes256-md5", "my treasure".getBytes(UTF_8)).one("chunk_id");
 
@@ -104,7 +104,7 @@ class CloudstrypeFilesTest {
     }
 
     @Test
-    void cs_21_lists_the_hierarchy_to_the_given_depth() {
+    void lists_the_hierarchy_to_the_given_depth() {
         Stream.of("/tree/1", "/tree/a/2", "/tree/a/b/3").forEach(path -> ada.upload(path, "x").is(200));
 
         assertThat(ada.get(INFO + "?path=/tree&depth=0").all("files")).isEmpty();
@@ -119,7 +119,7 @@ class CloudstrypeFilesTest {
     }
 
     @Test
-    void cs_22_saves_metadata_that_outlasts_new_versions() {
+    void saves_metadata_that_outlasts_new_versions() {
         String info = INFO + "/" + ada.upload("/meta/a.txt", "one").one("uid");
 
         ada.post(info, "{'name': 'b.txt', 'tags': ['m'], 'attrs': {'n': {'x': [1, '\\u0000']}}, 'size': 9}").is(200);
@@ -136,7 +136,7 @@ class CloudstrypeFilesTest {
     }
 
     @Test
-    void cs_23_uploads_with_the_fields_before_or_after_the_file() {
+    void uploads_with_the_fields_before_or_after_the_file() {
         Reply first = ada.form(DATA, "path=/up", "name=é; 1%.bin", HELLO).is(201);
         Reply second = ada.form(DATA, LARGE, "directory=up/", "filename=late").is(201);
 
@@ -152,12 +152,12 @@ class CloudstrypeFilesTest {
     }
 
     @Test
-    void cs_25_redirects_the_app_to_the_file_browser() {
+    void redirects_the_app_to_the_file_browser() {
         assertThat(ada.get("/app/").is(302).header("Location")).isEqualTo("/drive/");
     }
 
     @Test
-    void cs_28_each_upload_makes_a_version_that_can_be_downloaded() {
+    void each_upload_makes_a_version_that_can_be_downloaded() {
         Reply first = ada.upload("/v.txt", "one");
         String data = "files/by-uid:" + first.one("uid") + ":/data/";
         Reply second = ada.form(data, HELLO);
@@ -173,7 +173,7 @@ class CloudstrypeFilesTest {
     }
 
     @Test
-    void cs_29_tags_belong_to_one_user_and_follow_renames() {
+    void tags_belong_to_one_user_and_follow_renames() {
         ada.upload("/tagged/a", "x");
         ada.post("tags/", "{'name': 'work'}").is(201);
         ada.post("tags/", "{'name': 'taken'}").is(201);
@@ -196,7 +196,7 @@ class CloudstrypeFilesTest {
     }
 
     @Test
-    void cs_29_keeps_all_tags_that_are_attached_at_the_same_time() {
+    void keeps_all_tags_that_are_attached_at_the_same_time() {
         ada.upload("/busy", "x");
 
         Person.concurrently(8, n -> ada.post("files/by-path:/busy:/tags/", "{'name': " + n + "}").http().statusCode());
@@ -205,7 +205,7 @@ class CloudstrypeFilesTest {
     }
 
     @Test
-    void cs_30_shares_a_file_or_a_folder_with_everything_in_it() {
+    void shares_a_file_or_a_folder_with_everything_in_it() {
         String file = "files/by-uid:" + ada.upload("/shared/deep/a", "ours").one("uid") + ":";
         String share = "shares/" + ada.post("dirs/by-path:/shared:/share/", "{'username': 'bob'}").one("id") + "/";
 
@@ -225,7 +225,7 @@ class CloudstrypeFilesTest {
     }
 
     @Test
-    void cs_31_creates_moves_and_copies_without_storing_bytes_again() {
+    void creates_moves_and_copies_without_storing_bytes_again() {
         assertThat(ada.post("dirs/by-path:/fs/a:", "").one("mime")).isEqualTo("application/x-directory");
         String file = "files/by-uid:" + ada.upload("/fs/a/f", "text").one("uid") + ":";
         String used = ada.get("clouds/").one("used");
@@ -247,7 +247,7 @@ class CloudstrypeFilesTest {
     }
 
     @Test
-    void cs_32_restores_soft_deleted_entries() {
+    void restores_soft_deleted_entries() {
         String file = "files/by-uid:" + bob.upload("/old/a", "kept").one("uid") + ":";
         bob.post(file + "/tags/", "{'name': 'old'}").is(200);
 
@@ -267,7 +267,7 @@ class CloudstrypeFilesTest {
     }
 
     @Test
-    void cs_33_saves_the_options_of_one_user() {
+    void saves_the_options_of_one_user() {
         bob.form("options/", "raid_level=0", "raid_replicas=4").is(200);
         bob.post("options/", "{'raid_level': 3}").is(409);  // one server is too few
         bob.post("options/", "{'raid_level': 2}").is(400);
@@ -278,7 +278,7 @@ class CloudstrypeFilesTest {
     }
 
     @Test
-    void cs_34_shows_own_statistics_and_only_totals_to_the_public() {
+    void shows_own_statistics_and_only_totals_to_the_public() {
         Client cleo = Client.create(node, "cleo");
         cleo.upload("/a", "x".repeat(70_000));
         cleo.upload("/b", "x");
@@ -290,7 +290,7 @@ class CloudstrypeFilesTest {
     }
 
     @Test
-    void cs_35_serves_repeated_reads_from_the_cache() {
+    void serves_repeated_reads_from_the_cache() {
         String chunk = CHUNK + ada.call("PUT", CHUNK, HELLO).one("chunk_id");
         String before = cacheHits();
 
@@ -300,7 +300,7 @@ class CloudstrypeFilesTest {
     }
 
     @Test
-    void cs_36_fsck_finds_an_older_version_whose_bytes_are_missing() {
+    void fsck_finds_an_older_version_whose_bytes_are_missing() {
         String sha1 = ada.upload("/checked", "soon lost").one("sha1");
         ada.upload("/checked", "current");
         Client admin = new Client(Person.administrator(node));
@@ -313,7 +313,7 @@ class CloudstrypeFilesTest {
     }
 
     @Test
-    void cs_38_reads_and_replaces_a_file_by_its_id() {
+    void reads_and_replaces_a_file_by_its_id() {
         String file = "/api/filesystem/file/" + ada.upload("/raw", "old").one("uid") + "/";
 
         ada.call("PUT", file, HELLO).is(200);
@@ -322,7 +322,7 @@ class CloudstrypeFilesTest {
     }
 
     @Test
-    void cs_43_saves_hashes_and_detects_the_type_by_name_or_content() {
+    void saves_hashes_and_detects_the_type_by_name_or_content() {
         assertThat(Stream.of("md5", "version.sha1", "mime", "extension").map(ada.upload("/t.csv", "hello")::one))
                 .containsExactly("5d41402abc4b2a76b9719d911017c592", "aaf4c61ddcc5e8a2dabede0f3b482cd9aea9434d",
                         "text/csv", ".csv");

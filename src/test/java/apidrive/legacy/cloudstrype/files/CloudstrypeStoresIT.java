@@ -58,7 +58,7 @@ class CloudstrypeStoresIT {
     }
 
     @Test
-    void cs_09_10_stores_replicas_on_members_and_reads_from_one_that_is_left() {
+    void stores_replicas_on_members_and_reads_from_one_that_is_left() {
         Client ben = USERS.get("ben");
 
         ben.call("POST", "/api/array/a?replicas=2", DATA).is(201);
@@ -72,7 +72,7 @@ class CloudstrypeStoresIT {
     }
 
     @Test
-    void cs_09_a_failed_write_neither_leaves_nor_replaces_a_chunk() {
+    void a_failed_write_neither_leaves_nor_replaces_a_chunk() {
         Client cleo = USERS.get("cleo");
         cleo.call("POST", "/api/array/a?replicas=3", DATA).is(409);
         MEMBERS.get("cleo-2").close();
@@ -87,7 +87,7 @@ class CloudstrypeStoresIT {
     }
 
     @Test
-    void cs_11_deletes_a_chunk_and_its_piece() {
+    void deletes_a_chunk_and_its_piece() {
         Client dora = USERS.get("dora");
         String chunk = "/api/array/chunk/" + dora.call("PUT", "/api/array/chunk/", DATA).one("chunk_id") + "/";
 
@@ -99,7 +99,7 @@ class CloudstrypeStoresIT {
     }
 
     @Test
-    void cs_14_stores_replicas_in_clouds_and_hides_a_failure_of_one() {
+    void stores_replicas_in_clouds_and_hides_a_failure_of_one() {
         Client eve = Client.create(node, "eve");
         try (TestBucket one = new TestBucket(node); TestBucket two = new TestBucket(node)) {
             one.addTo(eve.person(), "eve", "one");
@@ -118,7 +118,7 @@ class CloudstrypeStoresIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"/api/array/", "/api/cloud/", "/cloudstrype/api/array/"})
-    void cs_24_serves_both_spellings_of_each_service_to_the_owner_only(String service) {
+    void serves_both_spellings_of_each_service_to_the_owner_only(String service) {
         String id = ada.call("POST", service + "chunk/", DATA).is(201).one("chunk_id");
         assertThat(ada.get(service + id).http().body()).isEqualTo(DATA);
 
@@ -132,7 +132,7 @@ class CloudstrypeStoresIT {
     }
 
     @Test
-    void cs_20_33_raid_level_3_codes_files_so_that_they_survive_a_lost_member() {
+    void raid_level_3_codes_files_so_that_they_survive_a_lost_member() {
         Client finn = USERS.get("finn");
         finn.person().ok("PUT", "/api/drive/storage/spaces/finn/policy", "Location", "members", "Copies", 1);
         finn.post("options/", "{'raid_level': 3, 'raid_replicas': 2}").is(409);
@@ -151,7 +151,7 @@ class CloudstrypeStoresIT {
     }
 
     @Test
-    void cs_33_raid_levels_0_and_1_set_the_copies_of_the_policy() {
+    void raid_levels_0_and_1_set_the_copies_of_the_policy() {
         Client gus = Client.create(node, "gus");
         List.of("a", "b", "c").forEach(name -> bucket.addTo(gus.person(), "gus", name));
         String status = "/api/drive/storage/spaces/gus";
@@ -168,7 +168,7 @@ class CloudstrypeStoresIT {
     }
 
     @Test
-    void cs_34_shows_the_statistics_of_each_store_to_its_owner_only() {
+    void shows_the_statistics_of_each_store_to_its_owner_only() {
         Client hal = USERS.get("hal");
         hal.call("POST", "/api/array/a", DATA).is(201);
         String path = "files/by-path:/.cloudstrype/array/a:";

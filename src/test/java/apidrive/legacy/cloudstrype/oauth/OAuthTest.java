@@ -76,7 +76,7 @@ class OAuthTest {
     }
 
     @Test
-    void cs_41_a_code_works_once_and_its_reuse_ends_the_grant() {
+    void a_code_works_once_and_its_reuse_ends_the_grant() {
         String location = consent("state", "a&b c");
         assertThat(location).startsWith(REDIRECT + "?code=").endsWith("&state=a%26b+c");
 
@@ -88,7 +88,7 @@ class OAuthTest {
     }
 
     @Test
-    void cs_41_a_code_expires_and_needs_its_verifier_redirect_uri_and_application() {
+    void a_code_expires_and_needs_its_verifier_redirect_uri_and_application() {
         redeem(400, consent(), "code_verifier", CHALLENGE);
         redeem(400, consent(), "code_verifier", "");
         redeem(400, consent("code_challenge", ""));
@@ -106,7 +106,7 @@ class OAuthTest {
     }
 
     @Test
-    void cs_41_one_concurrent_refresh_succeeds_and_the_others_revoke_the_grant() {
+    void one_concurrent_refresh_succeeds_and_the_others_revoke_the_grant() {
         Map<String, String> tokens = app.expect(200, TOKEN, "grant_type", "refresh_token",
                 "refresh_token", redeem(200, consent()).get("refresh_token"));
         client(tokens).expect(200, ME);
@@ -118,7 +118,7 @@ class OAuthTest {
     }
 
     @Test
-    void cs_41_an_administrators_application_neither_administers_nor_creates_credentials() {
+    void an_administrators_application_neither_administers_nor_creates_credentials() {
         Map<String, String> tokens = redeem(200, consent("scope", "read write groups"));
         admin.expect(201, "PUT /api/auth/group", "name", "others");
 
@@ -133,7 +133,7 @@ class OAuthTest {
     }
 
     @Test
-    void cs_41_a_token_has_only_its_scopes() {
+    void a_token_has_only_its_scopes() {
         FormClient reader = client(redeem(200, consent("scope", "read")));
         FormClient writer = client(redeem(200, consent("scope", "write")));
 
@@ -153,7 +153,7 @@ class OAuthTest {
     }
 
     @Test
-    void cs_41_refusals_go_only_to_a_registered_uri() {
+    void refusals_go_only_to_a_registered_uri() {
         assertThat(consent("allow", "false")).isEqualTo(REDIRECT + "?error=access_denied");
         assertThat(consent("scope", "admin")).endsWith("?error=invalid_scope");
         assertThat(consent("response_type", "token")).endsWith("?error=unsupported_response_type");
@@ -170,7 +170,7 @@ class OAuthTest {
     }
 
     @Test
-    void cs_41_a_public_client_needs_pkce_and_may_choose_its_loopback_port() {
+    void a_public_client_needs_pkce_and_may_choose_its_loopback_port() {
         clientId = maker.expect(201, REGISTER, "name", "Desktop", "client_type", "public",
                 "redirect_uris", "http://127.0.0.1/back").get("client_id");
         app = stranger;
@@ -181,7 +181,7 @@ class OAuthTest {
     }
 
     @Test
-    void cs_41_an_application_introspects_and_revokes_only_its_own_tokens() {
+    void an_application_introspects_and_revokes_only_its_own_tokens() {
         Map<String, String> tokens = redeem(200, consent());
         String[] token = {"token", tokens.get("access_token")};
         FormClient own = app;
@@ -195,7 +195,7 @@ class OAuthTest {
     }
 
     @Test
-    void cs_41_access_ends_with_the_grant_and_with_the_application() {
+    void access_ends_with_the_grant_and_with_the_application() {
         FormClient first = client(redeem(200, consent()));
         FormClient second = client(redeem(200, consent()));
         List<Document> grants = Format.JSON.readDocuments(ada.send("GET", "/oauth2/authorized_tokens/").body());
@@ -215,13 +215,13 @@ class OAuthTest {
     }
 
     @Test
-    void cs_01_cs_42_registration_and_mail_are_off_by_default() {
+    void registration_and_mail_are_off_by_default() {
         stranger.expect(403, "PUT /api/auth/user/", "username", "new", "password", Person.PASSWORD);
         stranger.expect(503, "POST /api/rest-auth/password/reset/", "email", "ada@example.org");
     }
 
     @Test
-    void cs_03_both_cookies_of_a_login_are_forwarded() {
+    void both_cookies_of_a_login_are_forwarded() {
         assertThat(stranger.send("POST", "/api/rest-auth/login/", "username", "ada", "password", Person.PASSWORD)
                 .headers().allValues("Set-Cookie")).hasSize(2);
     }
