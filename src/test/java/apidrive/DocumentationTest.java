@@ -3,11 +3,14 @@ package apidrive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import apidrive.common.config.Setting;
 import apidrive.common.problem.Problem;
@@ -16,6 +19,9 @@ import org.junit.jupiter.api.Test;
 /** The documentation agrees with the code, and its links lead somewhere. */
 class DocumentationTest {
     private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)#]+)");
+    /** Commands that install or start a node. Their tests and the scripts in {@code ops} choose other ports. */
+    private static final Pattern STARTS_A_NODE =
+            Pattern.compile("apidrive\\.war (serve|demo|admin-link)|podman run|mvn jetty:run|systemctl");
 
     @Test
     void lists_every_setting_with_its_default_and_meaning() throws IOException {
@@ -49,6 +55,26 @@ class DocumentationTest {
     void the_install_page_and_the_readme_have_the_same_tomcat_steps() throws IOException {
         assertThat(DocumentedCommands.blocks(DocumentedCommands.README))
                 .contains(DocumentedCommands.blocks("install.md").get(1));
+    }
+
+    @Test
+    void a_test_takes_every_block_of_commands_from_its_page() throws IOException {
+        StringBuilder tests = new StringBuilder();
+        try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                tests.append(Files.readString(file).replaceAll("\\s", ""));
+            }
+        }
+        for (String page : DocumentedCommands.pages()) {
+            String name = page.equals(DocumentedCommands.README) ? "DocumentedCommands.README" : '"' + page + '"';
+            List<String> blocks = DocumentedCommands.blocks(page);
+            boolean areJoined = tests.indexOf("\",DocumentedCommands.blocks(" + name + "))") >= 0;
+
+            assertThat(IntStream.range(0, blocks.size())
+                    .filter(index -> !areJoined && tests.indexOf("blocks(" + name + ").get(" + index + ")") < 0)
+                    .mapToObj(blocks::get)).as("blocks of %s that no test runs", page)
+                    .allMatch(STARTS_A_NODE.asPredicate());
+        }
     }
 
     @Test

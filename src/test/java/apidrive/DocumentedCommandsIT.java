@@ -1,7 +1,6 @@
 package apidrive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -10,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 import apidrive.api.accounts.Person;
@@ -28,21 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the documented commands that no feature test covers. */
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DocumentedCommandsIT {
-    /**
-     * The number of shell blocks on each page. Every block is run by this class or by a feature test, except that
-     * blocks that start nodes are run by the {@code launch} tests and the scripts {@code ops/*}{@code /try}.
-     */
-    private static final Map<String, Integer> TESTED = Map.ofEntries(
-            entry("cloudstrype-accounts.md", 3),
-            entry("cloudstrype.md", 1),
-            entry("clouds.md", 1),
-            entry("hifadhi.md", 2),
-            entry("members.md", 1),
-            entry("README.md", 5), entry("administration.md", 1), entry("api.md", 1), entry("command-line.md", 1),
-            entry("dtfc.md", 2), entry("files.md", 1), entry("install.md", 3), entry("network.md", 3),
-            entry("objects.md", 2), entry("sos.md", 1), entry("write-access.md", 1), entry("accounts.md", 1),
-            entry("sharing.md", 1), entry("s3.md", 2));
-
     @TempDir
     private Path folder;
 
@@ -202,17 +185,6 @@ class DocumentedCommandsIT {
                     "run-job", "set-limit", "delete-object", "block-chunk", "release-now", "join-network", "set-state",
                     "forget-server", "delete-blob", "create-token", "create-link");
         }
-    }
-
-    @Test
-    void every_block_of_commands_is_tested() throws Exception {
-        Map<String, Integer> blocks = new TreeMap<>();
-        for (String page : DocumentedCommands.pages()) {
-            blocks.put(page, DocumentedCommands.blocks(page).size());
-        }
-        blocks.values().removeIf(count -> count == 0);
-
-        assertThat(blocks).isEqualTo(TESTED);
     }
 
     /** Stores a chunk whose replicas are all on other nodes, and returns its id. */
