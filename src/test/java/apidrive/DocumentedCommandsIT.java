@@ -1,5 +1,11 @@
 package apidrive;
 
+import static apidrive.testing.TestAccounts.PASSWORD;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestAdmin.adminSession;
+import static apidrive.testing.TestAdmin.createToken;
+import static apidrive.testing.TestFiles.storeObject;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,13 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-import apidrive.api.accounts.Person;
-import apidrive.api.admin.AdminCaller;
-import apidrive.api.objects.Web;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
-import apidrive.common.wire.Format;
+import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -46,7 +49,7 @@ class DocumentedCommandsIT {
     void the_commands_for_files_and_folders_work() throws Exception {
         try (TestNode node = TestNode.start(Map.of("registration", "true"))) {
             byte[] account = "{\"Name\": \"ada\", \"Password\": \"correct horse\"}".getBytes(UTF_8);
-            new Web(node).call("POST", "/api/drive/registration", account, "Content-Type", "application/json");
+            TestClient.of(node).post("/api/drive/registration", account, "Content-Type", "application/json");
             Files.writeString(Files.createDirectory(folder.resolve("photos")).resolve("cat.jpg"), "a cat");
             String lines = DocumentedCommands.blocks("command-line.md").get(0)
                     .replace("http://localhost:8080",
@@ -65,7 +68,7 @@ class DocumentedCommandsIT {
     void the_commands_for_accounts_and_sharing_work() throws Exception {
         try (TestNode node = TestNode.start(Map.of("allow-private-peers", "true"))) {
             String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, "url=" + node.uri(""),
-                    "token=" + new AdminCaller(node).signedIn().token("token"),
+                    "token=" + createToken(adminSession(node), "token"),
                     DocumentedCommands.blocks("accounts.md").get(0), DocumentedCommands.blocks("sharing.md").get(0));
 
             assertThat(out).contains("\"Quota\":5000000000,\"Used\":11", "\"Downloads\":1");
@@ -125,8 +128,8 @@ class DocumentedCommandsIT {
     @Test
     void the_commands_of_the_cloudstrype_page_work() throws Exception {
         try (TestNode node = TestNode.start()) {
-            String jwt = Person.administrator(node).invite("ada").signedOut()
-                    .ok("POST", "/api/drive/jwt", "Name", "ada", "Password", Person.PASSWORD).text("AccessToken")
+            String jwt = invite(administrator(node), "ada").signedOut()
+                    .ok("POST", "/api/drive/jwt", "Name", "ada", "Password", PASSWORD).text("AccessToken")
                     .orElseThrow();
 
             String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, "url=" + node.uri(""),
@@ -157,28 +160,27 @@ class DocumentedCommandsIT {
                 "a key that the nodes of this test share, and long enough");
         try (TestNetwork network = TestNetwork.start(4, TestNetwork.closed(key))) {
             TestNode node = network.node(0);
-            Web web = new Web(node);
-            AdminCaller admin = new AdminCaller(node).signedIn();
-            assertThat(web.call("POST", "/blob/note", "a note".getBytes(UTF_8)).statusCode()).isEqualTo(200);
-            assertThat(web.call("PUT", "/api/drive/files/public/photos/one", "a photo".getBytes(UTF_8)).statusCode())
-                    .isEqualTo(201);
-            String root = web.store("an object".getBytes(UTF_8));
+            TestClient web = TestClient.of(node);
+            TestClient admin = adminSession(node);
+            assertThat(web.post("/blob/note", "a note").status()).isEqualTo(200);
+            assertThat(web.put("/api/drive/files/public/photos/one", "a photo").status()).isEqualTo(201);
+            String root = storeObject(web, "an object".getBytes(UTF_8));
             String id = storeOnOtherNodes(node);
             network.stop(3);
             String server = dead(web);
             List<String> variables = List.of("url=" + node.uri(""), "root=" + root, "id=" + id, "server=" + server,
                     "blob=note");
             String lines = DocumentedCommands.blocks("administration.md").get(0)
-                    .replaceFirst("token=\\.\\.\\.", "token=" + admin.token("token"))
+                    .replaceFirst("token=\\.\\.\\.", "token=" + createToken(admin, "token"))
                     .replace("https://drive.example.org", network.node(1).uri("").toString());
             String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, String.join("\n", variables),
                     lines);
 
             assertThat(out).contains("\"Name\":\"expiry\"", "data:", "192.0.2.7", "\"Part\":\"files\"", "/admin/#");
-            assertThat(web.call("GET", "/blob/note", null).statusCode()).isEqualTo(404);
+            assertThat(web.get("/blob/note").status()).isEqualTo(404);
             // its chunks are deleted soon afterwards
             Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(() ->
-                    assertThat(web.call("GET", "/api/drive/object/" + root, null).statusCode()).isEqualTo(404));
+                    assertThat(web.get("/api/drive/object/" + root).status()).isEqualTo(404));
             assertThat(node.database()
                     .number("SELECT count(*) FROM apidrive_view.blocks WHERE chunk = '" + id + "'")).isOne();
             assertThat(node.database().texts("SELECT action FROM apidrive.audit ORDER BY number")).contains(
@@ -189,8 +191,8 @@ class DocumentedCommandsIT {
 
     /** Stores a chunk whose replicas are all on other nodes, and returns its id. */
     private static String storeOnOtherNodes(TestNode node) {
-        return IntStream.range(0, 200).mapToObj(i -> Web.document(new Web(node).call("PUT", "/api/drive/chunk?ack=all",
-                ("a chunk " + i).getBytes(UTF_8))).text("Id").orElseThrow()).filter(id -> copies(node, id) == 0)
+        return IntStream.range(0, 200).mapToObj(i -> TestClient.of(node).put("/api/drive/chunk?ack=all",
+                "a chunk " + i).document().text("Id").orElseThrow()).filter(id -> copies(node, id) == 0)
                 .findFirst().orElseThrow();
     }
 
@@ -199,12 +201,11 @@ class DocumentedCommandsIT {
     }
 
     /** The id of the one server that is dead by now. */
-    private static String dead(Web web) {
+    private static String dead(TestClient web) {
         List<String> dead = new ArrayList<>();
         Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
             dead.clear();
-            for (Document server
-                    : Format.JSON.readDocuments(web.call("GET", "/api/drive/servers?state=dead", null).body())) {
+            for (Document server : web.get("/api/drive/servers?state=dead").documents()) {
                 server.text("Id").ifPresent(dead::add);
             }
             assertThat(dead).hasSize(1);

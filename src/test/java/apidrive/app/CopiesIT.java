@@ -4,11 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +13,8 @@ import java.util.Map;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -33,7 +30,6 @@ class CopiesIT {
     private static final String BACKDATE = "UPDATE apidrive.chunk SET stored_at = stored_at - interval '1 minute'";
     private static final String HEAL = "SELECT count(*) FROM apidrive.heal";
 
-    private final HttpClient http = HttpClient.newHttpClient();
     private final List<TestNode> nodes = new ArrayList<>();
     private final List<TestDatabase> databases = new ArrayList<>();
 
@@ -44,7 +40,7 @@ class CopiesIT {
     }
 
     @Test
-    void three_of_five_nodes_store_a_chunk_and_all_return_it() throws Exception {
+    void three_of_five_nodes_store_a_chunk_and_all_return_it() {
         network(5);
         List<Chunk> chunks = storeAll();
 
@@ -58,7 +54,7 @@ class CopiesIT {
     }
 
     @Test
-    void a_store_response_names_at_least_two_replicas() throws Exception {
+    void a_store_response_names_at_least_two_replicas() {
         network(4);
         for (int i = 0; i < 20; i++) {
             Chunk chunk = chunk(i);
@@ -75,7 +71,7 @@ class CopiesIT {
     }
 
     @Test
-    void the_write_concern_sets_copies_and_acknowledgements() throws Exception {
+    void the_write_concern_sets_copies_and_acknowledgements() {
         network(5);
         Chunk five = chunk(1);
         assertThat(put(nodes.get(0), five, "?copies=5&ack=all").headers().firstValue("Chunk-Replicas")
@@ -85,11 +81,11 @@ class CopiesIT {
         Chunk one = chunk(2);
         put(nodes.get(0), one, "?copies=1");
         assertThat(copies(one)).isEqualTo(1);
-        assertThat(put(nodes.get(0), chunk(3), "?copies=9").statusCode()).isEqualTo(400);
+        assertThat(put(nodes.get(0), chunk(3), "?copies=9").status()).isEqualTo(400);
     }
 
     @Test
-    void heals_all_chunks_after_two_nodes_die() throws Exception {
+    void heals_all_chunks_after_two_nodes_die() {
         network(5);
         List<Chunk> chunks = storeAll();
         soon().untilAsserted(() -> assertThat(sum(COUNT)).isEqualTo(3 * CHUNKS));
@@ -108,7 +104,7 @@ class CopiesIT {
     }
 
     @Test
-    void moves_a_share_of_the_chunks_to_a_new_server() throws Exception {
+    void moves_a_share_of_the_chunks_to_a_new_server() {
         network(3);
         storeAll();
         soon().untilAsserted(() -> assertThat(sum(COUNT)).isEqualTo(3 * CHUNKS));
@@ -119,22 +115,20 @@ class CopiesIT {
     }
 
     @Test
-    void a_store_without_a_quorum_fails_quickly_with_advice() throws Exception {
+    void a_store_without_a_quorum_fails_quickly_with_advice() {
         try (TestNetwork two = TestNetwork.start(2,
                 Map.of("allow-private-peers", "true", "gossip-period", "PT0.1S", "heal-delay", "PT1H"))) {
             two.stop(1);
             long begin = System.nanoTime();
-            HttpResponse<String> refused = http.send(HttpRequest.newBuilder(two.node(0).uri("/api/drive/object"))
-                    .PUT(HttpRequest.BodyPublishers.ofByteArray(new byte[100_000])).build(),
-                    HttpResponse.BodyHandlers.ofString());
+            Reply refused = TestClient.of(two.node(0)).put("/api/drive/object", new byte[100_000]);
             assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(15));
-            assertThat(refused.statusCode()).isEqualTo(503);
-            assertThat(refused.body()).contains("too-few-servers", "only 1 can be reached", "APIDRIVE_ACK");
+            assertThat(refused.status()).isEqualTo(503);
+            assertThat(refused.text()).contains("too-few-servers", "only 1 can be reached", "APIDRIVE_ACK");
         }
     }
 
     @Test
-    void a_damaged_copy_is_not_served_and_is_healed() throws Exception {
+    void a_damaged_copy_is_not_served_and_is_healed() {
         network(3);
         Chunk chunk = chunk(7);
         put(nodes.get(0), chunk, "?ack=all");
@@ -147,15 +141,12 @@ class CopiesIT {
     }
 
     @Test
-    void a_missing_chunk_gives_404_or_503_if_a_replica_is_down() throws Exception {
+    void a_missing_chunk_gives_404_or_503_if_a_replica_is_down() {
         network(3);
-        assertThat(http.send(request(nodes.get(0), chunk(1), "").build(),
-                HttpResponse.BodyHandlers.discarding()).statusCode())
-                .isEqualTo(404);
+        assertThat(chunks(nodes.get(0)).get(chunk(1).id().toString()).status()).isEqualTo(404);
         nodes.remove(2).close();
-        HttpResponse<Void> answer = http.send(request(nodes.get(0), chunk(2), "").build(),
-                HttpResponse.BodyHandlers.discarding());
-        assertThat(answer.statusCode()).isEqualTo(503);
+        Reply answer = chunks(nodes.get(0)).get(chunk(2).id().toString());
+        assertThat(answer.status()).isEqualTo(503);
         assertThat(answer.headers().firstValue("Retry-After")).isPresent();
     }
 
@@ -182,11 +173,11 @@ class CopiesIT {
         return TestNode.start(database, settings);
     }
 
-    private List<Chunk> storeAll() throws Exception {
+    private List<Chunk> storeAll() {
         List<Chunk> chunks = new ArrayList<>();
         for (int i = 0; i < CHUNKS; i++) {
             chunks.add(chunk(i));
-            assertThat(put(nodes.get(i % nodes.size()), chunks.get(i), "").statusCode()).isEqualTo(200);
+            assertThat(put(nodes.get(i % nodes.size()), chunks.get(i), "").status()).isEqualTo(200);
         }
         return chunks;
     }
@@ -199,28 +190,22 @@ class CopiesIT {
         return sum("SELECT count(*) FROM apidrive.chunk WHERE id = '" + chunk.id() + "'");
     }
 
-    private long active(TestNode node) throws IOException, InterruptedException {
-        byte[] answer = http.send(HttpRequest.newBuilder(node.uri("/api/drive/servers"))
-                .header("Accept", "application/json").build(),
-                HttpResponse.BodyHandlers.ofByteArray()).body();
+    private long active(TestNode node) {
+        byte[] answer = TestClient.of(node).get("/api/drive/servers", "Accept", "application/json").bytes();
         List<Document> servers = Format.JSON.readDocuments(answer);
         return servers.stream().filter(server -> server.text("State").filter("active"::equals).isPresent()).count();
     }
 
-    private HttpResponse<byte[]> put(TestNode node, Chunk chunk, String query) throws IOException,
-            InterruptedException {
-        return http.send(request(node, chunk, query).header("Content-Type", "application/octet-stream")
-                .PUT(HttpRequest.BodyPublishers.ofByteArray(chunk.data())).build(),
-                HttpResponse.BodyHandlers.ofByteArray());
+    private Reply put(TestNode node, Chunk chunk, String query) {
+        return chunks(node).put(chunk.id() + query, chunk.data(), "Content-Type", "application/octet-stream");
     }
 
-    private byte[] get(TestNode node, Chunk chunk) throws IOException, InterruptedException {
-        return http.send(request(node, chunk, "").build(), HttpResponse.BodyHandlers.ofByteArray()).body();
+    private byte[] get(TestNode node, Chunk chunk) {
+        return chunks(node).get(chunk.id().toString()).bytes();
     }
 
-    private static HttpRequest.Builder request(TestNode node, Chunk chunk, String query) {
-        return HttpRequest.newBuilder(URI.create(node.uri("/api/drive/chunk/" + chunk.id()) + query))
-                .timeout(Duration.ofSeconds(60));
+    private static TestClient chunks(TestNode node) {
+        return TestClient.of(node).under("/api/drive/chunk/").timeout(Duration.ofSeconds(60));
     }
 
     private static Chunk chunk(int number) {

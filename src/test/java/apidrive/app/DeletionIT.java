@@ -1,19 +1,20 @@
 package apidrive.app;
 
+import static apidrive.testing.TestAdmin.adminSession;
+import static apidrive.testing.TestFiles.random;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 
-import apidrive.api.admin.AdminCaller;
-import apidrive.api.objects.Web;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -57,79 +58,78 @@ class DeletionIT {
 
     @Test
     void an_object_that_is_deleted_through_another_node_is_gone_on_all() {
-        String root = store(0, Web.random(300_000));
+        String root = store(0, random(300_000));
         awaitChunks(6);
         assertThat(sum("SELECT count(*) FROM apidrive.pin")).isEqualTo(6 * NODES);
 
-        assertThat(web(1).call("DELETE", OBJECT + "/" + root, null, SECRET).statusCode()).isEqualTo(204);
+        assertThat(web(1).delete(OBJECT + "/" + root, SECRET).status()).isEqualTo(204);
         awaitChunks(0);
         assertThat(sum("SELECT sum(used) - (SELECT count(*) FROM apidrive.chunk) FROM apidrive.slot_shard")).isZero();
         Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(
                 sum("SELECT count(*) - (SELECT count(*) FROM apidrive.chunk) FROM apidrive.chunk_data")).isZero());
-        assertThat(web(2).call("GET", OBJECT + "/" + root, null).statusCode()).isEqualTo(404);
+        assertThat(web(2).get(OBJECT + "/" + root).status()).isEqualTo(404);
     }
 
     @Test
     void keeps_chunks_that_another_file_or_client_needs() {
-        byte[] one = Web.random(200_000);
+        byte[] one = random(200_000);
         byte[] other = Arrays.copyOf(one, 65_536 + 10);
         byte[] leaf = Arrays.copyOf(one, 65_536);
         write(0, "one", one);
         write(0, "other", other);
-        assertThat(web(2).call("PUT", "/api/drive/chunk", Arrays.copyOfRange(one, 65_536, 131_072)).statusCode())
-                .isIn(200, 201);
+        assertThat(web(2).put("/api/drive/chunk", Arrays.copyOfRange(one, 65_536, 131_072)).status()).isIn(200, 201);
         awaitChunks(4 + 1 + 2);  // leaves and root of the first, last leaf and root of the second
 
         delete(0, "one");
         awaitChunks(3 + 1);
-        assertThat(web(0).call("GET", FILES + "other", null).body()).isEqualTo(other).startsWith(leaf);
+        assertThat(web(0).get(FILES + "other").bytes()).isEqualTo(other).startsWith(leaf);
         delete(0, "other");
         awaitChunks(1);
     }
 
     @Test
     void blocking_and_unblocking_an_object_applies_to_all_nodes() throws Exception {
-        byte[] bytes = Web.random(1_000);
+        byte[] bytes = random(1_000);
         String root = store(0, bytes);
-        assertThat(admin(0).send("PUT", "blocks/" + root, null).statusCode()).isEqualTo(204);
+        assertThat(admin(0).call("PUT", "blocks/" + root, null).status()).isEqualTo(204);
         for (int node = 0; node < NODES; node++) {
-            assertThat(web(node).call("GET", OBJECT + "/" + root, null).statusCode()).isEqualTo(403);
+            assertThat(web(node).get(OBJECT + "/" + root).status()).isEqualTo(403);
         }
 
-        assertThat(admin(1).delete("blocks/" + root).statusCode()).isEqualTo(204);
+        assertThat(admin(1).delete("blocks/" + root).status()).isEqualTo(204);
         for (int node = 0; node < NODES; node++) {
-            assertThat(web(node).call("GET", OBJECT + "/" + root, null).body()).isEqualTo(bytes);
+            assertThat(web(node).get(OBJECT + "/" + root).bytes()).isEqualTo(bytes);
         }
-        web(1).call("DELETE", OBJECT + "/" + root, null, SECRET);
+        web(1).delete(OBJECT + "/" + root, SECRET);
         awaitChunks(0);
     }
 
     @Test
     void an_object_expires_unless_another_client_also_stored_it() throws Exception {
-        byte[] kept = Web.random(2_000);
+        byte[] kept = random(2_000);
         String root = store(1, kept);
-        assertThat(web(0).call("PUT", OBJECT + "?lifetime=1", kept).statusCode()).isEqualTo(201);
-        assertThat(web(0).call("PUT", OBJECT + "?lifetime=1", Web.random(3_000)).statusCode()).isEqualTo(201);
+        assertThat(web(0).put(OBJECT + "?lifetime=1", kept).status()).isEqualTo(201);
+        assertThat(web(0).put(OBJECT + "?lifetime=1", random(3_000)).status()).isEqualTo(201);
         awaitChunks(2);
         Awaitility.await().atMost(SOON).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
-            admin(0).send("POST", "jobs/objects/run", null);
+            admin(0).post("jobs/objects/run");
             assertThat(chunks(0)).isEqualTo(before + 1);
         });
 
-        assertThat(web(2).call("GET", OBJECT + "/" + root, null).body()).isEqualTo(kept);
-        web(2).call("DELETE", OBJECT + "/" + root, null, SECRET);
+        assertThat(web(2).get(OBJECT + "/" + root).bytes()).isEqualTo(kept);
+        web(2).delete(OBJECT + "/" + root, SECRET);
         awaitChunks(0);
     }
 
     @Test
     void a_returning_node_applies_missed_deletes_but_keeps_reuploaded_objects() {
-        byte[] again = Web.random(150_000);
-        String deleted = store(0, Web.random(100_000));
+        byte[] again = random(150_000);
+        String deleted = store(0, random(100_000));
         String stored = store(0, again);
         awaitChunks(3 + 4);
         network.stop(2);
         for (String root : new String[] {deleted, stored}) {
-            assertThat(web(0).call("DELETE", OBJECT + "/" + root, null, SECRET).statusCode()).isEqualTo(204);
+            assertThat(web(0).delete(OBJECT + "/" + root, SECRET).status()).isEqualTo(204);
         }
         Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(chunks(0)).isEqualTo(before));
         assertThat(store(1, again)).isEqualTo(stored);
@@ -137,25 +137,25 @@ class DeletionIT {
         network.awaitAllActive();
 
         Awaitility.await().atMost(SOON.multipliedBy(3)).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
-            admin(2).send("POST", "network/sync", null);
+            admin(2).post("network/sync");
             assertThat(chunks(2)).isEqualTo(before + 4);
             assertThat(network.node(2).database().number("SELECT count(DISTINCT pin) FROM apidrive.pin")).isOne();
         });
-        assertThat(web(2).call("GET", OBJECT + "/" + stored, null).body()).isEqualTo(again);
-        web(0).call("DELETE", OBJECT + "/" + stored, null, SECRET);
+        assertThat(web(2).get(OBJECT + "/" + stored).bytes()).isEqualTo(again);
+        web(0).delete(OBJECT + "/" + stored, SECRET);
         awaitChunks(0);
     }
 
     @Test
     void an_aborted_or_refused_upload_leaves_no_chunks() throws Exception {
-        try (Socket socket = beginUpload(Web.random(700_000))) {
+        try (Socket socket = beginUpload(random(700_000))) {
             Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(chunks(0)).isGreaterThan(before));
         }
         awaitChunks(0);
-        assertThat(web(1).call("PUT", OBJECT, Web.random(200_000), "Content-Digest",
-                "sha-256=:AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=:").statusCode()).isEqualTo(422);
-        write(0, "mine", Web.random(10));
-        assertThat(web(0).call("PUT", FILES + "mine", Web.random(60_000)).statusCode()).isEqualTo(403);
+        assertThat(web(1).put(OBJECT, random(200_000), "Content-Digest",
+                "sha-256=:AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=:").status()).isEqualTo(422);
+        write(0, "mine", random(10));
+        assertThat(web(0).put(FILES + "mine", random(60_000)).status()).isEqualTo(403);
         delete(0, "mine");
         awaitChunks(0);
     }
@@ -172,26 +172,26 @@ class DeletionIT {
     }
 
     private static String store(int node, byte[] bytes) {
-        HttpResponse<byte[]> put = web(node).call("PUT", OBJECT, bytes, SECRET);
-        assertThat(put.statusCode()).as(Web.text(put)).isEqualTo(201);
-        return Web.document(put).text("Root").orElseThrow();
+        Reply put = web(node).put(OBJECT, bytes, SECRET);
+        assertThat(put.status()).as(put.text()).isEqualTo(201);
+        return put.document().text("Root").orElseThrow();
     }
 
     private static void write(int node, String path, byte[] bytes) {
-        HttpResponse<byte[]> put = web(node).call("PUT", FILES + path, bytes, SECRET);
-        assertThat(put.statusCode()).as(Web.text(put)).isEqualTo(201);
+        Reply put = web(node).put(FILES + path, bytes, SECRET);
+        assertThat(put.status()).as(put.text()).isEqualTo(201);
     }
 
     private static void delete(int node, String path) {
-        assertThat(web(node).call("DELETE", FILES + path, null, SECRET).statusCode()).isEqualTo(204);
+        assertThat(web(node).delete(FILES + path, SECRET).status()).isEqualTo(204);
     }
 
-    private static Web web(int node) {
-        return new Web(network.node(node));
+    private static TestClient web(int node) {
+        return TestClient.of(network.node(node));
     }
 
-    private static AdminCaller admin(int node) throws Exception {
-        return new AdminCaller(network.node(node)).signedIn();
+    private static TestClient admin(int node) throws Exception {
+        return adminSession(network.node(node));
     }
 
     /** Waits until the chunk count of every node exceeds its count at the start of the test by {@code more}. */

@@ -1,5 +1,7 @@
 package apidrive.app;
 
+import static apidrive.testing.TestAdmin.adminSession;
+import static apidrive.testing.TestFiles.random;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,12 +17,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-import apidrive.api.admin.AdminCaller;
-import apidrive.api.objects.Web;
 import apidrive.app.launch.WarProcess;
 import apidrive.common.config.JoinToken;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.Settings;
+import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -40,20 +41,19 @@ class DirectoryRestoreIT {
     void a_new_server_takes_the_place_of_a_lost_one() throws Exception {
         Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
         Map<String, String> settings = withWindow(key);
-        byte[] kept = Web.random(200_000);
-        byte[] deleted = Web.random(100_000);
+        byte[] kept = random(200_000);
+        byte[] deleted = random(100_000);
         try (TestDatabase lost = TestDatabase.withPartitions(); TestDatabase empty = TestDatabase.migrated()) {
             TestNode first = TestNode.start(lost, settings);
             String token = new JoinToken(first.uri(""), first.uri(""),
                     new NodeConfig.Key(Files.readAllBytes(key))).text();
             try (TestNode second =
                     TestNode.start(Map.of("join", token, "gossip-period", "PT0.5S", "allow-private-peers", "true"))) {
-                Web web = new Web(second);
-                Awaitility.await()
-                        .until(() -> web.call("PUT", FILES + "a/kept?ack=all", kept, SECRET).statusCode() < 300);
-                assertThat(web.call("PUT", FILES + "a/deleted?ack=all", deleted, SECRET).statusCode()).isEqualTo(201);
+                TestClient web = TestClient.of(second);
+                Awaitility.await().until(() -> web.put(FILES + "a/kept?ack=all", kept, SECRET).status() < 300);
+                assertThat(web.put(FILES + "a/deleted?ack=all", deleted, SECRET).status()).isEqualTo(201);
                 dump(first, second, 1);
-                web.call("DELETE", FILES + "a/deleted", null, SECRET);
+                web.delete(FILES + "a/deleted", SECRET);
                 first.close();
 
                 Map<String, String> others = new HashMap<>(settings);
@@ -64,17 +64,16 @@ class DirectoryRestoreIT {
                 try (TestNode restored = TestNode.start(empty, others)) {
                     for (TestNode node : new TestNode[] {restored, second}) {
                         Awaitility.await().untilAsserted(() ->
-                                assertThat(new Web(node).call("GET", FILES + "a/kept", null).body()).isEqualTo(kept));
-                        assertThat(new Web(node).call("GET", FILES + "a/deleted", null).body()).isEqualTo(deleted);
+                                assertThat(TestClient.of(node).get(FILES + "a/kept").bytes()).isEqualTo(kept));
+                        assertThat(TestClient.of(node).get(FILES + "a/deleted").bytes()).isEqualTo(deleted);
                     }
-                    assertThat(web.call("DELETE", FILES + "a/kept", null, SECRET).statusCode()).isEqualTo(204);
+                    assertThat(web.delete(FILES + "a/kept", SECRET).status()).isEqualTo(204);
 
                     try (TestNode old = TestNode.start(lost, others)) {
                         Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() ->
-                                assertThat(Web.text(new Web(old).call("GET", "/health/ready", null)))
+                                assertThat(TestClient.of(old).get("/health/ready").text())
                                 .contains("\"Identity\":\"down\""));
-                        assertThat(Web.text(new Web(restored).call("GET", "/health/ready", null)))
-                                .doesNotContain("down");
+                        assertThat(TestClient.of(restored).get("/health/ready").text()).doesNotContain("down");
                     }
                 }
             }
@@ -96,8 +95,8 @@ class DirectoryRestoreIT {
             try (TestNode restored = TestNode.start(second, settings)) {
                 List<String> names = second.texts("SELECT key FROM apidrive.entry WHERE version IS NOT NULL");
                 assertThat(names).isNotEmpty().allSatisfy(name -> Awaitility.await().pollDelay(Duration.ZERO)
-                        .untilAsserted(() -> assertThat(new Web(restored).call("GET", FILES + name, null).body())
-                                .isEqualTo(Web.random(Integer.parseInt(name)))));
+                        .untilAsserted(() -> assertThat(TestClient.of(restored).get(FILES + name).bytes())
+                                .isEqualTo(random(Integer.parseInt(name)))));
                 dump(restored, survivor, 2);
             }
 
@@ -113,16 +112,16 @@ class DirectoryRestoreIT {
 
     /** Each client writes a file, whose name is its size, and deletes its previous one. */
     private static void dumpUnderLoad(TestNode node, TestNode other) throws Exception {
-        Web web = new Web(node);
+        TestClient web = TestClient.of(node);
         AtomicInteger written = new AtomicInteger();
         AtomicInteger limit = new AtomicInteger(5_000);
         Runnable client = () -> {
             String previous = null;
             for (int number = written.incrementAndGet(); number < limit.get(); number = written.incrementAndGet()) {
                 int size = number + number % 2 * 70_000;
-                assertThat(web.call("PUT", FILES + size, Web.random(size), SECRET).statusCode()).isEqualTo(201);
+                assertThat(web.put(FILES + size, random(size), SECRET).status()).isEqualTo(201);
                 if (previous != null) {
-                    assertThat(web.call("DELETE", previous, null, SECRET).statusCode()).isEqualTo(204);
+                    assertThat(web.delete(previous, SECRET).status()).isEqualTo(204);
                 }
                 previous = FILES + size;
             }
@@ -140,7 +139,7 @@ class DirectoryRestoreIT {
 
     /** Stores a dump; returns when the other node knows at least {@code count} dumps. */
     private static void dump(TestNode node, TestNode other, int count) throws Exception {
-        new AdminCaller(node).signedIn().send("POST", "jobs/directory-dump/run", null);
+        adminSession(node).post("jobs/directory-dump/run");
         Awaitility.await().until(() ->
                 other.database().number("SELECT count(*) FROM apidrive.directory_dump") >= count);
     }
@@ -155,16 +154,16 @@ class DirectoryRestoreIT {
     void a_replaced_server_deletes_nothing_although_it_cannot_reach_the_new_one() throws Exception {
         Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
         try (TestNetwork network = TestNetwork.startWithDirectory(2, key)) {
-            Web old = new Web(network.node(0));
+            TestClient old = TestClient.of(network.node(0));
             TestDatabase peer = network.node(1).database();
-            old.call("PUT", FILES + "needed?ack=all", Web.random(1_000), SECRET);
+            old.put(FILES + "needed?ack=all", random(1_000), SECRET);
             peer.execute("INSERT INTO apidrive.directory_dump (root, node, epoch, url, stored_at) VALUES "
                     + "(gen_random_uuid(), '" + network.node(0).database().texts("SELECT id FROM apidrive.node").get(0)
                     + "', 9, 'http://127.0.0.1:1', now())");
 
-            old.call("DELETE", FILES + "needed", null, SECRET);
+            old.delete(FILES + "needed", SECRET);
 
-            Awaitility.await().until(() -> old.call("PUT", FILES + "new/", null, SECRET).statusCode() == 503);
+            Awaitility.await().until(() -> old.call("PUT", FILES + "new/", null, SECRET).status() == 503);
             assertThat(peer.number("SELECT count(*) FROM apidrive.released_pin")).isZero();
         }
     }

@@ -1,22 +1,19 @@
 package apidrive.app;
 
+import static apidrive.testing.TestAdmin.adminSession;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import apidrive.api.admin.AdminCaller;
 import apidrive.common.wire.Document;
-import apidrive.common.wire.Format;
 import apidrive.testing.Ports;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -29,8 +26,6 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DuplicatesIT {
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
-
     private final TestDatabase database = TestDatabase.withPartitions();
     private final TestDatabase thirdDatabase = TestDatabase.withPartitions();
     private final List<AutoCloseable> opened = new ArrayList<>(List.of(database, thirdDatabase));
@@ -39,7 +34,7 @@ class DuplicatesIT {
     private TestDatabase copy;
 
     @BeforeEach
-    void copyTheDatabaseOfANodeThatWasInTheNetwork() throws Exception {
+    void copyTheDatabaseOfANodeThatWasInTheNetwork() {
         third = node(thirdDatabase, Map.of("zone", "third"));
         try (TestNode node = TestNode.start(database, settings(Map.of("port", Integer.toString(port))))) {
             soon().untilAsserted(() -> assertThat(urls()).containsExactly(node.uri("").toString()));
@@ -56,13 +51,13 @@ class DuplicatesIT {
     }
 
     @Test
-    void a_copy_is_fenced_until_the_original_has_stopped() throws Exception {
+    void a_copy_is_fenced_until_the_original_has_stopped() {
         TestNode original = node(database, Map.of("port", Integer.toString(port)));
         TestNode duplicate = node(copy, Map.of());
 
         assertStops(duplicate, original);
         soon().untilAsserted(() -> assertThat(urls()).containsExactly(original.uri("").toString()));
-        assertThat(call(duplicate, "/api/peer/ping").body()).contains("not-ready");
+        assertThat(call(duplicate, "/api/peer/ping").text()).contains("not-ready");
 
         original.close();
         duplicate.close();
@@ -73,7 +68,7 @@ class DuplicatesIT {
     }
 
     @Test
-    void a_copy_stops_if_the_original_answers_at_its_url() throws Exception {
+    void a_copy_stops_if_the_original_answers_at_its_url() {
         TestNode original = node(database, Map.of("port", Integer.toString(port)));
         TestNode duplicate = node(copy, Map.of("url", original.uri("").toString()));
 
@@ -81,16 +76,16 @@ class DuplicatesIT {
     }
 
     @Test
-    void the_original_fences_a_copy_that_took_its_url() throws Exception {
+    void the_original_fences_a_copy_that_took_its_url() {
         TestNode original = node(database, Map.of("url", "http://127.0.0.1:" + port));
         TestNode duplicate = node(copy, Map.of("port", Integer.toString(port)));
 
         assertStops(duplicate, original);
     }
 
-    private static void assertStops(TestNode duplicate, TestNode original) throws Exception {
+    private static void assertStops(TestNode duplicate, TestNode original) {
         soon().untilAsserted(() -> assertThat(ready(duplicate)).isEqualTo(503));
-        assertThat(new AdminCaller(duplicate).signedIn().network().text("Mismatch").orElseThrow())
+        assertThat(adminSession(duplicate).get("network").document().text("Mismatch").orElseThrow())
                 .startsWith("Another database has the key");
         await().during(Duration.ofSeconds(4)).atMost(Duration.ofSeconds(20))
                 .untilAsserted(() -> assertThat(ready(original)).isEqualTo(200));
@@ -113,23 +108,19 @@ class DuplicatesIT {
     }
 
     /** Returns the URLs that the third node lists for the duplicated identity. */
-    private List<String> urls() throws Exception {
-        HttpResponse<byte[]> servers = HTTP.send(HttpRequest.newBuilder(third.uri("/api/drive/servers")).build(),
-                BodyHandlers.ofByteArray());
-        return Format.JSON.readDocuments(servers.body()).stream()
-                .filter(server -> server.text("Zone").filter("third"::equals).isEmpty())
+    private List<String> urls() {
+        Reply servers = TestClient.of(third).get("/api/drive/servers");
+        return servers.documents().stream().filter(server -> server.text("Zone").filter("third"::equals).isEmpty())
                 .filter(server -> server.text("State").filter("active"::equals).isPresent())
                 .map((Document server) -> server.text("Url").orElseThrow()).toList();
     }
 
-    private static int ready(TestNode node) throws Exception {
-        return HTTP.send(HttpRequest.newBuilder(node.uri("/health/ready")).build(),
-                BodyHandlers.discarding()).statusCode();
+    private static int ready(TestNode node) {
+        return TestClient.of(node).get("/health/ready").status();
     }
 
-    private static HttpResponse<String> call(TestNode node, String path) throws Exception {
-        return HTTP.send(HttpRequest.newBuilder(node.uri(path)).POST(HttpRequest.BodyPublishers.noBody()).build(),
-                BodyHandlers.ofString());
+    private static Reply call(TestNode node, String path) {
+        return TestClient.of(node).post(path);
     }
 
     private static ConditionFactory soon() {

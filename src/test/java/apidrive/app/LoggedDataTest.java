@@ -1,6 +1,5 @@
 package apidrive.app;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Connection;
@@ -8,8 +7,8 @@ import java.sql.Statement;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import apidrive.api.objects.Web;
 import apidrive.testing.LogRecorder;
+import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,7 +24,7 @@ class LoggedDataTest {
             lock.setAutoCommit(false);
             statement.execute("LOCK TABLE apidrive.chunk_data");
             CompletableFuture<Integer> store = CompletableFuture.supplyAsync(() ->
-                    new Web(node).call("PUT", "/api/drive/chunk", "a secret".getBytes(UTF_8)).statusCode());
+                    TestClient.of(node).put("/api/drive/chunk", "a secret").status());
             Awaitility.await()
                     .until(() -> node.database().number("SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity"
                     + " WHERE wait_event_type = 'Lock' AND query LIKE 'INSERT INTO apidrive.chunk_data%'") > 0);

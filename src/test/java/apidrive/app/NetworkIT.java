@@ -1,14 +1,9 @@
 package apidrive.app;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static apidrive.testing.TestAdmin.adminSession;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,10 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-import apidrive.api.admin.AdminCaller;
 import apidrive.common.wire.Document;
-import apidrive.common.wire.Format;
 import apidrive.testing.OpenApi;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -32,8 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Joining and failure detection, on real nodes that each have their own database. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class NetworkIT {
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
-
     @TempDir
     private Path folder;
 
@@ -47,7 +40,7 @@ class NetworkIT {
     }
 
     @Test
-    void three_nodes_join_and_detect_a_failure_and_a_return() throws Exception {
+    void three_nodes_join_and_detect_a_failure_and_a_return() {
         TestNode one = node(Map.of("zone", "a"));
         TestDatabase kept = database();
         Map<String, String> settings = Map.of("zone", "b", "join", one.uri("").toString());
@@ -106,17 +99,14 @@ class NetworkIT {
         assertThat(states(wrong)).containsOnlyKeys("y");
         assertThat(states(none)).containsOnlyKeys("z");
 
-        HttpResponse<byte[]> refused = HTTP.send(HttpRequest.newBuilder(one.uri("/api/peer/ping"))
-                .header("Apidrive-Network", "elsewhere")
-                .POST(HttpRequest.BodyPublishers.ofByteArray(new byte[9])).build(),
-                BodyHandlers.ofByteArray());
-        assertThat(refused.statusCode()).isEqualTo(403);
+        Reply refused = TestClient.of(one).post("/api/peer/ping", new byte[9], "Apidrive-Network", "elsewhere");
+        assertThat(refused.status()).isEqualTo(403);
         assertThat(refused.headers().firstValue("Content-Type")).contains("application/problem+json");
-        assertThat(new String(refused.body(), UTF_8)).contains("urn:apidrive:problem:foreign-network");
+        assertThat(refused.text()).contains("urn:apidrive:problem:foreign-network");
     }
 
     @Test
-    void refuses_another_partition_count_and_both_nodes_report_it() throws Exception {
+    void refuses_another_partition_count_and_both_nodes_report_it() {
         TestNode one = node(Map.of("zone", "a"));
         TestNode two = node(Map.of("zone", "b", "partitions", "2048", "join", one.uri("").toString()));
 
@@ -124,7 +114,7 @@ class NetworkIT {
                 assertThat(counter(one, "apidrive_peer_refused_total{reason=\"partition_mismatch\"}")).isPositive());
         for (TestNode node : List.of(one, two)) {
             soon().untilAsserted(() ->
-                    assertThat(new AdminCaller(node).signedIn().network().text("Mismatch").orElse("")).contains(
+                    assertThat(adminSession(node).get("network").document().text("Mismatch").orElse("")).contains(
                     "APIDRIVE_PARTITIONS is 1024 on the node that was called and 2048 on the one that called"));
         }
         assertThat(states(one)).containsOnlyKeys("a");
@@ -132,7 +122,7 @@ class NetworkIT {
     }
 
     @Test
-    void a_node_with_an_unreachable_url_cannot_join() throws Exception {
+    void a_node_with_an_unreachable_url_cannot_join() {
         TestNode one = node(Map.of("zone", "a"));
         TestNode hidden =
                 TestNode.start(Map.of("zone", "h", "gossip-period", "PT0.2S", "join", one.uri("").toString()));
@@ -145,7 +135,7 @@ class NetworkIT {
     }
 
     @Test
-    void several_wars_on_one_database_are_one_server_of_the_network() throws Exception {
+    void several_wars_on_one_database_are_one_server_of_the_network() {
         TestNode one = node(Map.of("zone", "a"));
         TestDatabase shared = database();
         TestNode first = node(shared, Map.of("zone", "b", "join", one.uri("").toString()));
@@ -157,7 +147,7 @@ class NetworkIT {
         soon().untilAsserted(() -> assertThat(states(one)).isEqualTo(Map.of("a", "active", "b", "active")));
     }
 
-    private void assertAllSeeAllThreeActive() throws Exception {
+    private void assertAllSeeAllThreeActive() {
         for (TestNode node : nodes) {
             assertThat(states(node)).as("as %s sees it", node.uri(""))
                     .isEqualTo(Map.of("a", "active", "b", "active", "c", "active"));
@@ -201,7 +191,7 @@ class NetworkIT {
     }
 
     /** State by zone: here each server has a zone of its own. */
-    private static Map<String, String> states(TestNode node) throws Exception {
+    private static Map<String, String> states(TestNode node) {
         Map<String, String> states = new TreeMap<>();
         for (Document server : servers(node)) {
             states.put(server.text("Zone").orElseThrow(), server.text("State").orElseThrow());
@@ -209,21 +199,19 @@ class NetworkIT {
         return states;
     }
 
-    private static Document server(TestNode node, String zone) throws Exception {
+    private static Document server(TestNode node, String zone) {
         return servers(node).stream().filter(server -> server.text("Zone").orElseThrow().equals(zone)).findFirst()
                 .orElseThrow();
     }
 
-    private static List<Document> servers(TestNode node) throws Exception {
-        HttpResponse<byte[]> answer = HTTP.send(HttpRequest.newBuilder(node.uri("/api/drive/servers")).build(),
-                BodyHandlers.ofByteArray());
+    private static List<Document> servers(TestNode node) {
+        Reply answer = TestClient.of(node).get("/api/drive/servers");
         OpenApi.check(answer);
-        return Format.JSON.readDocuments(answer.body());
+        return answer.documents();
     }
 
-    private static double counter(TestNode node, String series) throws IOException, InterruptedException {
-        String metrics = HTTP.send(HttpRequest.newBuilder(node.uri("/metrics")).build(),
-                BodyHandlers.ofString()).body();
+    private static double counter(TestNode node, String series) {
+        String metrics = TestClient.of(node).get("/metrics").text();
         return metrics.lines().filter(line -> line.startsWith(series)).mapToDouble(line ->
                 Double.parseDouble(line.substring(line.lastIndexOf(' ')))).findFirst().orElse(0);
     }

@@ -2,12 +2,10 @@ package apidrive.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -16,37 +14,35 @@ import org.junit.jupiter.api.Timeout;
 /** A node in a container, while its database is down, cannot be used, or hangs. */
 @Timeout(60)
 class NodeListenerIT {
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
-
     @Test
-    void answers_503_until_the_database_is_up_then_starts() throws Exception {
+    void answers_503_until_the_database_is_up_then_starts() {
         try (TestDatabase database = TestDatabase.withPartitions()) {
             database.executeOutside("ALTER DATABASE " + database.name() + " RENAME TO away");
             try (TestNode node = TestNode.startLater(database)) {
-                HttpResponse<String> refused = get(node, "/api/drive/slots");
-                assertThat(refused.statusCode()).isEqualTo(503);
+                Reply refused = get(node, "/api/drive/slots");
+                assertThat(refused.status()).isEqualTo(503);
                 assertThat(refused.headers().firstValue("Retry-After")).hasValue("5");
-                assertThat(refused.body()).contains("urn:apidrive:problem:not-ready", "it may wait for its database");
-                assertThat(get(node, "/health/live").statusCode()).isEqualTo(200);
+                assertThat(refused.text()).contains("urn:apidrive:problem:not-ready", "it may wait for its database");
+                assertThat(get(node, "/health/live").status()).isEqualTo(200);
 
                 database.executeOutside("ALTER DATABASE away RENAME TO " + database.name());
                 Awaitility.await().atMost(Duration.ofSeconds(30))
-                        .until(() -> get(node, "/health/ready").statusCode() == 200);
-                assertThat(get(node, "/api/drive/slots").statusCode()).isEqualTo(200);
-                assertThat(get(node, "/admin/").statusCode()).isEqualTo(200);
+                        .until(() -> get(node, "/health/ready").status() == 200);
+                assertThat(get(node, "/api/drive/slots").status()).isEqualTo(200);
+                assertThat(get(node, "/admin/").status()).isEqualTo(200);
             }
         }
     }
 
     @Test
-    void retries_the_start_while_the_database_is_read_only() throws Exception {
+    void retries_the_start_while_the_database_is_read_only() {
         try (TestDatabase database = TestDatabase.migrated()) {
             database.executeOutside("ALTER DATABASE " + database.name() + " SET default_transaction_read_only = on");
             try (TestNode node = TestNode.startLater(database)) {
-                assertThat(get(node, "/health/ready").statusCode()).isEqualTo(503);
+                assertThat(get(node, "/health/ready").status()).isEqualTo(503);
                 database.executeOutside("ALTER DATABASE " + database.name() + " RESET default_transaction_read_only");
                 Awaitility.await().atMost(Duration.ofSeconds(30))
-                        .until(() -> get(node, "/health/ready").statusCode() == 200);
+                        .until(() -> get(node, "/health/ready").status() == 200);
             }
         }
     }
@@ -63,12 +59,12 @@ class NodeListenerIT {
     }
 
     @Test
-    void a_node_whose_migration_fails_answers_503_and_names_the_log() throws Exception {
+    void a_node_whose_migration_fails_answers_503_and_names_the_log() {
         try (TestDatabase database = TestDatabase.empty()) {
             database.execute("CREATE SCHEMA apidrive; CREATE TABLE apidrive.node (belongs_to text)");
             try (TestNode node = TestNode.startLater(database)) {
-                assertThat(get(node, "/health/ready").body()).contains("the node could not start; its log says why");
-                assertThat(get(node, "/health/ready").statusCode()).isEqualTo(503);
+                assertThat(get(node, "/health/ready").text()).contains("the node could not start; its log says why");
+                assertThat(get(node, "/health/ready").status()).isEqualTo(503);
             }
         }
     }
@@ -79,23 +75,22 @@ class NodeListenerIT {
             connection.setAutoCommit(false);
             connection.createStatement()
                     .execute("LOCK apidrive.node, apidrive.slot_shard, apidrive.heal IN ACCESS EXCLUSIVE MODE");
-            Awaitility.await().until(() -> get(node, "/health/ready").statusCode() == 503);
+            Awaitility.await().until(() -> get(node, "/health/ready").status() == 503);
             assertThat(seconds(node, "/health/ready")).isLessThan(3);
             assertThat(seconds(node, "/metrics")).isLessThan(3);
-            assertThat(get(node, "/metrics").body()).contains("apidrive_ready 0.0", "apidrive_slots_used NaN");
+            assertThat(get(node, "/metrics").text()).contains("apidrive_ready 0.0", "apidrive_slots_used NaN");
             connection.rollback();
-            Awaitility.await().until(() -> get(node, "/metrics").body().contains("apidrive_ready 1.0"));
+            Awaitility.await().until(() -> get(node, "/metrics").text().contains("apidrive_ready 1.0"));
         }
     }
 
-    private static double seconds(TestNode node, String path) throws Exception {
+    private static double seconds(TestNode node, String path) {
         long begin = System.nanoTime();
         get(node, path);
         return (System.nanoTime() - begin) / 1e9;
     }
 
-    private static HttpResponse<String> get(TestNode node, String path) throws Exception {
-        return HTTP.send(HttpRequest.newBuilder(node.uri(path)).timeout(Duration.ofSeconds(20)).build(),
-                BodyHandlers.ofString());
+    private static Reply get(TestNode node, String path) {
+        return TestClient.of(node).timeout(Duration.ofSeconds(20)).get(path);
     }
 }

@@ -3,16 +3,13 @@ package apidrive.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
 
-import apidrive.common.wire.Format;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,21 +17,16 @@ import org.junit.jupiter.api.Timeout;
 /** Objects in a real network of nodes, each with a database of its own. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ObjectCopiesTest {
-    private final HttpClient http = HttpClient.newHttpClient();
-
     @Test
-    void every_node_serves_an_object_even_after_one_dies() throws Exception {
+    void every_node_serves_an_object_even_after_one_dies() {
         byte[] data = new byte[5_000_000];
         new Random(1).nextBytes(data);
         try (TestNetwork network = TestNetwork.start(4,
                 Map.of("gossip-period", "PT0.2S", "allow-private-peers", "true"))) {
-            HttpResponse<byte[]> put =
-                    http.send(HttpRequest.newBuilder(network.node(0).uri("/api/drive/object?name=a.png&ack=all"))
-                    .header("Content-Type", "image/png")
-                    .PUT(BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(data))).build(),
-                    HttpResponse.BodyHandlers.ofByteArray());
-            assertThat(put.statusCode()).isEqualTo(201);
-            String path = "/api/drive/object/" + Format.JSON.readDocument(put.body()).text("Root").orElseThrow();
+            Reply put = TestClient.of(network.node(0)).stream("PUT", "/api/drive/object?name=a.png&ack=all",
+                    new ByteArrayInputStream(data), "Content-Type", "image/png");
+            assertThat(put.status()).isEqualTo(201);
+            String path = "/api/drive/object/" + put.document().text("Root").orElseThrow();
             Awaitility.await().untilAsserted(() -> {
                 long copies = 0;
                 for (int i = 0; i < 4; i++) {
@@ -44,22 +36,20 @@ class ObjectCopiesTest {
             });
 
             for (int i = 0; i < 4; i++) {
-                HttpResponse<byte[]> got = get(network, i, path, "bytes=0-");
-                assertThat(got.body()).as("node %d", i).isEqualTo(data);
+                Reply got = get(network, i, path, "bytes=0-");
+                assertThat(got.bytes()).as("node %d", i).isEqualTo(data);
                 assertThat(got.headers().firstValue("Content-Type")).contains("image/png");
                 assertThat(got.headers().firstValue("ETag")).isEqualTo(put.headers().firstValue("ETag"));
-                assertThat(get(network, i, path, "bytes=4900000-4900009").body())
+                assertThat(get(network, i, path, "bytes=4900000-4900009").bytes())
                         .isEqualTo(Arrays.copyOfRange(data, 4_900_000, 4_900_010));
             }
             network.stop(2);
-            assertThat(get(network, 3, path, "bytes=0-").body()).isEqualTo(data);
-            assertThat(get(network, 1, path, "bytes=0-").body()).isEqualTo(data);
+            assertThat(get(network, 3, path, "bytes=0-").bytes()).isEqualTo(data);
+            assertThat(get(network, 1, path, "bytes=0-").bytes()).isEqualTo(data);
         }
     }
 
-    private HttpResponse<byte[]> get(TestNetwork network, int node, String path, String range) throws Exception {
-        return http.send(HttpRequest.newBuilder(network.node(node).uri(path)).header("Range", range)
-                .timeout(Duration.ofMinutes(1)).build(),
-                HttpResponse.BodyHandlers.ofByteArray());
+    private Reply get(TestNetwork network, int node, String path, String range) {
+        return TestClient.of(network.node(node)).timeout(Duration.ofMinutes(1)).get(path, "Range", range);
     }
 }

@@ -3,6 +3,7 @@ package apidrive.app;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.STORE_FULL;
 import static apidrive.common.problem.Problem.TOO_LARGE;
+import static apidrive.testing.TestAdmin.adminSession;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -11,9 +12,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +22,6 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.UUID;
 
-import apidrive.api.admin.AdminCaller;
 import apidrive.chunk.LeaseClock;
 import apidrive.cluster.membership.member.LoadReport;
 import apidrive.common.config.NodeConfig;
@@ -35,7 +32,6 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.DatabaseClock;
 import apidrive.common.sql.ExternalDisk;
 import apidrive.common.wire.Document;
-import apidrive.common.wire.Format;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.store.StoreAddress;
 import apidrive.directory.store.StoreKind;
@@ -44,6 +40,7 @@ import apidrive.piece.ByteStoreContract;
 import apidrive.piece.server.PieceTable;
 import apidrive.piece.server.ServerInfo;
 import apidrive.piece.server.ServerStores;
+import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -108,9 +105,9 @@ class ServerStoresIT extends ByteStoreContract {
 
     @Test
     void a_drain_refuses_new_pieces_and_waits_for_the_last_one() {
-        AdminCaller admin = new AdminCaller(network.node(1)).signedIn();
+        TestClient admin = adminSession(network.node(1));
         keys(store()).forEach(store()::delete);
-        admin.put("network/state", new Document().with("State", "draining"));
+        admin.json("PUT", "network/state", "State", "draining");
         try {
             await().atMost(TIMEOUT).until(() -> drain(admin).get("Done", Boolean.class).orElseThrow());
             assertThatThrownBy(() -> store().put(UUID.randomUUID(), bytes(7))).isInstanceOfSatisfying(
@@ -126,7 +123,7 @@ class ServerStoresIT extends ByteStoreContract {
             storesOf(1, true).open(address(1)).delete(key);
             await().atMost(TIMEOUT).until(() -> drain(admin).get("Done", Boolean.class).orElseThrow());
         } finally {
-            admin.put("network/state", new Document().with("State", "active"));
+            admin.json("PUT", "network/state", "State", "active");
         }
     }
 
@@ -140,7 +137,7 @@ class ServerStoresIT extends ByteStoreContract {
     }
 
     @Test
-    void a_node_of_an_open_network_has_no_routes_for_pieces() throws Exception {
+    void a_node_of_an_open_network_has_no_routes_for_pieces() {
         try (TestNode open = TestNode.start()) {
             assertThat(post(open.uri("/api/peer/put-piece"))).isEqualTo(404);
         }
@@ -154,14 +151,12 @@ class ServerStoresIT extends ByteStoreContract {
                 List.of(ByteBuffer.allocate(bytes)), TIMEOUT, 0)).problem();
     }
 
-    private static int post(URI url) throws IOException, InterruptedException {
-        return HttpClient.newHttpClient().send(HttpRequest.newBuilder(url).POST(HttpRequest.BodyPublishers.noBody())
-                .build(), HttpResponse.BodyHandlers.discarding()).statusCode();
+    private static int post(URI url) {
+        return TestClient.of(url).post("").status();
     }
 
-    private static Document drain(AdminCaller admin) {
-        return Format.JSON.readDocument(admin.send("GET", "network/repair", null).body())
-                .get("Drain", Document.class).orElseThrow();
+    private static Document drain(TestClient admin) {
+        return admin.get("network/repair").document().get("Drain", Document.class).orElseThrow();
     }
 
     /** Returns the stores as another WAR on the database of this node would see them now. */

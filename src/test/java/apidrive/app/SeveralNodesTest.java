@@ -1,20 +1,15 @@
 package apidrive.app;
 
+import static apidrive.testing.TestFiles.UPLOADER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 
-import apidrive.api.objects.Web;
 import apidrive.common.wire.Chunk;
+import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -25,7 +20,6 @@ class SeveralNodesTest {
     private static final int WRITERS = 20;
     private static final Map<String, String> THREE_SLOTS = Map.of("slots", "3");
 
-    private final HttpClient http = HttpClient.newHttpClient();
     private TestDatabase database = TestDatabase.migrated();
 
     @AfterEach
@@ -34,7 +28,7 @@ class SeveralNodesTest {
     }
 
     @Test
-    void one_war_returns_the_chunk_that_another_stored() throws Exception {
+    void one_war_returns_the_chunk_that_another_stored() {
         try (TestNode one = TestNode.start(database, Map.of()); TestNode other = TestNode.start(database, Map.of())) {
             Chunk chunk = Chunk.of("shared".getBytes(StandardCharsets.UTF_8));
             assertThat(put(one, chunk)).isEqualTo(200);
@@ -47,16 +41,16 @@ class SeveralNodesTest {
     void only_one_concurrent_write_succeeds_if_they_are_conditional() {
         try (TestNode one = TestNode.start(database, Map.of()); TestNode other = TestNode.start(database, Map.of())) {
             assertThat(race(one, other, "If-None-Match", "*")).containsOnly(201, 412).containsOnlyOnce(201);
-            String tag = Web.header(new Web(other).call("HEAD", FILE, null), "ETag");
+            String tag = TestClient.of(other).head(FILE).header("ETag");
             assertThat(race(one, other, "If-Match", tag)).containsOnly(200, 412).containsOnlyOnce(200);
             assertThat(race(one, other, "Content-Type", "text/plain")).containsOnly(200);
-            assertThat(Web.header(new Web(one).call("HEAD", FILE, null), "Apidrive-Version"))
+            assertThat(TestClient.of(one).head(FILE).header("Apidrive-Version"))
                     .isEqualTo(Integer.toString(2 + WRITERS));
         }
     }
 
     @Test
-    void wars_share_their_slots_and_their_identity() throws Exception {
+    void wars_share_their_slots_and_their_identity() {
         try (TestNode one = TestNode.start(database, THREE_SLOTS);
                 TestNode other = TestNode.start(database, THREE_SLOTS)) {
             int[] statuses = new int[4];
@@ -71,7 +65,7 @@ class SeveralNodesTest {
     }
 
     @Test
-    void one_war_keeps_working_when_another_stops() throws Exception {
+    void one_war_keeps_working_when_another_stops() {
         try (TestNode stays = TestNode.start(database, Map.of())) {
             Chunk chunk = Chunk.of("left behind".getBytes(StandardCharsets.UTF_8));
             try (TestNode ends = TestNode.start(database, Map.of())) {
@@ -84,7 +78,7 @@ class SeveralNodesTest {
     }
 
     @Test
-    void on_a_migrated_database_a_node_needs_no_owner() throws Exception {
+    void on_a_migrated_database_a_node_needs_no_owner() {
         try (TestNode node = TestNode.start(database, Map.of("jdbc-owner", ""))) {
             assertThat(put(node, Chunk.of(new byte[] {1}))).isEqualTo(200);
         }
@@ -101,33 +95,25 @@ class SeveralNodesTest {
 
     /** Writes one file through both nodes at once, with this header field; returns the statuses. */
     private List<Integer> race(TestNode one, TestNode other, String field, String value) {
-        List<CompletableFuture<HttpResponse<Void>>> answers = IntStream.range(0, WRITERS)
-                .mapToObj(writer -> HttpRequest.newBuilder((writer % 2 == 0 ? one : other).uri(FILE))
-                        .headers(field, value, "Apidrive-Secret", "a-secret-that-is-long-enough-for-this-test-0")
-                        .PUT(HttpRequest.BodyPublishers.ofString(field + writer)).build())
-                .map(request -> http.sendAsync(request, HttpResponse.BodyHandlers.discarding())).toList();
-        return answers.stream().map(answer -> answer.join().statusCode()).toList();
+        return TestClient.concurrently(WRITERS, writer -> TestClient.of(writer % 2 == 0 ? one : other).with(UPLOADER)
+                .put(FILE, field + writer, field, value).status());
     }
 
-    private int put(TestNode node, Chunk chunk) throws IOException, InterruptedException {
-        return http.send(HttpRequest.newBuilder(node.uri("/api/drive/chunk/" + chunk.id()))
-                .header("Content-Type", "application/octet-stream")
-                .PUT(HttpRequest.BodyPublishers.ofByteArray(chunk.data())).build(),
-                HttpResponse.BodyHandlers.discarding()).statusCode();
+    private int put(TestNode node, Chunk chunk) {
+        return TestClient.of(node).put("/api/drive/chunk/" + chunk.id(), chunk.data(), "Content-Type",
+                "application/octet-stream").status();
     }
 
-    private byte[] get(TestNode node, Chunk chunk) throws IOException, InterruptedException {
-        return http.send(HttpRequest.newBuilder(node.uri("/api/drive/chunk/" + chunk.id())).build(),
-                HttpResponse.BodyHandlers.ofByteArray()).body();
+    private byte[] get(TestNode node, Chunk chunk) {
+        return TestClient.of(node).get("/api/drive/chunk/" + chunk.id()).bytes();
     }
 
-    private String text(TestNode node, String path) throws IOException, InterruptedException {
-        return http.send(HttpRequest.newBuilder(node.uri(path)).header("Accept", "application/json").build(),
-                HttpResponse.BodyHandlers.ofString()).body();
+    private String text(TestNode node, String path) {
+        return TestClient.of(node).get(path, "Accept", "application/json").text();
     }
 
     /** Returns the node's id from its server list. */
-    private String id(TestNode node) throws IOException, InterruptedException {
+    private String id(TestNode node) {
         String servers = text(node, "/api/drive/servers");
         return servers.substring(servers.indexOf("\"Id\""), servers.indexOf(',', servers.indexOf("\"Id\"")));
     }

@@ -1,10 +1,15 @@
 package apidrive.app;
 
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestFiles.FILES;
+import static apidrive.testing.TestFiles.createLink;
+import static apidrive.testing.TestFiles.random;
+import static apidrive.testing.TestFiles.share;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.Socket;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -18,14 +23,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-import apidrive.api.accounts.Person;
-import apidrive.api.objects.Web;
 import apidrive.common.config.JoinToken;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.PublicAccess;
 import apidrive.common.wire.Chunk;
 import apidrive.directory.account.Identity;
 import apidrive.http.auth.Forwarded;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -71,50 +76,49 @@ class SharedDirectoryIT {
 
     @Test
     void all_have_the_same_files_and_a_deletion_frees_space_on_all() {
-        byte[] data = Web.random(300_000);
-        HttpResponse<byte[]> put = new Web(third).call("PUT", PATH + "a/b?ack=all", data, SECRET);
-        assertThat(put.statusCode()).as(Web.text(put)).isEqualTo(201);
+        byte[] data = random(300_000);
+        Reply put = TestClient.of(third).put(PATH + "a/b?ack=all", data, SECRET);
+        assertThat(put.status()).as(put.text()).isEqualTo(201);
         for (TestNode node : List.of(first, second, third)) {
-            assertThat(new Web(node).call("GET", PATH + "a/b", null).body()).isEqualTo(data);
-            assertThat(Web.text(new Web(node).call("GET", PATH, null))).contains("\"Name\":\"a\"");
+            assertThat(TestClient.of(node).get(PATH + "a/b").bytes()).isEqualTo(data);
+            assertThat(TestClient.of(node).get(PATH).text()).contains("\"Name\":\"a\"");
         }
         assertThat(second.database().number("SELECT count(*) FROM apidrive.content")).isZero();
         assertThat(copies(data)).isEqualTo(3);
 
-        assertThat(new Web(third).call("DELETE", PATH + "a/b", null, SECRET).statusCode()).isEqualTo(204);
-        assertThat(new Web(second).call("GET", PATH + "a/b", null).statusCode()).isEqualTo(404);
+        assertThat(TestClient.of(third).delete(PATH + "a/b", SECRET).status()).isEqualTo(204);
+        assertThat(TestClient.of(second).get(PATH + "a/b").status()).isEqualTo(404);
         Awaitility.await().until(() -> copies(data) == 0);
     }
 
     @Test
     void a_node_without_the_directory_answers_like_the_one_that_has_it() {
-        Web direct = new Web(first);
-        Web forwarding = new Web(third);
+        TestClient direct = TestClient.of(first);
+        TestClient forwarding = TestClient.of(third);
         String name = PATH + "Caf%C3%A9%20100%25;%20%23/x%2By";
-        HttpResponse<byte[]> put = forwarding.call("PUT", name, Web.random(90_000), "Content-Type", "image/png",
+        Reply put = forwarding.put(name, random(90_000), "Content-Type", "image/png",
                 "Apidrive-Meta-Owner", "J%C3%BCrgen");
-        assertThat(put.statusCode()).as(Web.text(put)).isEqualTo(201);
-        String secret = Web.document(put).text("Secret").orElseThrow();
-        String location = Web.header(put, "Location");
+        assertThat(put.status()).as(put.text()).isEqualTo(201);
+        String secret = put.document().text("Secret").orElseThrow();
+        String location = put.header("Location");
         for (String[] headers : List.of(new String[] {"Range", "bytes=70000-70009"},
-                new String[] {"If-None-Match", Web.header(put, "ETag")}, new String[] {"Range", "bytes=90000-"})) {
-            HttpResponse<byte[]> one = direct.call("GET", location, null, headers);
-            HttpResponse<byte[]> other = forwarding.call("GET", location, null, headers);
-            assertThat(other.statusCode()).isEqualTo(one.statusCode());
-            assertThat(other.body()).isEqualTo(one.body());
+                new String[] {"If-None-Match", put.header("ETag")}, new String[] {"Range", "bytes=90000-"})) {
+            Reply one = direct.get(location, headers);
+            Reply other = forwarding.get(location, headers);
+            assertThat(other.status()).isEqualTo(one.status());
+            assertThat(other.bytes()).isEqualTo(one.bytes());
             for (String field
                     : List.of("Content-Type", "ETag", "Last-Modified", "Apidrive-Meta-Owner", "Apidrive-Version",
                     "Content-Range", "Content-Disposition", "Cache-Control")) {
-                assertThat(Web.header(other, field)).as(field).isEqualTo(Web.header(one, field));
+                assertThat(other.header(field)).as(field).isEqualTo(one.header(field));
             }
         }
-        assertThat(forwarding.call("PUT", name, new byte[1]).statusCode()).as("of another client").isEqualTo(403);
-        assertThat(forwarding.call("PUT", name, Web.random(200_000)).statusCode()).as("before all bytes are sent")
-                .isEqualTo(403);
-        assertThat(forwarding.call("POST", name + "?move=moved%20%2B", null, "Apidrive-Secret", secret).statusCode())
+        assertThat(forwarding.put(name, new byte[1]).status()).as("of another client").isEqualTo(403);
+        assertThat(forwarding.put(name, random(200_000)).status()).as("before all bytes are sent").isEqualTo(403);
+        assertThat(forwarding.call("POST", name + "?move=moved%20%2B", null, "Apidrive-Secret", secret).status())
                 .isEqualTo(200);
-        assertThat(forwarding.call("GET", location, null).statusCode()).isEqualTo(404);
-        assertThat(direct.call("GET", PATH + "moved%20%2B", null).body()).isEqualTo(Web.random(90_000));
+        assertThat(forwarding.get(location).status()).isEqualTo(404);
+        assertThat(direct.get(PATH + "moved%20%2B").bytes()).isEqualTo(random(90_000));
     }
 
     @Test
@@ -122,10 +126,10 @@ class SharedDirectoryIT {
         ExecutorService threads = Executors.newFixedThreadPool(16);
         List<CompletableFuture<Integer>> answers = new ArrayList<>();
         for (int client = 0; client < 16; client++) {
-            Web web = new Web(List.of(first, second, third).get(client % 3));
+            TestClient web = TestClient.of(List.of(first, second, third).get(client % 3));
             byte[] body = {(byte) client};
             answers.add(CompletableFuture.supplyAsync(() ->
-                    web.call("PUT", PATH + "raced", body, "If-None-Match", "*").statusCode(), threads));
+                    web.put(PATH + "raced", body, "If-None-Match", "*").status(), threads));
         }
         CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new)).get();
         threads.shutdown();
@@ -134,48 +138,47 @@ class SharedDirectoryIT {
 
     @Test
     void all_nodes_share_accounts_and_links() {
-        Person admin = Person.administrator(third);
-        Person ada = admin.invite("ada");
+        TestClient admin = administrator(third);
+        TestClient ada = invite(admin, "ada");
         admin.ok("PUT", "/api/admin/accounts/ada", "IsAdministrator", true);
-        ada.write(Person.FILES + "ada/a", "private");
-        String link = ada.link("ada/a");
+        ada.write(FILES + "ada/a", "private");
+        String link = createLink(ada, "ada/a");
 
         for (TestNode node : List.of(first, second, third)) {
             assertThat(ada.at(node).status("GET", "/api/admin/node")).isEqualTo(200);
             assertThat(ada.at(node).read("/api/drive/shares")).contains(link);
-            assertThat(Person.stranger(node).read(link)).isEqualTo("private");
+            assertThat(TestClient.of(node).read(link)).isEqualTo("private");
         }
     }
 
     @Test
     void a_right_granted_to_an_address_resists_spoofing_and_expires() {
-        Person ben = Person.administrator(first).invite("ben");
-        Person stranger = Person.stranger(third).with("X-Forwarded-For", "192.0.2.1");
-        ben.share("ben/", "Kind", "address", "With", "192.0.2.1");
-        assertThat(stranger.status("GET", Person.FILES + "ben/")).isEqualTo(401);
+        TestClient ben = invite(administrator(first), "ben");
+        TestClient stranger = TestClient.of(third).with("X-Forwarded-For", "192.0.2.1");
+        share(ben, "ben/", "Kind", "address", "With", "192.0.2.1");
+        assertThat(stranger.status("GET", FILES + "ben/")).isEqualTo(401);
 
-        ben.share("ben/", "Kind", "address", "With", "127.0.0.1", "EndsAt", Instant.now().plusSeconds(600));
-        assertThat(stranger.status("GET", Person.FILES + "ben/")).isEqualTo(200);
-        assertThat(stranger.with("Origin", "https://evil.example").status("GET", Person.FILES + "ben/"))
+        share(ben, "ben/", "Kind", "address", "With", "127.0.0.1", "EndsAt", Instant.now().plusSeconds(600));
+        assertThat(stranger.status("GET", FILES + "ben/")).isEqualTo(200);
+        assertThat(stranger.with("Origin", "https://evil.example").status("GET", FILES + "ben/"))
                 .isEqualTo(401);
 
         first.database().execute("UPDATE apidrive.right SET ends_at = now() WHERE ends_at IS NOT NULL");
-        assertThat(stranger.status("GET", Person.FILES + "ben/")).isEqualTo(401);
+        assertThat(stranger.status("GET", FILES + "ben/")).isEqualTo(401);
     }
 
     @Test
     void other_nodes_keep_long_headers_semicolons_and_encodings() {
         String metadata = "%E4%B8%AD".repeat(1_200);
         String[] headers = {"Origin", "https://app.example", "Content-Encoding", "br", "Apidrive-Meta-A", metadata};
-        Web web = new Web(third);
-        String root = Web.document(web.call("PUT", PATH + "a;b?ack=all", Web.random(21), headers))
-                .text("Root").orElseThrow();
+        TestClient web = TestClient.of(third);
+        String root = web.put(PATH + "a;b?ack=all", random(21), headers).document().text("Root").orElseThrow();
 
-        HttpResponse<byte[]> read = web.call("GET", PATH + "a%3Bb", null, "Origin", "https://other.example");
-        assertThat(Web.header(read, "Apidrive-Meta-A")).isEqualTo(metadata);
-        assertThat(Web.header(read, "Content-Encoding")).isEqualTo("br");
+        Reply read = web.get(PATH + "a%3Bb", "Origin", "https://other.example");
+        assertThat(read.header("Apidrive-Meta-A")).isEqualTo(metadata);
+        assertThat(read.header("Content-Encoding")).isEqualTo("br");
         assertThat(read.headers().allValues("Access-Control-Allow-Origin")).containsExactly("*");
-        assertThat(Web.header(web.call("GET", "/api/drive/object/" + root, null), "Content-Encoding")).isEqualTo("br");
+        assertThat(web.get("/api/drive/object/" + root).header("Content-Encoding")).isEqualTo("br");
     }
 
     @Test
@@ -187,12 +190,12 @@ class SharedDirectoryIT {
             Awaitility.await().until(() -> first.requests(PATH + "half") == 1);
         }
 
-        assertThat(new Web(first).call("GET", PATH + "half", null).statusCode()).isEqualTo(404);
+        assertThat(TestClient.of(first).get(PATH + "half").status()).isEqualTo(404);
     }
 
     @Test
     void the_header_of_a_forwarded_request_is_refused_for_another_request() throws Exception {
-        Person eavesdropper = Person.stranger(first).with(Forwarded.HEADER, new Forwarded("127.0.0.1/32", false,
+        TestClient eavesdropper = TestClient.of(first).with(Forwarded.HEADER, new Forwarded("127.0.0.1/32", false,
                 PublicAccess.WRITE, Optional.of(new Identity("admin", Optional.empty(), true))).sign(
                 Forwarded.signer(Files.readAllBytes(folder.resolve("key")), Instant::now), "GET", "/api/admin/files"));
 
@@ -208,7 +211,6 @@ class SharedDirectoryIT {
     }
 
     private static long active(TestNode node) {
-        return Web.text(new Web(node).call("GET", "/api/drive/servers", null)).split("\"State\":\"active\"", -1).length
-                - 1;
+        return TestClient.of(node).get("/api/drive/servers").text().split("\"State\":\"active\"", -1).length - 1;
     }
 }

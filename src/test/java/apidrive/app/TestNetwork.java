@@ -2,10 +2,6 @@ package apidrive.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +13,8 @@ import java.util.stream.IntStream;
 
 import apidrive.common.wire.Format;
 import apidrive.testing.Ports;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import org.awaitility.Awaitility;
 
@@ -24,7 +22,6 @@ import org.awaitility.Awaitility;
 public final class TestNetwork implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final List<TestDatabase> databases = new ArrayList<>();
     private final List<Map<String, String>> settings = new ArrayList<>();
     private final List<TestNode> nodes = new ArrayList<>();
@@ -112,10 +109,9 @@ public final class TestNetwork implements AutoCloseable {
         awaitAllActive();
     }
 
-    private long active(TestNode node) throws IOException, InterruptedException {
-        HttpResponse<byte[]> answer = http.send(HttpRequest.newBuilder(node.uri("/api/drive/servers"))
-                .header("Accept", Format.JSON_TYPE).build(), HttpResponse.BodyHandlers.ofByteArray());
-        return Format.JSON.readDocuments(answer.body()).stream()
+    private long active(TestNode node) {
+        Reply answer = TestClient.of(node).get("/api/drive/servers", "Accept", Format.JSON_TYPE);
+        return answer.documents().stream()
                 .filter(server -> server.text("State").filter("active"::equals).isPresent()).count();
     }
 }

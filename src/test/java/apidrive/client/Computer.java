@@ -1,5 +1,6 @@
 package apidrive.client;
 
+import static apidrive.testing.TestAccounts.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -8,8 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-import apidrive.api.accounts.Person;
-
 /** The computer of one person: runs commands with a settings folder of its own. */
 public record Computer(Path home) {
     private static final String CONFIG = "XDG_CONFIG_HOME";
@@ -17,7 +16,7 @@ public record Computer(Path home) {
     /** Logs in to an account that {@link Person#invite} created. */
     public static Computer login(Path folder, Object server, String name) throws IOException {
         Computer computer = new Computer(Files.createTempDirectory(folder, name));
-        computer.ok("login", server, "--user", name, "--password-file", computer.file(Person.PASSWORD));
+        computer.ok("login", server, "--user", name, "--password-file", computer.file(PASSWORD));
         return computer;
     }
 

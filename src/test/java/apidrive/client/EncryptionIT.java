@@ -1,5 +1,7 @@
 package apidrive.client;
 
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestFiles.FILES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,7 +10,6 @@ import static org.awaitility.Awaitility.await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -25,7 +26,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import apidrive.api.accounts.Person;
 import apidrive.api.s3.TestS3;
 import apidrive.app.TestNetwork;
 import apidrive.client.http.ServerResponse;
@@ -33,6 +33,9 @@ import apidrive.common.wire.Digest;
 import apidrive.common.wire.EncryptedForm;
 import apidrive.directory.dump.PlainDump;
 import apidrive.testing.LogRecorder;
+import apidrive.testing.Reply;
+import apidrive.testing.TestAccounts;
+import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -58,8 +61,8 @@ class EncryptionIT {
     private static Path homes;
     private static TestNetwork network;
     private static RecordingProxy proxy;
-    private static Person administrator;
-    private static Person adaOnTheWeb;
+    private static TestClient administrator;
+    private static TestClient adaOnTheWeb;
     private static Computer ada;
     private static String adasSetup;
 
@@ -70,8 +73,8 @@ class EncryptionIT {
     static void start() throws IOException {
         network = TestNetwork.startWithDirectory(2, Files.writeString(homes.resolve("key"), "k".repeat(40)));
         proxy = new RecordingProxy(network.node(0));
-        administrator = Person.administrator(network.node(0));
-        adaOnTheWeb = administrator.invite("ada");
+        administrator = TestAccounts.administrator(network.node(0));
+        adaOnTheWeb = invite(administrator, "ada");
         ada = Computer.login(homes, proxy.url(), "ada");
         adasSetup = ada.ok(ada.encryption(PASSWORD, "setup"));
         encryptedGroup("hidden");
@@ -177,7 +180,7 @@ class EncryptionIT {
     void a_member_gets_the_key_only_if_both_fingerprints_are_right() throws IOException {
         String space = encryptedGroup("team");
         ada.ok("cp", ada.file("the plan"), space + "plan");
-        administrator.invite("bob");
+        invite(administrator, "bob");
         administrator.status("PUT", "/api/admin/accounts/team/members/bob");
         Computer bob = Computer.login(homes, network.node(1).uri(""), "bob");
         String setup = bob.ok(bob.encryption("bob's first password", "setup"));
@@ -189,7 +192,7 @@ class EncryptionIT {
                 .contains("another fingerprint");
         ada.ok(ada.encryption(PASSWORD, "give", space, "bob", fingerprint(setup)));
         bob.ok("encryption", "recover", "--recovery-key-file", bob.file(find("RK-\\S+", setup)),
-                "--new-password-file", bob.file(PASSWORD), "--login-password-file", bob.file(Person.PASSWORD));
+                "--new-password-file", bob.file(PASSWORD), "--login-password-file", bob.file(TestAccounts.PASSWORD));
         assertThat(bob.fails(bob.encryption("bob's first password", "unlock"))).contains("not your encryption");
         assertThat(bob.fails(bob.encryption(PASSWORD, "unlock"))).contains("ask ada for their fingerprint");
         assertThat(bob.fails(bob.encryption(PASSWORD, "accept", space, fingerprint(setup))))
@@ -212,21 +215,20 @@ class EncryptionIT {
     @Test
     void the_last_key_stays_until_a_current_member_has_accepted_it() {
         group("pair");
-        Person kim = memberWithFakeKey("pair", "kim");
-        Person lou = memberWithFakeKey("pair", "lou");
+        TestClient kim = memberWithFakeKey("pair", "kim");
+        TestClient lou = memberWithFakeKey("pair", "lou");
         String members = KEYS + "/spaces/pair/members";
         kim.ok("PUT", KEYS + "/spaces/pair", fakeEnvelope("k"));
-        kim.ok("PUT", Person.FILES + "pair/" + fakeName("pair") + "/");
+        kim.ok("PUT", FILES + "pair/" + fakeName("pair") + "/");
         Runnable assertKimsKeyStays = () -> assertThat(List.of(kim.json("DELETE", KEYS + "/key"),
                 administrator.json("DELETE", "/api/admin/accounts/kim")))
-                .allMatch(answer -> answer.statusCode() == 409 && new String(answer.body(), UTF_8).contains("pair"));
+                .allMatch(answer -> answer.status() == 409 && answer.text().contains("pair"));
 
         kim.ok("PUT", members + "/lou", fakeEnvelope("k"));
         assertThat(ServerResponse.documents(kim.ok("GET", members), "Entries"))
                 .extracting(member -> member.get("HasKey", Boolean.class).orElseThrow())
                 .containsExactly(false, true, false);
-        assertThat(new String(lou.json("PUT", members + "/ada", fakeEnvelope("k")).body(), UTF_8))
-                .contains("you have not accepted");
+        assertThat(lou.json("PUT", members + "/ada", fakeEnvelope("k")).text()).contains("you have not accepted");
         assertKimsKeyStays.run();
 
         lou.ok("PUT", members + "/lou", fakeEnvelope("k"));
@@ -235,31 +237,31 @@ class EncryptionIT {
 
         administrator.ok("PUT", "/api/admin/accounts/pair/members/lou");
         administrator.ok("DELETE", "/api/admin/accounts/kim");
-        lou.ok("DELETE", Person.FILES + "pair/" + fakeName("pair") + "/");
+        lou.ok("DELETE", FILES + "pair/" + fakeName("pair") + "/");
         administrator.ok("DELETE", "/api/admin/accounts/lou");
     }
 
     @Test
     void refuses_files_under_a_key_that_the_space_no_longer_has() {
-        Person writer = adaOnTheWeb.with("Content-Type", EncryptedForm.MEDIA_TYPE);
+        TestClient writer = adaOnTheWeb.with("Content-Type", EncryptedForm.MEDIA_TYPE);
         group("anew");
-        Person mara = memberWithFakeKey("anew", "mara");
+        TestClient mara = memberWithFakeKey("anew", "mara");
         mara.ok("PUT", KEYS + "/spaces/anew", fakeEnvelope("1"));
-        String underFirstKey = Person.FILES + "anew/" + fakeName("anew");
+        String underFirstKey = FILES + "anew/" + fakeName("anew");
 
         mara.ok("DELETE", KEYS + "/spaces/anew");
         assertThat(writer.write(underFirstKey, "late")).isEqualTo(409);
         mara.ok("PUT", KEYS + "/spaces/anew", fakeEnvelope("2"));
         assertThat(writer.write(underFirstKey, "late")).isEqualTo(409);
         assertThat(adaOnTheWeb.status("PUT", underFirstKey + "/")).isEqualTo(409);
-        assertThat(writer.write(Person.FILES + "anew/" + fakeName("anew"), "in time")).isEqualTo(201);
+        assertThat(writer.write(FILES + "anew/" + fakeName("anew"), "in time")).isEqualTo(201);
     }
 
     @Test
     void the_server_cannot_choose_the_own_space_by_naming_another_account() {
         Path token = ada.file(adaOnTheWeb.ok("POST", "/api/drive/account/credentials", "Kind", "token", "Name", "a")
                 .text("Secret").orElseThrow());
-        Path password = ada.file(Person.PASSWORD);
+        Path password = ada.file(TestAccounts.PASSWORD);
         ada.ok("ls", "--token-file", token);
         proxy.lie = body -> body.replace("\"ada\"", "\"public\"");
 
@@ -273,7 +275,7 @@ class EncryptionIT {
 
     @Test
     void counts_the_names_in_the_trash_that_cannot_be_decrypted() {
-        String folder = Person.FILES + "hidden/" + fakeName("hidden") + "/";
+        String folder = FILES + "hidden/" + fakeName("hidden") + "/";
         adaOnTheWeb.ok("PUT", folder);
         adaOnTheWeb.ok("POST", folder + "?trash");
 
@@ -297,27 +299,25 @@ class EncryptionIT {
     void the_server_refuses_plain_text_from_webdav_and_the_native_api() {
         encryptedGroup("strict");
         ada.ok("cp", ada.file("text"), "drive:@strict/file");
-        adaOnTheWeb.write(Person.FILES + "ada/plain", "plain");
+        adaOnTheWeb.write(FILES + "ada/plain", "plain");
         String stored = "strict/" + storedNames("strict").get(0);
-        Person dav = adaOnTheWeb.signedOut().basic(adaOnTheWeb.ok("POST", "/api/drive/account/credentials",
+        TestClient dav = adaOnTheWeb.signedOut().basic(adaOnTheWeb.ok("POST", "/api/drive/account/credentials",
                 "Kind", "app-password", "Name", "dav").text("Secret").orElseThrow());
         byte[] plain = "plain".getBytes(UTF_8);
 
-        assertThat(List.of(adaOnTheWeb.call("PUT", Person.FILES + "strict/plain", plain),
-                adaOnTheWeb.call("PUT", Person.FILES + "strict/plain/", null),
-                adaOnTheWeb.call("PUT", Person.FILES + stored, plain),
-                adaOnTheWeb.call("POST", Person.FILES + stored + "?move=plain", null),
-                adaOnTheWeb.call("POST", Person.FILES + stored + "?copy=plain", null),
-                adaOnTheWeb.call("POST", Person.FILES + "ada/plain?move=plain&space=strict", null),
+        assertThat(List.of(adaOnTheWeb.put(FILES + "strict/plain", plain),
+                adaOnTheWeb.call("PUT", FILES + "strict/plain/", null), adaOnTheWeb.put(FILES + stored, plain),
+                adaOnTheWeb.post(FILES + stored + "?move=plain"), adaOnTheWeb.post(FILES + stored + "?copy=plain"),
+                adaOnTheWeb.post(FILES + "ada/plain?move=plain&space=strict"),
                 adaOnTheWeb.json("POST", "/api/drive/shares", "Space", "strict", "Path", "", "Kind", "link"),
-                dav.call("PUT", "/dav/strict/plain", plain), dav.call("PUT", "/dav/" + stored, plain),
+                dav.put("/dav/strict/plain", plain), dav.put("/dav/" + stored, plain),
                 dav.call("MKCOL", "/dav/strict/plain", null),
                 dav.call("PROPPATCH", "/dav/" + stored, """
                         <propertyupdate xmlns="DAV:"><set><prop><a xmlns="x">plain</a></prop></set></propertyupdate>"""
                         .getBytes(UTF_8))))
                 .allSatisfy(answer -> {
-                    assertThat(answer.statusCode()).as("%s", answer).isEqualTo(403);
-                    assertThat(new String(answer.body(), UTF_8)).contains("encrypted");
+                    assertThat(answer.status()).as("%s", answer).isEqualTo(403);
+                    assertThat(answer.text()).contains("encrypted");
                 });
         assertThat(ada.fails("share", "drive:@strict/file")).contains("cannot be shared");
         assertThat(ada.fails("mv", "drive:@strict/file", "drive:/")).contains("copy them to this computer first");
@@ -328,23 +328,23 @@ class EncryptionIT {
     @Test
     void the_server_refuses_s3_and_never_replaces_the_last_key() {
         try (TestS3 s3 = TestS3.on(network.node(0), "sam")) {
-            Person sam = s3.person();
+            TestClient sam = s3.person();
             Object[] pair = fakeKeyPair();
             Object[] envelope = fakeEnvelope("k");
             assertThat(List.of(sam.json("POST", KEYS + "/key", pair), sam.json("PUT", KEYS + "/spaces/sam", envelope)))
-                    .allMatch(answer -> answer.statusCode() == 204);
+                    .allMatch(answer -> answer.status() == 204);
 
             assertThatThrownBy(s3::newBucket).hasMessageContaining("this space is encrypted");
             assertThat(List.of(sam.json("POST", KEYS + "/key", pair), sam.json("PUT", KEYS + "/spaces/sam", envelope),
                     sam.json("PUT", KEYS + "/spaces/sam/members/sam", envelope),
-                    sam.call("DELETE", KEYS + "/key", null))).allMatch(answer -> answer.statusCode() == 409);
+                    sam.delete(KEYS + "/key"))).allMatch(answer -> answer.status() == 409);
         }
     }
 
     @Test
     void only_members_start_and_stop_encryption_and_only_in_an_empty_space() {
         String space = group("used");
-        Person stranger = administrator.invite("eve");
+        TestClient stranger = invite(administrator, "eve");
         ada.ok("mkdir", space + "folder");
         assertThat(ada.fails(ada.encryption(PASSWORD, "start", space))).contains("only in an empty space");
 
@@ -354,7 +354,7 @@ class EncryptionIT {
         assertThat(stranger.read(KEYS)).doesNotContain("empty");
         ada.ok("encryption", "stop", empty);
         ada.ok("mkdir", empty + "folder");
-        assertThat(adaOnTheWeb.read(Person.FILES + "empty/")).contains("\"Name\":\"folder\"");
+        assertThat(adaOnTheWeb.read(FILES + "empty/")).contains("\"Name\":\"folder\"");
     }
 
     /** Runs each command for files, with names and a text that begin with the word. */
@@ -395,12 +395,12 @@ class EncryptionIT {
     }
 
     private static Object[] reset(Computer computer) {
-        return new Object[] {"encryption", "reset", "--login-password-file", computer.file(Person.PASSWORD)};
+        return new Object[] {"encryption", "reset", "--login-password-file", computer.file(TestAccounts.PASSWORD)};
     }
 
     /** The server cannot tell fake keys from real ones, and they need no password. */
-    private static Person memberWithFakeKey(String group, String name) {
-        Person person = administrator.invite(name);
+    private static TestClient memberWithFakeKey(String group, String name) {
+        TestClient person = invite(administrator, name);
         administrator.ok("PUT", "/api/admin/accounts/" + group + "/members/" + name);
         person.ok("POST", KEYS + "/key", fakeKeyPair());
         return person;
@@ -444,13 +444,12 @@ class EncryptionIT {
 
     /** What the server returns for all files of a space, after it has removed its own encryption. */
     private static String storedFiles(String space) {
-        return storedNames(space).stream()
-                .map(name -> adaOnTheWeb.call("GET", Person.FILES + space + "/" + name, null))
-                .map(HttpResponse::body).map(body -> new String(body, UTF_8)).collect(Collectors.joining());
+        return storedNames(space).stream().map(name -> adaOnTheWeb.get(FILES + space + "/" + name))
+                .map(Reply::text).collect(Collectors.joining());
     }
 
     private static List<String> storedNames(String space) {
-        return ServerResponse.documents(adaOnTheWeb.ok("GET", Person.FILES + space + "/?recursive"), "Entries")
+        return ServerResponse.documents(adaOnTheWeb.ok("GET", FILES + space + "/?recursive"), "Entries")
                 .stream().filter(entry -> entry.number("Size").isPresent())
                 .map(entry -> entry.text("Name").orElseThrow()).toList();
     }

@@ -1,5 +1,7 @@
 package apidrive.client;
 
+import static apidrive.testing.TestAdmin.adminSession;
+import static apidrive.testing.TestAdmin.createToken;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,14 +17,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-import apidrive.api.admin.AdminCaller;
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
 import apidrive.client.chunks.FileDigest;
 import apidrive.client.cli.UserFolders;
 import apidrive.client.files.SecretFile;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -128,9 +129,9 @@ class FileCommandsTest {
     void an_upload_continues_where_an_earlier_run_ended() throws Exception {
         byte[] data = Cli.bytes(20_000_000, 5);
         Path film = Files.write(folder.resolve("film.bin"), data);
-        String upload = Web.header(new Web(node).call("POST", "/api/drive/upload", Arrays.copyOf(data, 5_000_000),
+        String upload = TestClient.of(node).post("/api/drive/upload", Arrays.copyOf(data, 5_000_000),
                 "Tus-Resumable", "1.0.0", "Upload-Length", "20000000", "Content-Type",
-                "application/offset+octet-stream"), "Location");
+                "application/offset+octet-stream").header("Location");
         Path journal = UserFolders.resumeFile("upload", node.uri("").toString(), film.toRealPath().toString(),
                 "drive:/films/film.bin");
         Files.createDirectories(journal.getParent());
@@ -245,10 +246,10 @@ class FileCommandsTest {
 
     @Test
     void only_the_uploader_and_an_administrator_remove_a_file() throws Exception {
-        new Web(node).call("PUT", "/api/drive/files/public/theirs", new byte[] {1});
+        TestClient.of(node).put("/api/drive/files/public/theirs", new byte[] {1});
         assertThat(run("rm", "drive:/theirs").err()).contains("only administrators and the uploader");
         assertThat(run("cp", write(folder.resolve("theirs"), "mine"), "drive:/").code()).isOne();
-        Path token = Files.writeString(folder.resolve("token"), new AdminCaller(node).signedIn().token("token"));
+        Path token = Files.writeString(folder.resolve("token"), createToken(adminSession(node), "token"));
         assertThat(run("rm", "drive:/theirs", "--token-file", token).code()).isZero();
     }
 

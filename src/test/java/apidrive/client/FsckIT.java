@@ -2,12 +2,6 @@ package apidrive.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,9 +25,10 @@ import apidrive.common.tree.TreeBuilder;
 import apidrive.common.tree.TreeShape;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
-import apidrive.common.wire.Format;
 import apidrive.directory.account.Credential;
 import apidrive.directory.account.Credentials;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -48,7 +43,6 @@ import org.junit.jupiter.api.io.TempDir;
 class FsckIT {
     private static final int NODES = 3;
     private static final Duration SOON = Duration.ofSeconds(30);
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final String FILES = "/api/drive/files/public/";
     private static final String WITHOUT_PINS =
             "UPDATE apidrive.chunk SET is_pinned = false, pins = 0, leased_until = now() + interval '1 day'";
@@ -76,14 +70,14 @@ class FsckIT {
     }
 
     @AfterEach
-    void deleteStored() throws Exception {
+    void deleteStored() {
         for (String path : stored) {
-            call("DELETE", path, BodyPublishers.noBody());
+            call("DELETE", path, null);
         }
     }
 
     @Test
-    void makes_a_missing_copy_on_this_server_and_on_another() throws Exception {
+    void makes_a_missing_copy_on_this_server_and_on_another() {
         ChunkId root = put("lost/a b", Cli.bytes(200_000, 1));
         lose(0, root);
         assertThat(fsck()).satisfies(run -> {
@@ -101,7 +95,7 @@ class FsckIT {
     }
 
     @Test
-    void a_chunk_is_missing_only_if_every_server_answers() throws Exception {
+    void a_chunk_is_missing_only_if_every_server_answers() {
         byte[] bytes = Cli.bytes(200_000, 2);
         put("gone/a", bytes);
         ChunkId leaf = Chunk.of(Arrays.copyOf(bytes, Chunk.MAX_BYTES)).id();
@@ -124,7 +118,7 @@ class FsckIT {
     }
 
     @Test
-    void keeps_checking_a_file_after_a_missing_tree_node() throws Exception {
+    void keeps_checking_a_file_after_a_missing_tree_node() {
         byte[] tail = Cli.bytes(1_000, 3);
         put("large/a", tail);
         List<Chunk> nodes = new ArrayList<>();
@@ -136,7 +130,7 @@ class FsckIT {
         tree.leaf(Chunk.of(tail).digest(), tail.length);
         Chunk root = Chunk.of(tree.root(ObjectDigests.of(new byte[20], new byte[32], new byte[64])));
         for (Chunk chunk : List.of(zeros, nodes.get(0), nodes.get(1), root)) {
-            call("PUT", "/api/drive/chunk?ack=all", BodyPublishers.ofByteArray(chunk.data()));
+            call("PUT", "/api/drive/chunk?ack=all", chunk.data());
         }
         database(0).execute("UPDATE apidrive.content SET root = '\\x" + root.digest() + "' WHERE size = 1000");
         assertThat(fsck("--repair").out()).as("pins").contains("found: 4, repaired: 4\n");
@@ -154,13 +148,13 @@ class FsckIT {
     }
 
     @Test
-    void reports_a_trashed_file_with_an_invalid_root() throws Exception {
+    void reports_a_trashed_file_with_an_invalid_root() {
         put("broken/a", Cli.bytes(200_000, 11));
         byte[] likeNode = ByteBuffer.wrap(Cli.bytes(100, 12)).putLong(0x8941_4454_5245_450AL).array();
         Chunk other = Chunk.of(likeNode);
-        call("PUT", "/api/drive/chunk?ack=all", BodyPublishers.ofByteArray(likeNode));
+        call("PUT", "/api/drive/chunk?ack=all", likeNode);
         database(0).execute("UPDATE apidrive.content SET root = '\\x" + other.digest() + "' WHERE size = 200000");
-        call("POST", FILES + "broken/?trash", BodyPublishers.noBody());
+        call("POST", FILES + "broken/?trash", null);
         Cli.Run run = fsck("--repair");
         assertThat(run.code()).isEqualTo(ExitCode.INCOMPLETE);
         assertThat(run.out()).as(run.err()).startsWith(
@@ -170,8 +164,8 @@ class FsckIT {
     }
 
     @Test
-    void restores_the_missing_pin_of_an_object() throws Exception {
-        ChunkId root = store("/api/drive/object", BodyPublishers.ofByteArray(Cli.bytes(100, 4)));
+    void restores_the_missing_pin_of_an_object() {
+        ChunkId root = store("/api/drive/object", Cli.bytes(100, 4));
         stored.add("/api/drive/object/" + root);
         database(0).execute("DELETE FROM apidrive.pin WHERE chunk = '" + root + "'");
         database(0).execute(WITHOUT_PINS + " WHERE id = '" + root + "'");
@@ -183,13 +177,13 @@ class FsckIT {
     }
 
     @Test
-    void corrects_a_wrong_pinned_flag_of_a_chunk() throws Exception {
+    void corrects_a_wrong_pinned_flag_of_a_chunk() {
         ChunkId pinned = put("marked/a", Cli.bytes(100, 5));
         database(0).execute(WITHOUT_PINS + " WHERE id = '" + pinned + "'");
         assertRepairs("pin-mark-wrong " + pinned);
 
         ChunkId leased = Chunk.of(Cli.bytes(100, 6)).id();
-        call("PUT", "/api/drive/chunk?ack=all", BodyPublishers.ofByteArray(Cli.bytes(100, 6)));
+        call("PUT", "/api/drive/chunk?ack=all", Cli.bytes(100, 6));
         database(0).execute("UPDATE apidrive.chunk SET is_pinned = true, leased_until = 'epoch' WHERE id = '" + leased
                 + "'");
         assertRepairs("pin-mark-wrong " + leased);
@@ -199,7 +193,7 @@ class FsckIT {
     }
 
     @Test
-    void checks_older_versions_of_a_file() throws Exception {
+    void checks_older_versions_of_a_file() {
         ChunkId old = put("versions/a", Cli.bytes(200_000, 7));
         put("versions/a", Cli.bytes(100, 8));
         lose(0, old);
@@ -213,7 +207,7 @@ class FsckIT {
             for (int i = 0; i < 40; i++) {
                 put("new/" + i, Cli.bytes(70_000 + i % 7, 2_000 + i % 7));
                 if (i % 2 == 1) {
-                    call("DELETE", FILES + "new/" + (i - 1), BodyPublishers.noBody());
+                    call("DELETE", FILES + "new/" + (i - 1), null);
                 }
             }
             return null;
@@ -255,15 +249,15 @@ class FsckIT {
     }
 
     /** Writes a file; returns its root. */
-    private ChunkId put(String path, byte[] bytes) throws Exception {
+    private ChunkId put(String path, byte[] bytes) {
         String url = FILES + path.replace(" ", "%20");
         stored.add(url);
-        return store(url, BodyPublishers.ofByteArray(bytes));
+        return store(url, bytes);
     }
 
     /** Stores bytes on all nodes and backdates them by an hour, because fsck gives new copies a minute. */
-    private static ChunkId store(String path, BodyPublisher body) throws Exception {
-        ChunkId root = Format.JSON.readDocument(call("PUT", path + "?ack=all", body).body()).id("Root").orElseThrow();
+    private static ChunkId store(String path, byte[] body) {
+        ChunkId root = call("PUT", path + "?ack=all", body).document().id("Root").orElseThrow();
         for (String table : List.of("content", "object_pin")) {
             database(0).execute("UPDATE apidrive." + table + " SET stored_at = now() - interval '1 hour'");
         }
@@ -280,11 +274,10 @@ class FsckIT {
                 .formatted(id));
     }
 
-    private static HttpResponse<byte[]> call(String method, String path, BodyPublisher body) throws Exception {
-        HttpResponse<byte[]> answer = HTTP.send(HttpRequest.newBuilder(network.node(0).uri(path))
-                .headers("Accept", "application/json", "Apidrive-Secret", "s".repeat(43)).method(method, body).build(),
-                BodyHandlers.ofByteArray());
-        assertThat(answer.statusCode()).as(path + " " + new String(answer.body())).isIn(200, 201, 204, 404);
+    private static Reply call(String method, String path, byte[] body) {
+        Reply answer = TestClient.of(network.node(0))
+                .call(method, path, body, "Accept", "application/json", "Apidrive-Secret", "s".repeat(43));
+        assertThat(answer.status()).as(path + " " + answer.text()).isIn(200, 201, 204, 404);
         return answer;
     }
 

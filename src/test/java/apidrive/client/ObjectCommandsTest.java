@@ -1,5 +1,8 @@
 package apidrive.client;
 
+import static apidrive.testing.TestAdmin.adminSession;
+import static apidrive.testing.TestAdmin.createToken;
+import static apidrive.testing.TestFiles.storeObject;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,11 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-import apidrive.api.admin.AdminCaller;
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Digest;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -124,7 +126,7 @@ class ObjectCommandsTest {
     @Test
     void get_resumes_the_download_of_a_link() throws Exception {
         byte[] data = Cli.bytes(100_000, 32);
-        String link = "/view/#" + new Web(node).store(data);
+        String link = "/view/#" + storeObject(TestClient.of(node), data);
         Path part = folder.resolve("a.part-" + Digest.of(data).toString().substring(0, 8));
 
         Files.write(part, new byte[1_000]);
@@ -138,14 +140,14 @@ class ObjectCommandsTest {
     @Test
     void deleting_an_sos_blob_needs_an_admin_token() throws Exception {
         String server = node.uri("").toString();
-        Web web = new Web(node);
-        web.call("POST", "/blob/one", DATA);
-        web.call("POST", "/blob/two", DATA);
-        Path token = Files.writeString(folder.resolve("token"), new AdminCaller(node).signedIn().token("token"));
+        TestClient web = TestClient.of(node);
+        web.post("/blob/one", DATA);
+        web.post("/blob/two", DATA);
+        Path token = Files.writeString(folder.resolve("token"), createToken(adminSession(node), "token"));
         assertThat(Cli.run("rm", "--sos", "one", "two", "--server", server).code()).as("without a token").isEqualTo(2);
         assertThat(Cli.run("rm", "--sos", "one", "two", "--server", server, "--token-file", token).code()).isZero();
-        assertThat(web.call("GET", "/blob/one", null).statusCode()).isEqualTo(404);
-        assertThat(web.call("GET", "/blobs", null).body()).asString().isEqualTo("[]");
+        assertThat(web.get("/blob/one").status()).isEqualTo(404);
+        assertThat(web.get("/blobs").bytes()).asString().isEqualTo("[]");
         assertThat(Cli.run("rm", "--sos", "one", "--server", server, "--token-file", token).code()).isEqualTo(1);
     }
 
@@ -154,8 +156,7 @@ class ObjectCommandsTest {
         try (TestNode readOnly = TestNode.start(Map.of("public-access", "read"))) {
             String server = readOnly.uri("").toString();
             Path file = Files.write(folder.resolve("a.bin"), Cli.bytes(200_000, 4));
-            Path token = Files.writeString(folder.resolve("token"),
-                    new AdminCaller(readOnly).signedIn().token("writer"));
+            Path token = Files.writeString(folder.resolve("token"), createToken(adminSession(readOnly), "writer"));
             Cli.Run refused = Cli.run("put", "--object", file, "--server", server);
             assertThat(refused.code()).isEqualTo(1);
             assertThat(refused.err()).contains("token");

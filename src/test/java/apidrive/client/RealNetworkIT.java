@@ -4,10 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -34,6 +30,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.wire.Chunk;
 import apidrive.directory.account.Credential;
 import apidrive.directory.account.Credentials;
+import apidrive.testing.TestClient;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,7 +45,6 @@ class RealNetworkIT {
     private static final int CHUNKS = 150;
     private static final int PAGE = 1_000;
     private static final int SENDERS = 16;
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final byte[] DATA = Cli.bytes((CHUNKS - 1) * Chunk.MAX_BYTES + 77, 11);
     /** Backdates all chunks by a minute, because sync skips new chunks that may still be in flight. */
     private static final String BACKDATE = "UPDATE apidrive.chunk SET stored_at = stored_at - interval '1 minute'";
@@ -126,7 +122,7 @@ class RealNetworkIT {
     }
 
     @Test
-    void get_verify_and_renew_survive_two_lost_nodes() throws Exception {
+    void get_verify_and_renew_survive_two_lost_nodes() {
         assertThat(Cli.run("put", file, "--server", nodes.get(0).uri(""), "--ack", "all").code()).isZero();
         nodes.forEach(node -> node.database().execute(BACKDATE));
         nodes.remove(0).close();
@@ -145,7 +141,7 @@ class RealNetworkIT {
     }
 
     @Test
-    void replicate_makes_more_copies_than_the_network_would() throws Exception {
+    void replicate_makes_more_copies_than_the_network_would() {
         assertThat(Cli.run("put", file, "--server", nodes.get(0).uri("")).code()).isZero();
 
         Cli.Run run = Cli.run("replicate", "--min-copies", 4, manifestPath);
@@ -197,10 +193,8 @@ class RealNetworkIT {
         }
     }
 
-    private static void store(TestNode node, String text) throws Exception {
-        assertThat(HTTP.send(HttpRequest.newBuilder(node.uri("/api/drive/chunk?copies=3&ack=all"))
-                .PUT(BodyPublishers.ofString(text)).build(),
-                BodyHandlers.discarding()).statusCode()).isEqualTo(200);
+    private static void store(TestNode node, String text) {
+        assertThat(TestClient.of(node).put("/api/drive/chunk?copies=3&ack=all", text).status()).isEqualTo(200);
     }
 
     /** Returns the ids of the node's live chunks. */

@@ -1,5 +1,7 @@
 package apidrive.client;
 
+import static apidrive.testing.TestAdmin.adminSession;
+import static apidrive.testing.TestAdmin.createToken;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,10 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import apidrive.api.admin.AdminCaller;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
-import apidrive.common.wire.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,9 +45,9 @@ class ReplicateTokenTest {
         await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(nodes).allSatisfy(node ->
                 assertThat(Cli.run("servers", "--server", node.uri(""), "--json").out()
                         .split("\"State\":\"active\"", -1)).hasSize(3)));
-        String token = new AdminCaller(one).signedIn().token("writer");
-        assertThat(new AdminCaller(two).signedIn().send("POST", "tokens", new Document().with("Name", "of the other")
-                .with("Kind", "writer").with("Token", token)).statusCode()).isEqualTo(200);
+        String token = createToken(adminSession(one), "writer");
+        assertThat(adminSession(two).json("POST", "tokens", "Name", "of the other", "Kind", "writer", "Token", token)
+                .status()).isEqualTo(200);
         writer = Files.writeString(folder.resolve("writer"), token);
         Path file = Files.write(folder.resolve("film.bin"), Cli.bytes((CHUNKS - 1) * Chunk.MAX_BYTES + 77, 12));
         manifest = folder.resolve("film.bin.apidrive");
@@ -77,7 +77,7 @@ class ReplicateTokenTest {
     @Test
     void replicate_all_needs_both_admin_and_write_tokens() throws Exception {
         Path administrator = Files.writeString(folder.resolve("administrator"),
-                new AdminCaller(one).signedIn().token("token"));
+                createToken(adminSession(one), "token"));
         long kept = one.database().number(COUNT);
         long others = two.database().number(COUNT);
         assertThat(kept).as("each node has some of the chunks").isBetween(1L, CHUNKS - 1L);

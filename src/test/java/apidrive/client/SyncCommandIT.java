@@ -5,15 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -29,6 +25,8 @@ import apidrive.client.cli.UserFolders;
 import apidrive.client.files.SecretFile;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import com.sun.net.httpserver.HttpExchange;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -42,7 +40,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code sync} against a real node, through a proxy that lets a test act between two requests. */
 @Timeout(120)
 class SyncCommandIT {
-    private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final Pattern NOT_FORWARDED =
             Pattern.compile("(?i)host|connection|content-length|transfer-encoding|expect|upgrade|http2-settings");
     private static TestNode node;
@@ -441,20 +438,20 @@ class SyncCommandIT {
     }
 
     private boolean forward(HttpExchange exchange) throws IOException, InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(node.uri(exchange.getRequestURI().toString())).method(
-                exchange.getRequestMethod(), BodyPublishers.ofByteArray(exchange.getRequestBody().readAllBytes()));
+        List<String> headers = new ArrayList<>();
         exchange.getRequestHeaders().forEach((header, values) -> {
             if (!NOT_FORWARDED.matcher(header).matches()) {
-                request.header(header, values.get(0));
+                headers.addAll(List.of(header, values.get(0)));
             }
         });
-        HttpResponse<byte[]> answer = HTTP.send(request.build(), BodyHandlers.ofByteArray());
+        Reply answer = TestClient.of(node).call(exchange.getRequestMethod(), exchange.getRequestURI().toString(),
+                exchange.getRequestBody().readAllBytes(), headers.toArray(String[]::new));
         answer.headers().map().forEach((header, values) -> exchange.getResponseHeaders()
                 .set(header, values.get(0).replace(node.uri("").toString(), proxy.url())));
         exchange.getResponseHeaders().remove("Transfer-Encoding");
-        exchange.sendResponseHeaders(answer.statusCode(), answer.body().length == 0 ? -1 : answer.body().length);
-        if (answer.body().length > 0) {
-            exchange.getResponseBody().write(answer.body());
+        exchange.sendResponseHeaders(answer.status(), answer.bytes().length == 0 ? -1 : answer.bytes().length);
+        if (answer.bytes().length > 0) {
+            exchange.getResponseBody().write(answer.bytes());
         }
         exchange.close();
         return true;
@@ -491,18 +488,17 @@ class SyncCommandIT {
         return Files.writeString(local.resolve(path), text);
     }
 
-    private void put(String path, String text) throws IOException, InterruptedException {
-        HttpRequest.Builder request = request(path).header("Apidrive-Secret", SecretFile.ofUser().readOrCreate());
-        assertThat(HTTP.send(request.PUT(BodyPublishers.ofString(text)).build(), BodyHandlers.discarding())
-                .statusCode()).isIn(200, 201);
+    private void put(String path, String text) {
+        TestClient owner = TestClient.of(node).with("Apidrive-Secret", SecretFile.ofUser().readOrCreate());
+        assertThat(owner.write(publicFile(path), text)).isIn(200, 201);
     }
 
-    private String read(String path) throws IOException, InterruptedException {
-        return HTTP.send(request(path).build(), BodyHandlers.ofString()).body();
+    private String read(String path) {
+        return TestClient.of(node).read(publicFile(path));
     }
 
-    private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(node.uri("/api/drive/files/public/" + name + "/" + path.replace(" ", "%20")));
+    private String publicFile(String path) {
+        return "/api/drive/files/public/" + name + "/" + path.replace(" ", "%20");
     }
 
     /** The last column of {@code ls -r}. */

@@ -1,14 +1,10 @@
 package apidrive.failures;
 
+import static apidrive.testing.TestAdmin.adminSession;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,12 +17,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-import apidrive.api.admin.AdminCaller;
 import apidrive.app.TestNetwork;
 import apidrive.common.wire.BsonSequence;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,13 +46,12 @@ class NetworkModelIT {
     @TempDir
     private Path folder;
 
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Set<Integer> stored = new HashSet<>();
     private final Set<Integer> blocked = new HashSet<>();
     private final List<String> history = new ArrayList<>();
     private Random random;
     private TestNetwork network;
-    private List<AdminCaller> admins;
+    private List<TestClient> admins;
     private int stoppedNode = NONE;
 
     @Test
@@ -66,7 +62,7 @@ class NetworkModelIT {
         try (TestNetwork started = TestNetwork.start(NODES, TestNetwork.closed(key))) {
             network = started;
             admins = new ArrayList<>(IntStream.range(0, NODES)
-                    .mapToObj(node -> new AdminCaller(started.node(node)).signedIn()).toList());
+                    .mapToObj(node -> adminSession(started.node(node))).toList());
             long until = System.nanoTime() + LENGTH.toNanos();
             for (int step = 0; step < MIN_STEPS || System.nanoTime() < until; step++) {
                 step();
@@ -105,8 +101,8 @@ class NetworkModelIT {
     private void store(int number) throws Exception {
         int node = randomRunningNode();
         note("store", number, node);
-        HttpResponse<byte[]> answer = sendUntilServed(node, "PUT", number, chunk(number).data());
-        assertThat(answer.statusCode()).as(new String(answer.body())).isEqualTo(blocked.contains(number) ? 403 : 200);
+        Reply answer = sendUntilServed(node, "PUT", number, chunk(number).data());
+        assertThat(answer.status()).as(answer.text()).isEqualTo(blocked.contains(number) ? 403 : 200);
         addToModel(number);
     }
 
@@ -119,8 +115,8 @@ class NetworkModelIT {
         boolean isBlocked = blocked.contains(number);
         note(isBlocked ? "unblock" : "block", number, node);
         String path = "blocks/" + chunk(number).id();
-        assertThat((isBlocked ? admins.get(node).delete(path) : admins.get(node).put(path, new Document()))
-                .statusCode()).isEqualTo(204);
+        assertThat((isBlocked ? admins.get(node).delete(path) : admins.get(node).json("PUT", path, new Document()))
+                .status()).isEqualTo(204);
         if (!blocked.remove(number)) {
             blocked.add(number);
         }
@@ -140,9 +136,9 @@ class NetworkModelIT {
         for (int node = 0; node < NODES; node++) {
             if (node != stoppedNode) {
                 note("retrieve", number, node);
-                HttpResponse<byte[]> answer = isServed(number) ? sendUntilServed(node, "GET", number, null)
+                Reply answer = isServed(number) ? sendUntilServed(node, "GET", number, null)
                         : send(node, "GET", path(number), null);
-                assertMatchesModel(number, answer.statusCode(), answer.body());
+                assertMatchesModel(number, answer.status(), answer.bytes());
             }
         }
     }
@@ -207,7 +203,7 @@ class NetworkModelIT {
         if (stoppedNode != NONE) {
             note("restart", "", stoppedNode);
             network.restart(stoppedNode);
-            admins.set(stoppedNode, new AdminCaller(network.node(stoppedNode)).signedIn());
+            admins.set(stoppedNode, adminSession(network.node(stoppedNode)));
             stoppedNode = NONE;
             network.awaitAllActive();
         }
@@ -234,9 +230,9 @@ class NetworkModelIT {
         for (int number : numbers) {
             Format.BSON.write(request.of(number), body);
         }
-        HttpResponse<byte[]> answer = send(node, "POST", "batch/" + what, body.toByteArray());
-        assertThat(answer.statusCode()).isEqualTo(200);
-        BsonSequence sequence = new BsonSequence(new ByteArrayInputStream(answer.body()), answer.body().length);
+        Reply answer = send(node, "POST", "batch/" + what, body.toByteArray());
+        assertThat(answer.status()).isEqualTo(200);
+        BsonSequence sequence = new BsonSequence(new ByteArrayInputStream(answer.bytes()), answer.bytes().length);
         List<Document> results = new ArrayList<>();
         for (Optional<byte[]> next = sequence.next(); next.isPresent(); next = sequence.next()) {
             results.add(Format.BSON.readDocument(next.get()));
@@ -245,18 +241,16 @@ class NetworkModelIT {
         return results;
     }
 
-    private HttpResponse<byte[]> send(int node, String method, String path, byte[] body) throws Exception {
-        return http.send(HttpRequest.newBuilder(network.node(node).uri("/api/drive/" + path)).timeout(TIMEOUT)
-                .header("Content-Type", path.startsWith("batch") ? Format.BSON_TYPE : "application/octet-stream")
-                .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body)).build(),
-                BodyHandlers.ofByteArray());
+    private Reply send(int node, String method, String path, byte[] body) {
+        return TestClient.of(network.node(node)).timeout(TIMEOUT).call(method, "/api/drive/" + path, body,
+                "Content-Type", path.startsWith("batch") ? Format.BSON_TYPE : "application/octet-stream");
     }
 
     /** Sends a request and retries after 503, which a node on a busy machine may answer. */
-    private HttpResponse<byte[]> sendUntilServed(int node, String method, int number, byte[] body) throws Exception {
+    private Reply sendUntilServed(int node, String method, int number, byte[] body) throws Exception {
         long until = System.nanoTime() + TIMEOUT.toNanos();
-        HttpResponse<byte[]> answer = send(node, method, path(number), body);
-        while (answer.statusCode() == UNAVAILABLE && System.nanoTime() < until) {
+        Reply answer = send(node, method, path(number), body);
+        while (answer.status() == UNAVAILABLE && System.nanoTime() < until) {
             Thread.sleep(PAUSE_MILLIS);
             answer = send(node, method, path(number), body);
         }

@@ -1,6 +1,8 @@
 package apidrive.piece;
 
 import static apidrive.piece.StoredFiles.TIMEOUT;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestFiles.random;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,13 +15,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-import apidrive.api.accounts.Person;
-import apidrive.api.objects.Web;
 import apidrive.api.s3.TestS3;
 import apidrive.app.TestNode;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Digest;
 import apidrive.piece.cloud.TestBucket;
+import apidrive.testing.TestClient;
 import apidrive.testing.TestDesktop;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,16 +47,16 @@ class DesktopsAndBucketIT {
     static void start() {
         node = TestNode.start(TestDesktop.nodeSettings(TestBucket.SETTINGS));
         s3 = TestS3.on(node, "ada");
-        Person ada = s3.person();
+        TestClient ada = s3.person();
         bucket = new TestBucket(node);
         bucket.addTo(ada, "ada", "bucket");
         MEMBERS.add(TestDesktop.register(node, ada, memberFolder(0)));
         MEMBERS.add(TestDesktop.register(node, ada, memberFolder(1)));
         files = new StoredFiles(ada, "ada");
-        files.put("before-the-policy", Web.random(2 * MIB + 77));
+        files.put("before-the-policy", random(2 * MIB + 77));
         files.setPolicy("Location", "external", "DataPieces", 2, "ParityPieces", 1);
         files.put("diary", SECRET.getBytes(UTF_8));
-        uploadInParts(Web.random(5 * MIB + 1_000));
+        uploadInParts(random(5 * MIB + 1_000));
         ada.ok("PUT", "/api/drive/account/spaces/ada", "IsCompressed", true);
         files.put("compressed", SECRET.repeat(100_000).getBytes(UTF_8));
         files.awaitNoChunks(node);
@@ -113,7 +114,7 @@ class DesktopsAndBucketIT {
 
     @Test
     void fsck_misses_no_chunks_of_moved_files() {
-        assertThat(Person.administrator(node).ok("POST", "/api/admin/fsck", "Part", "files").get("Findings"))
+        assertThat(administrator(node).ok("POST", "/api/admin/fsck", "Part", "files").get("Findings"))
                 .contains(List.of());
     }
 
@@ -122,7 +123,7 @@ class DesktopsAndBucketIT {
         String root = node.database().texts("SELECT encode(root, 'hex') FROM apidrive.content JOIN apidrive.version "
                 + "USING (space, content) JOIN apidrive.entry USING (space, entry) WHERE key = 'diary'").get(0);
         String block = "/api/admin/blocks/" + ChunkId.of(Digest.parse(root).orElseThrow());
-        Person admin = Person.administrator(node);
+        TestClient admin = administrator(node);
 
         admin.status("PUT", block);
         assertThat(s3.person().status("GET", files.url("diary"))).isEqualTo(403);
@@ -133,9 +134,9 @@ class DesktopsAndBucketIT {
 
     @Test
     void a_copy_keeps_the_pieces_until_it_is_deleted_too() {
-        Person ada = s3.person();
-        byte[] data = Web.random(MIB + 4_321);
-        ada.call("PUT", files.url("original"), data);
+        TestClient ada = s3.person();
+        byte[] data = random(MIB + 4_321);
+        ada.put(files.url("original"), data);
         files.awaitNoChunks(node);
         ada.status("POST", files.url("original?copy=copy"));
         String key = node.database().texts("""
@@ -145,7 +146,7 @@ class DesktopsAndBucketIT {
         assertThat(bucket.objects()).anyMatch(object -> object.endsWith(key));
 
         assertThat(ada.status("DELETE", files.url("original"))).isEqualTo(204);
-        assertThat(ada.call("GET", files.url("copy"), null).body()).isEqualTo(data);
+        assertThat(ada.get(files.url("copy")).bytes()).isEqualTo(data);
         ada.status("DELETE", files.url("copy"));
 
         await().atMost(TIMEOUT).until(() -> bucket.objects().stream().noneMatch(object -> object.endsWith(key)));

@@ -1,6 +1,9 @@
 package apidrive.piece;
 
 import static apidrive.piece.StoredFiles.TIMEOUT;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestFiles.random;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,10 +14,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import apidrive.api.accounts.Person;
-import apidrive.api.objects.Web;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,13 +31,13 @@ class PiecesOnServersIT {
         Path key = Files.writeString(folder.resolve("key"), "0123456789abcdef0123456789abcdef");
         try (TestNetwork network = TestNetwork.startWithDirectory(NODES, key)) {
             TestNode[] nodes = IntStream.range(0, NODES).mapToObj(network::node).toArray(TestNode[]::new);
-            Person admin = Person.administrator(nodes[0]);
-            StoredFiles files = new StoredFiles(admin.invite("ada").at(nodes[1]), "ada");
+            TestClient admin = administrator(nodes[0]);
+            StoredFiles files = new StoredFiles(invite(admin, "ada").at(nodes[1]), "ada");
             await().atMost(TIMEOUT)
                     .until(() -> nodes[0].database().number("SELECT count(*) FROM apidrive.store") == NODES);
 
             files.setPolicy("Location", "servers", "DataPieces", 4, "ParityPieces", 2, "MinAge", "PT0S");
-            files.put("film", Web.random(4 * MIB));
+            files.put("film", random(4 * MIB));
             files.awaitNoChunks(nodes);
             assertThat(nodes).allSatisfy(node -> assertThat(
                     node.database().number("SELECT used FROM apidrive_view.slots")).isBetween(16L, 17L));
@@ -49,7 +51,7 @@ class PiecesOnServersIT {
                     .texts("SELECT data_pieces FROM apidrive.piece_set").equals(List.of("1")));
             TestNode drained = Stream.of(nodes[2], nodes[3]).filter(node -> node.database().number(PIECES) >= 4)
                     .findFirst().orElseThrow();
-            Person.administrator(drained).ok("PUT", "/api/admin/network/state", "State", "draining");
+            administrator(drained).ok("PUT", "/api/admin/network/state", "State", "draining");
             await().atMost(TIMEOUT).until(() -> drained.database().number(PIECES) == 0);
             files.assertAllReadable();
         }

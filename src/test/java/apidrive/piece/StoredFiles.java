@@ -1,5 +1,6 @@
 package apidrive.piece;
 
+import static apidrive.testing.TestFiles.FILES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,8 +9,8 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-import apidrive.api.accounts.Person;
 import apidrive.app.TestNode;
+import apidrive.testing.TestClient;
 
 /** The files that a test has stored in one space of a running node. */
 final class StoredFiles {
@@ -18,11 +19,11 @@ final class StoredFiles {
             SELECT content FROM apidrive.content JOIN apidrive.space USING (space) WHERE name = '%1$s'
              UNION ALL SELECT pin FROM apidrive.part JOIN apidrive.space USING (space) WHERE name = '%1$s'""";
 
-    private final Person owner;
+    private final TestClient owner;
     private final String space;
     private final Map<String, byte[]> files = new LinkedHashMap<>();
 
-    StoredFiles(Person owner, String space) {
+    StoredFiles(TestClient owner, String space) {
         this.owner = owner;
         this.space = space;
     }
@@ -32,7 +33,7 @@ final class StoredFiles {
     }
 
     void put(String path, byte[] data) {
-        assertThat(owner.call("PUT", url(path), data).statusCode()).isEqualTo(201);
+        assertThat(owner.put(url(path), data).status()).isEqualTo(201);
         expect(path, data);
     }
 
@@ -51,13 +52,13 @@ final class StoredFiles {
     /** Reads each file as a whole, and its second half as a range. */
     void assertAllReadable() {
         files.forEach((path, data) -> {
-            assertThat(owner.call("GET", url(path), null).body()).as(path).isEqualTo(data);
-            assertThat(owner.with("Range", "bytes=" + data.length / 2 + "-").call("GET", url(path), null).body())
+            assertThat(owner.get(url(path)).bytes()).as(path).isEqualTo(data);
+            assertThat(owner.with("Range", "bytes=" + data.length / 2 + "-").get(url(path)).bytes())
                     .as(path).isEqualTo(Arrays.copyOfRange(data, data.length / 2, data.length));
         });
     }
 
     String url(String path) {
-        return Person.FILES + space + "/" + path;
+        return FILES + space + "/" + path;
     }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -60,30 +59,29 @@ public final class OpenApi {
     }
 
     /** The id of the operation that was called. */
-    public static String operation(HttpResponse<?> answer) {
-        return findOperation(answer).path("operationId").asText();
+    public static String operation(Reply reply) {
+        return findOperation(reply).path("operationId").asText();
     }
 
     /** Fails unless the status, headers, media type and JSON body of the response match the document. */
-    public static void check(HttpResponse<byte[]> answer) {
-        String what = answer + " in the document";
-        JsonNode response = resolve(findOperation(answer).path("responses")
-                .path(Integer.toString(answer.statusCode())));
+    public static void check(Reply reply) {
+        String what = reply + " in the document";
+        JsonNode response = resolve(findOperation(reply).path("responses").path(Integer.toString(reply.status())));
         assertThat(response.isObject()).as(what).isTrue();
         for (Map.Entry<String, JsonNode> header : response.path("headers").properties()) {
             if (resolve(header.getValue()).path("required").asBoolean()) {
-                assertThat(answer.headers().firstValue(header.getKey())).as(what).isPresent();
+                assertThat(reply.headers().firstValue(header.getKey())).as(what).isPresent();
             }
         }
-        if (!response.has("content") || answer.request().method().equals("HEAD")) {
-            assertThat(answer.body()).as(what).isEmpty();
+        if (!response.has("content") || reply.method().equals("HEAD")) {
+            assertThat(reply.bytes()).as(what).isEmpty();
             return;
         }
-        String type = answer.headers().firstValue("Content-Type").orElse("none").split(";")[0];
+        String type = reply.headers().firstValue("Content-Type").orElse("none").split(";")[0];
         JsonNode media = response.path("content").path(type);
         assertThat(media.isObject()).as(what + " as " + type).isTrue();
         if (JSON_TYPES.contains(type)) {
-            assertThat(validate(media.path("schema"), tree(answer.body()))).as(what).isEmpty();
+            assertThat(validate(media.path("schema"), tree(reply.bytes()))).as(what).isEmpty();
         }
     }
 
@@ -106,9 +104,9 @@ public final class OpenApi {
                 context -> context.executionConfig(config -> config.formatAssertionsEnabled(true)));
     }
 
-    private static JsonNode findOperation(HttpResponse<?> answer) {
-        String path = answer.request().uri().getPath();
-        String method = answer.request().method().toLowerCase(Locale.ROOT);
+    private static JsonNode findOperation(Reply reply) {
+        String path = reply.uri().getPath();
+        String method = reply.method().toLowerCase(Locale.ROOT);
         for (Map.Entry<String, JsonNode> route : DOCUMENT.path("paths").properties()) {
             if (path.matches(route.getKey().replace("{path}", ".*").replaceAll("\\{\\w+}", "[^/]+"))) {
                 return route.getValue().path(method);

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import apidrive.api.accounts.Person;
 import apidrive.app.TestNode;
 import apidrive.client.ApiDriveCommand;
 import org.awaitility.Awaitility;
@@ -48,7 +47,7 @@ public final class TestDesktop implements AutoCloseable {
      * @param owner   the browser session of an account
      * @param options such as {@code "--zone", "home"}, or {@code "--size", "2MB"}
      */
-    public static TestDesktop register(TestNode node, Person owner, Path folder, Object... options) {
+    public static TestDesktop register(TestNode node, TestClient owner, Path folder, Object... options) {
         return register(node, owner.ok("POST", "/api/drive/account/credentials", "Kind", "token", "Name", "member")
                 .text("Secret").orElseThrow(), folder, options);
     }

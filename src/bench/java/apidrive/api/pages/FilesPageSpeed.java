@@ -1,5 +1,10 @@
 package apidrive.api.pages;
 
+import static apidrive.testing.TestAccounts.PASSWORD;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestClient.concurrently;
+import static apidrive.testing.TestFiles.FILES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -13,9 +18,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-import apidrive.api.accounts.Person;
 import apidrive.app.TestNode;
 import apidrive.client.Cli;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -63,13 +68,13 @@ class FilesPageSpeed {
     @Test
     void measure() throws IOException {
         try (TestNode node = TestNode.startDurable(Map.of()); PageBrowser browser = new PageBrowser(folder)) {
-            Person ada = Person.administrator(node).invite("ada");
-            Person.concurrently(CLIENTS, client -> IntStream.range(0, LISTED_FILES / CLIENTS)
-                    .map(file -> ada.write(Person.FILES + "ada/many/" + client + "-" + file + ".txt", "text")).sum());
+            TestClient ada = invite(administrator(node), "ada");
+            concurrently(CLIENTS, client -> IntStream.range(0, LISTED_FILES / CLIENTS)
+                    .map(file -> ada.write(FILES + "ada/many/" + client + "-" + file + ".txt", "text")).sum());
             browser.driver.manage().timeouts().scriptTimeout(TIMEOUT);
             browser.size(1280, 800);
             browser.open(node.uri("/account/"));
-            browser.find("[name=name]").sendKeys("ada", Keys.TAB, Person.PASSWORD, Keys.ENTER);
+            browser.find("[name=name]").sendKeys("ada", Keys.TAB, PASSWORD, Keys.ENTER);
             browser.awaitText("many");
 
             System.out.println("| what | median (lowest–highest) |\n| --- | --- |");
@@ -87,7 +92,7 @@ class FilesPageSpeed {
         }).toList().subList(WARM_UP, WARM_UP + SAMPLES);
     }
 
-    private List<Double> upload(TestNode node, Person ada, PageBrowser browser) throws IOException {
+    private List<Double> upload(TestNode node, TestClient ada, PageBrowser browser) throws IOException {
         Path files = Files.createDirectory(folder.resolve("small"));
         Random random = new Random(1);
         for (int file = 0; file < UPLOADED_FILES; file++) {
@@ -100,7 +105,7 @@ class FilesPageSpeed {
                         .orElseThrow());
         List<Double> ratios = new ArrayList<>();
         for (int round = 0; round < UPLOAD_ROUNDS; round++) {
-            ada.status("PUT", Person.FILES + "ada/browser" + round + "/");
+            ada.status("PUT", FILES + "ada/browser" + round + "/");
             browser.open(node.uri("/drive/?" + round + "#files/ada/browser" + round + "/"));
             browser.awaitText("browser" + round);
             long start = System.nanoTime();

@@ -1,12 +1,17 @@
 package apidrive.api.accounts;
 
-import static apidrive.api.accounts.Person.FILES;
-import static apidrive.api.accounts.Person.PASSWORD;
+import static apidrive.testing.TestAccounts.PASSWORD;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestAccounts.tokenOf;
+import static apidrive.testing.TestClient.concurrently;
+import static apidrive.testing.TestFiles.FILES;
+import static apidrive.testing.TestFiles.createLink;
+import static apidrive.testing.TestFiles.share;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,11 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.secret.MasterKey;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,14 +36,14 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class AccountsTest {
     private static TestNode node;
-    private static Person admin;
-    private static Person stranger;
+    private static TestClient admin;
+    private static TestClient stranger;
 
     @BeforeAll
     static void start() {
         node = TestNode.start(Map.of("trusted-proxies", "127.0.0.1", "registration", "true"));
-        admin = Person.administrator(node);
-        stranger = Person.stranger(node);
+        admin = administrator(node);
+        stranger = TestClient.of(node);
     }
 
     @AfterAll
@@ -52,55 +58,54 @@ class AccountsTest {
 
     @Test
     void an_invitation_works_once_and_authenticates_nothing_else() {
-        String token = Person.token(admin.ok("POST", "/api/admin/accounts", "Name", "Ivy", "IsAdministrator", true));
+        String token = tokenOf(admin.ok("POST", "/api/admin/accounts", "Name", "Ivy", "IsAdministrator", true));
 
         assertThat(account(stranger.bearer(token))).isEqualTo(401);
-        assertThat(stranger.json("POST", "/api/admin/session", "Token", token).statusCode()).isEqualTo(401);
+        assertThat(stranger.json("POST", "/api/admin/session", "Token", token).status()).isEqualTo(401);
         assertThat(useLink(token, "short")).isEqualTo(400);
         assertThat(stranger.ok("POST", "/api/drive/password-link/check", "Token", token).members())
                 .containsEntry("Name", "ivy").containsEntry("IsInvitation", true);
-        assertThat(Person.concurrently(4, number -> useLink(token, PASSWORD)))
-                .containsExactlyInAnyOrder(200, 401, 401, 401);
+        assertThat(concurrently(4, number -> useLink(token, PASSWORD))).containsExactlyInAnyOrder(200, 401, 401, 401);
         assertThat(stranger.session(signIn(stranger, " IVY", PASSWORD)).status("GET", "/api/admin/node"))
                 .isEqualTo(200);
     }
 
     @Test
     void registration_refuses_taken_and_reserved_names_and_makes_no_administrator() {
-        Person reg = stranger.session(register("reg"));
+        TestClient reg = stranger.session(register("reg"));
 
         assertThat(reg.status("GET", "/api/admin/node")).isEqualTo(403);
-        assertThat(Stream.of("REG", "public", "everybody", "a/b", "sixth").map(name -> register(name).statusCode()))
+        assertThat(Stream.of("REG", "public", "everybody", "a/b", "sixth").map(name -> register(name).status()))
                 .containsExactly(409, 409, 409, 400, 429);
     }
 
     @Test
     void a_wrong_password_and_an_unknown_name_get_the_same_answer() {
-        admin.invite("kim");
-        HttpResponse<byte[]> wrong = signIn(stranger, "kim", "wrong");
+        invite(admin, "kim");
+        Reply wrong = signIn(stranger, "kim", "wrong");
 
-        assertThat(wrong.statusCode()).isEqualTo(401);
-        assertThat(signIn(stranger, "unknown\0", "wrong").body()).isEqualTo(wrong.body());
+        assertThat(wrong.status()).isEqualTo(401);
+        assertThat(signIn(stranger, "unknown\0", "wrong").bytes()).isEqualTo(wrong.bytes());
         assertThat(account(stranger.basic(PASSWORD))).as("a password is not a token").isEqualTo(401);
     }
 
     @Test
     void an_address_gets_only_five_guesses_despite_successful_sign_ins() {
-        admin.invite("victim");
-        admin.invite("mallory");
-        Person attacker = stranger.with("X-Forwarded-For", "192.0.2.66");
+        invite(admin, "victim");
+        invite(admin, "mallory");
+        TestClient attacker = stranger.with("X-Forwarded-For", "192.0.2.66");
 
-        assertThat(Person.concurrently(12, number -> signIn(attacker, "victim", "guess " + number).statusCode()))
+        assertThat(concurrently(12, number -> signIn(attacker, "victim", "guess " + number).status()))
                 .containsOnly(401, 429).filteredOn(status -> status == 401).hasSize(5);
-        assertThat(signIn(attacker, "mallory", PASSWORD).statusCode()).isEqualTo(200);
-        assertThat(signIn(attacker, "victim", PASSWORD).statusCode()).isEqualTo(429);
-        assertThat(signIn(stranger, "victim", PASSWORD).statusCode()).as("from another address").isEqualTo(200);
+        assertThat(signIn(attacker, "mallory", PASSWORD).status()).isEqualTo(200);
+        assertThat(signIn(attacker, "victim", PASSWORD).status()).isEqualTo(429);
+        assertThat(signIn(stranger, "victim", PASSWORD).status()).as("from another address").isEqualTo(200);
     }
 
     @Test
     void another_site_cannot_write_with_a_cookie_or_a_remembered_password() {
-        String appPassword = credential(admin.invite("cora"), "app-password");
-        String cookie = Web.header(signIn(stranger, "cora", PASSWORD), "Set-Cookie").split(";")[0];
+        String appPassword = credential(invite(admin, "cora"), "app-password");
+        String cookie = signIn(stranger, "cora", PASSWORD).header("Set-Cookie").split(";")[0];
 
         assertThat(stranger.with("Cookie", cookie).write(FILES + "cora/a", "x")).isEqualTo(403);
         assertThat(stranger.basic(appPassword).with("Origin", "https://evil.example").write(FILES + "cora/a", "x"))
@@ -110,14 +115,14 @@ class AccountsTest {
 
     @Test
     void a_token_cannot_create_credentials_and_an_app_password_cannot_administer() {
-        Person tom = admin.invite("tom");
+        TestClient tom = invite(admin, "tom");
         admin.ok("PUT", "/api/admin/accounts/tom", "IsAdministrator", true);
         for (String kind : List.of("token", "app-password", "access-key")) {
-            Person program = stranger.basic(credential(tom, kind));
+            TestClient program = stranger.basic(credential(tom, kind));
 
             assertThat(account(program)).isEqualTo(200);
             assertThat(program.status("GET", "/api/admin/node")).isEqualTo(kind.equals("token") ? 200 : 403);
-            assertThat(program.json("POST", "/api/drive/account/credentials", "Kind", kind, "Name", "x").statusCode())
+            assertThat(program.json("POST", "/api/drive/account/credentials", "Kind", kind, "Name", "x").status())
                     .isEqualTo(403);
             program.ok("DELETE", "/api/drive/session");
             assertThat(account(program)).isEqualTo(401);
@@ -126,11 +131,11 @@ class AccountsTest {
 
     @Test
     void credentials_and_sessions_can_be_ended_by_their_owner_only() {
-        Person olga = admin.invite("olga");
-        Person other = admin.invite("oscar");
-        Person program = stranger.bearer(credential(olga, "token"));
+        TestClient olga = invite(admin, "olga");
+        TestClient other = invite(admin, "oscar");
+        TestClient program = stranger.bearer(credential(olga, "token"));
         for (String list : List.of("/api/drive/account/credentials", "/api/drive/account/sessions")) {
-            String id = Format.JSON.readDocuments(olga.json("GET", list).body()).get(0).text("Id").orElseThrow();
+            String id = olga.json("GET", list).documents().get(0).text("Id").orElseThrow();
 
             assertThat(other.status("DELETE", list + "/" + id)).isEqualTo(404);
             olga.ok("DELETE", list + "/" + id);
@@ -140,21 +145,21 @@ class AccountsTest {
 
     @Test
     void a_refresh_token_that_is_used_twice_ends_its_session() {
-        admin.invite("jay");
+        invite(admin, "jay");
         String first = jwt("Name", "jay", "Password", PASSWORD).text("RefreshToken").orElseThrow();
         Document second = jwt("RefreshToken", first);
-        Person program = stranger.bearer(second.text("AccessToken").orElseThrow());
+        TestClient program = stranger.bearer(second.text("AccessToken").orElseThrow());
 
         assertThat(account(program)).isEqualTo(200);
         assertThat(account(stranger.with("Cookie", "apidrive_session=" + second.text("RefreshToken").orElseThrow())))
                 .isEqualTo(401);
-        assertThat(stranger.json("POST", "/api/drive/jwt", "RefreshToken", first).statusCode()).isEqualTo(401);
+        assertThat(stranger.json("POST", "/api/drive/jwt", "RefreshToken", first).status()).isEqualTo(401);
         assertThat(account(program)).isEqualTo(401);
     }
 
     @Test
     void a_jwt_is_refused_if_it_is_unsigned_forged_or_expired() throws IOException {
-        admin.invite("jo");
+        invite(admin, "jo");
         String payload = jwt("Name", "jo", "Password", PASSWORD).text("AccessToken").orElseThrow().split("\\.")[1];
         Document claims = new Document().with("sid",
                 Format.JSON.readDocument(Base64.getUrlDecoder().decode(payload)).text("sid").orElseThrow());
@@ -169,24 +174,24 @@ class AccountsTest {
 
     @Test
     void changing_the_password_ends_other_sessions_and_reset_links() {
-        Person pat = admin.invite("pat");
-        Person elsewhere = stranger.session(signIn(stranger, "pat", PASSWORD));
+        TestClient pat = invite(admin, "pat");
+        TestClient elsewhere = stranger.session(signIn(stranger, "pat", PASSWORD));
         String reset = resetLink("pat");
         String path = "/api/drive/account/password";
 
-        assertThat(pat.json("PUT", path, "OldPassword", "wrong", "Password", "a new password").statusCode())
+        assertThat(pat.json("PUT", path, "OldPassword", "wrong", "Password", "a new password").status())
                 .isEqualTo(403);
         pat.ok("PUT", path, "OldPassword", PASSWORD, "Password", "a new password");
 
-        assertThat(List.of(account(pat), signIn(stranger, "pat", "a new password").statusCode())).containsOnly(200);
+        assertThat(List.of(account(pat), signIn(stranger, "pat", "a new password").status())).containsOnly(200);
         assertThat(List.of(account(elsewhere), useLink(reset, PASSWORD),
-                signIn(stranger, "pat", PASSWORD).statusCode())).containsOnly(401);
+                signIn(stranger, "pat", PASSWORD).status())).containsOnly(401);
     }
 
     @Test
     void only_the_newest_reset_link_works_and_it_locks_an_intruder_out() {
-        Person intruder = admin.invite("ray");
-        Person program = stranger.bearer(credential(intruder, "token"));
+        TestClient intruder = invite(admin, "ray");
+        TestClient program = stranger.bearer(credential(intruder, "token"));
         String expired = resetLink("ray");
         node.database().execute("UPDATE apidrive.credential SET ends_at = now() WHERE name = 'ray'");
         assertThat(useLink(expired, PASSWORD)).isEqualTo(401);
@@ -195,20 +200,20 @@ class AccountsTest {
 
         assertThat(useLink(older, "a new password")).isEqualTo(401);
         assertThat(useLink(newest, "a new password")).isEqualTo(200);
-        assertThat(List.of(account(intruder), account(program), signIn(stranger, "ray", PASSWORD).statusCode()))
+        assertThat(List.of(account(intruder), account(program), signIn(stranger, "ray", PASSWORD).status()))
                 .containsOnly(401);
     }
 
     @Test
     void a_disabled_account_loses_all_access_and_keeps_its_files() {
-        Person dan = admin.invite("dan");
-        Person program = stranger.bearer(credential(dan, "token"));
+        TestClient dan = invite(admin, "dan");
+        TestClient program = stranger.bearer(credential(dan, "token"));
         dan.write(FILES + "dan/a", "kept");
-        String link = dan.link("dan/a");
-        dan.share("dan/", "Kind", "address", "With", "127.0.0.1");
+        String link = createLink(dan, "dan/a");
+        share(dan, "dan/", "Kind", "address", "With", "127.0.0.1");
 
         admin.ok("PUT", "/api/admin/accounts/dan", "IsDisabled", true);
-        assertThat(List.of(account(dan), account(program), signIn(stranger, "dan", PASSWORD).statusCode()))
+        assertThat(List.of(account(dan), account(program), signIn(stranger, "dan", PASSWORD).status()))
                 .containsOnly(401);
         assertThat(stranger.status("GET", link)).isEqualTo(404);
         assertThat(stranger.status("GET", FILES + "dan/a")).isEqualTo(401);
@@ -220,20 +225,20 @@ class AccountsTest {
 
     @Test
     void a_new_account_inherits_nothing_from_a_deleted_one_of_that_name() {
-        Person owner = admin.invite("owner");
-        admin.invite("twice").link("twice/");
-        owner.share("owner/", "With", "twice");
+        TestClient owner = invite(admin, "owner");
+        createLink(invite(admin, "twice"), "twice/");
+        share(owner, "owner/", "With", "twice");
 
         admin.ok("DELETE", "/api/admin/accounts/twice");
 
-        assertThat(admin.invite("twice").status("GET", FILES + "owner/")).isEqualTo(404);
+        assertThat(invite(admin, "twice").status("GET", FILES + "owner/")).isEqualTo(404);
     }
 
     @Test
     void the_database_has_no_password_token_or_link() {
-        Person sam = admin.invite("sam");
+        TestClient sam = invite(admin, "sam");
         String token = credential(sam, "access-key");
-        String link = sam.link("sam/", "Password", "open sesame");
+        String link = createLink(sam, "sam/", "Password", "open sesame");
 
         for (String table : List.of("credential", "session", "share", "right", "audit", "change")) {
             assertThat(String.join(" ", node.database().texts("SELECT t::text FROM apidrive." + table + " t")))
@@ -243,11 +248,11 @@ class AccountsTest {
                 .isNotEmpty().allMatch(hash -> hash.startsWith("$argon2id$v=19$m=19456,t=2,p=1$"));
     }
 
-    private static HttpResponse<byte[]> signIn(Person from, String name, String password) {
+    private static Reply signIn(TestClient from, String name, String password) {
         return from.json("POST", "/api/drive/session", "Name", name, "Password", password);
     }
 
-    private static HttpResponse<byte[]> register(String name) {
+    private static Reply register(String name) {
         return stranger.json("POST", "/api/drive/registration", "Name", name, "Password", PASSWORD,
                 "IsAdministrator", true);
     }
@@ -257,19 +262,19 @@ class AccountsTest {
     }
 
     private static String resetLink(String name) {
-        return Person.token(admin.ok("POST", "/api/admin/accounts/" + name + "/password-link"));
+        return tokenOf(admin.ok("POST", "/api/admin/accounts/" + name + "/password-link"));
     }
 
     private static int useLink(String token, String password) {
-        return stranger.json("POST", "/api/drive/password-link", "Token", token, "Password", password).statusCode();
+        return stranger.json("POST", "/api/drive/password-link", "Token", token, "Password", password).status();
     }
 
-    private static String credential(Person owner, String kind) {
+    private static String credential(TestClient owner, String kind) {
         return owner.ok("POST", "/api/drive/account/credentials", "Kind", kind, "Name", "a program").text("Secret")
                 .orElseThrow();
     }
 
-    private static int account(Person person) {
+    private static int account(TestClient person) {
         return person.status("GET", "/api/drive/account");
     }
 }

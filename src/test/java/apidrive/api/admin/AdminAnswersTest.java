@@ -1,7 +1,8 @@
 package apidrive.api.admin;
 
-import static apidrive.api.admin.AdminCaller.document;
-import static apidrive.api.admin.AdminCaller.documents;
+import static apidrive.testing.TestAdmin.adminApi;
+import static apidrive.testing.TestAdmin.adminSession;
+import static apidrive.testing.TestAdmin.linkToken;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,11 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +26,6 @@ import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
 
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
 import apidrive.cluster.membership.PeerTable;
 import apidrive.cluster.membership.member.AnnouncedState;
@@ -42,6 +38,9 @@ import apidrive.common.sql.Database;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
 import apidrive.testing.OpenApi;
+import apidrive.testing.Reply;
+import apidrive.testing.TestAdmin;
+import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -55,10 +54,9 @@ import org.junit.jupiter.api.util.DefaultLocale;
 @Timeout(120)
 class AdminAnswersTest {
     private static final int MAX_STREAMS = 16;
-    private static final HttpClient CLIENT = HttpClient.newHttpClient();
     private static TestNode node;
     private static Announcement dead;
-    private AdminCaller admin;
+    private TestClient admin;
 
     @BeforeAll
     static void start() {
@@ -79,14 +77,14 @@ class AdminAnswersTest {
 
     @BeforeEach
     void signIn() {
-        admin = new AdminCaller(node).signedIn();
+        admin = adminSession(node);
     }
 
     @Test
-    void every_operation_is_answered_as_described() throws Exception {
+    void every_operation_is_answered_as_described() {
         String chunk = store("described");
         Document client = new Document().with("Client", "192.0.2.7");
-        Awaitility.await().until(() -> !documents(admin.get("history")).isEmpty());
+        Awaitility.await().until(() -> !admin.get("history").documents().isEmpty());
 
         Set<String> done = new TreeSet<>(Set.of("events"));  // covered by the next test
         for (String path
@@ -96,35 +94,34 @@ class AdminAnswersTest {
                 "network/risk", "network/unreachable-owners", "files", "spaces", "files/public", "hifadhi")) {
             done(done, admin.get(path));
         }
-        done(done, admin.send("HEAD", "events", null));
-        done(done, admin.signIn(admin.linkToken()));
-        done(done, admin.send("POST", "links", new Document().with("Name", "for Ada")));
-        Document token = document(done(done, admin.send("POST", "tokens", new Document().with("Name", "nightly"))));
-        done(done, new AdminCaller(node).with(token.text("Token").orElseThrow()).get("session"));
+        done(done, admin.head("events"));
+        done(done, TestAdmin.signIn(admin, linkToken(node)));
+        done(done, admin.json("POST", "links", "Name", "for Ada"));
+        Document token = done(done, admin.json("POST", "tokens", "Name", "nightly")).document();
+        done(done, adminApi(node).bearer(token.text("Token").orElseThrow()).get("session"));
         done(done, admin.get("tokens"));
-        done(done, admin.delete("tokens/" + documents(admin.get("tokens")).get(0).text("Id").orElseThrow()));
-        done(done, admin.send("POST", "jobs/expiry/run", null));
-        done(done, admin.send("POST", "network/sync", null));
-        done(done, admin.send("POST", "network/scrub", null));
-        done(done, admin.send("POST", "network/release", null));
-        done(done, admin.send("PUT", "limits", client.with("Chunks", 5)));
-        done(done, admin.send("PUT", "limits", client.with("Chunks", null)));
+        done(done, admin.delete("tokens/" + admin.get("tokens").documents().get(0).text("Id").orElseThrow()));
+        done(done, admin.post("jobs/expiry/run"));
+        done(done, admin.post("network/sync"));
+        done(done, admin.post("network/scrub"));
+        done(done, admin.post("network/release"));
+        done(done, admin.json("PUT", "limits", client.with("Chunks", 5)));
+        done(done, admin.json("PUT", "limits", client.with("Chunks", null)));
         done(done, admin.get("clients"));
         done(done, admin.delete("limits?client=192.0.2.7"));
         done(done, admin.get("dtfc/methods"));
-        done(done, admin.put("dtfc/methods/put", new Document().with("Off", false)));
+        done(done, admin.json("PUT", "dtfc/methods/put", "Off", false));
         done(done, admin.get("dtfc/tombstones/" + "0f".repeat(64)));
-        done(done, admin.put("dtfc/tombstones/" + "0f".repeat(64), new Document().with("Status", 404)));
+        done(done, admin.json("PUT", "dtfc/tombstones/" + "0f".repeat(64), "Status", 404));
         done(done, admin.delete("dtfc/tombstones/" + "0f".repeat(64)));
-        done(done, admin.send("POST", "dtfc/purge", null));
+        done(done, admin.post("dtfc/purge"));
         for (String part : List.of("files", "objects", "chunks", "slots")) {
-            done(done, admin.send("POST", "fsck",
-                    new Document().with("Part", part).with("After", "").with("Repair", true)));
+            done(done, admin.json("POST", "fsck", "Part", part, "After", "", "Repair", true));
         }
-        assertThat(new Web(node).call("POST", "/blob/described", new byte[1]).statusCode()).isEqualTo(200);
+        assertThat(TestClient.of(node).post("/blob/described", new byte[1]).status()).isEqualTo(200);
         done(done, admin.delete("sos/described"));
-        done(done, admin.send("POST", "chunks/" + chunk + "/renew", null));
-        done(done, admin.send("PUT", "blocks/" + chunk, null));
+        done(done, admin.post("chunks/" + chunk + "/renew"));
+        done(done, admin.call("PUT", "blocks/" + chunk, null));
         done(done, admin.get("blocks"));
         done(done, admin.delete("blocks/" + chunk));
         String root = putFile("described.txt", "an object that is described");
@@ -133,10 +130,9 @@ class AdminAnswersTest {
         done(done, admin.delete("objects/" + root));
         done(done, admin.delete("files/public?path=described.txt"));
         done(done, admin.get("network"));
-        done(done, admin.send("POST", "network/join", new Document().with("Urls", List.of(node.uri("").toString(),
-                "http://127.0.0.1:1"))));
-        done(done, admin.send("PUT", "network/state", new Document().with("State", "read-only")));
-        assertThat(document(admin.get("node")).text("State")).contains("read-only");
+        done(done, admin.json("POST", "network/join", "Urls", List.of(node.uri("").toString(), "http://127.0.0.1:1")));
+        done(done, admin.json("PUT", "network/state", "State", "read-only"));
+        assertThat(admin.get("node").document().text("State")).contains("read-only");
         done(done, admin.delete("network/servers/" + dead.id()));
         done(done, admin.get("audit"));
         done(done, admin.delete("session"));
@@ -148,8 +144,8 @@ class AdminAnswersTest {
     void events_are_samples_and_the_seventeenth_stream_is_refused() throws Exception {
         List<InputStream> streams = openAllStreams();
         try {
-            assertThat(admin.get("events").statusCode()).isEqualTo(503);
-            admin.send("POST", "jobs/history/run", null);
+            assertThat(admin.get("events").status()).isEqualTo(503);
+            admin.post("jobs/history/run");
             String data = new BufferedReader(new InputStreamReader(streams.get(0), UTF_8)).lines()
                     .filter(line -> line.startsWith("data: ")).findFirst().orElseThrow();
             assertThat(OpenApi.validate("Sample", data.substring("data: ".length()))).isEmpty();
@@ -179,68 +175,62 @@ class AdminAnswersTest {
         for (Document wrong : List.of(new Document(), new Document().with("Urls", List.of()),
                 new Document().with("Urls", "http://one.example"), new Document().with("Urls", List.of(7)),
                 new Document().with("Urls", List.of("ftp://one.example")))) {
-            assertThat(admin.send("POST", "network/join", wrong).statusCode()).isEqualTo(400);
+            assertThat(admin.json("POST", "network/join", wrong).status()).isEqualTo(400);
         }
-        assertThat(admin.send("PUT", "network/state", new Document().with("State", "dead")).statusCode())
-                .isEqualTo(400);
-        assertThat(admin.delete("network/servers/nonsense").statusCode()).isEqualTo(400);
-        assertThat(admin.delete("network/servers/00000000-0000-8000-8000-000000000001").statusCode()).isEqualTo(404);
+        assertThat(admin.json("PUT", "network/state", "State", "dead").status()).isEqualTo(400);
+        assertThat(admin.delete("network/servers/nonsense").status()).isEqualTo(400);
+        assertThat(admin.delete("network/servers/00000000-0000-8000-8000-000000000001").status()).isEqualTo(404);
     }
 
     @Test
-    void rejects_malformed_parameters_and_clamps_the_limit() throws Exception {
+    void rejects_malformed_parameters_and_clamps_the_limit() {
         store("one");
         store("two");
         for (String path
                 : List.of("chunks?limit=many", "audit?limit=1.5", "audit?before=yesterday", "chunks?after=nonsense",
                 "files/public?limit=all", "files/public?after=%00", "files/public?path=../", "objects/nonsense",
                 "objects/" + putFile("range.txt", "range") + "/copies?from=2")) {
-            assertThat(admin.get(path).statusCode()).as(path).isEqualTo(400);
+            assertThat(admin.get(path).status()).as(path).isEqualTo(400);
         }
-        assertThat(documents(admin.get("audit?limit=0"))).hasSize(1);
-        assertThat(documents(admin.get("audit?limit=99999999999"))).isNotEmpty();
+        assertThat(admin.get("audit?limit=0").documents()).hasSize(1);
+        assertThat(admin.get("audit?limit=99999999999").documents()).isNotEmpty();
     }
 
     @Test
     void treats_a_missing_body_as_empty_and_requires_json() {
-        assertThat(admin.send("POST", "session", null).statusCode()).isEqualTo(401);
+        assertThat(admin.post("session").status()).isEqualTo(401);
         for (String path : List.of("tokens", "links")) {
-            assertThat(admin.send("POST", path, null).statusCode()).as(path).isEqualTo(400);
-            assertThat(admin.send("POST", path, null, request -> request.header("Content-Type", "text/plain")
-                    .POST(BodyPublishers.ofString("{\"Name\":\"x\"}"))).statusCode()).as(path).isEqualTo(415);
-            assertThat(admin.send("POST", path, null,
-                    request -> request.POST(BodyPublishers.ofString("{\"Name\":\"x\"}")))
-                    .statusCode()).as(path + " of no type").isEqualTo(415);
+            assertThat(admin.post(path).status()).as(path).isEqualTo(400);
+            assertThat(admin.post(path, "{\"Name\":\"x\"}", "Content-Type", "text/plain").status()).as(path)
+                    .isEqualTo(415);
+            assertThat(admin.post(path, "{\"Name\":\"x\"}").status()).as(path + " of no type").isEqualTo(415);
         }
-        assertThat(admin.send("PUT", "limits", null).statusCode()).isEqualTo(400);
+        assertThat(admin.call("PUT", "limits", null).status()).isEqualTo(400);
     }
 
     @Test
     void fsck_rejects_an_unknown_part_or_invalid_cursor() {
-        assertThat(admin.send("POST", "fsck", null).statusCode()).isEqualTo(400);
+        assertThat(admin.post("fsck").status()).isEqualTo(400);
         for (String[] wrong : new String[][] {{"files", "nonsense"}, {"objects", "5:nonsense/files/a"},
             {"chunks", "nonsense"}, {"names", ""}}) {
-            assertThat(admin.send("POST", "fsck",
-                    new Document().with("Part", wrong[0]).with("After", wrong[1])).statusCode())
+            assertThat(admin.json("POST", "fsck", "Part", wrong[0], "After", wrong[1]).status())
                     .as(wrong[1]).isEqualTo(400);
         }
     }
 
     @Test
     void a_missing_limit_does_not_mean_unlimited() {
-        assertThat(admin.send("PUT", "limits",
-                new Document().with("Client", "192.0.2.8").with("Chunk", 5)).statusCode())
-                .isEqualTo(400);
+        assertThat(admin.json("PUT", "limits", "Client", "192.0.2.8", "Chunk", 5).status()).isEqualTo(400);
     }
 
     @Test
     @DefaultLocale("tr-TR")
     void responses_do_not_depend_on_the_locale() {
-        assertThat(admin.get("settings").statusCode()).isEqualTo(200);
+        assertThat(admin.get("settings").status()).isEqualTo(200);
     }
 
-    private static HttpResponse<byte[]> done(Set<String> operations, HttpResponse<byte[]> answer) {
-        assertThat(answer.statusCode()).as(answer.toString()).isBetween(200, 299);
+    private static Reply done(Set<String> operations, Reply answer) {
+        assertThat(answer.status()).as(answer.toString()).isBetween(200, 299);
         operations.add(OpenApi.operation(answer));
         return answer;
     }
@@ -249,7 +239,7 @@ class AdminAnswersTest {
     private List<InputStream> openAllStreams() {
         List<InputStream> streams = new ArrayList<>();
         Awaitility.await().untilAsserted(() -> {
-            admin.send("POST", "jobs/history/run", null);
+            admin.post("jobs/history/run");
             while (streams.size() < MAX_STREAMS) {
                 streams.add(events());
             }
@@ -257,8 +247,8 @@ class AdminAnswersTest {
         return streams;
     }
 
-    private InputStream events() throws Exception {
-        HttpResponse<InputStream> stream = CLIENT.send(admin.request("events").build(), BodyHandlers.ofInputStream());
+    private InputStream events() {
+        HttpResponse<InputStream> stream = admin.open("events");
         assertThat(stream.statusCode()).isEqualTo(200);
         return stream.body();
     }
@@ -273,25 +263,20 @@ class AdminAnswersTest {
     void answers_404_for_an_unknown_object() {
         for (String id : List.of("0b41d7a2-9a0d-8c1e-b1f4-5d6c7e8f9a0b", "0f".repeat(20), "0f".repeat(32),
                 "0f".repeat(64))) {
-            assertThat(admin.get("objects/" + id).statusCode()).isEqualTo(404);
-            assertThat(admin.get("objects/" + id + "/copies").statusCode()).isEqualTo(404);
-            assertThat(admin.delete("objects/" + id).statusCode()).isEqualTo(404);
+            assertThat(admin.get("objects/" + id).status()).isEqualTo(404);
+            assertThat(admin.get("objects/" + id + "/copies").status()).isEqualTo(404);
+            assertThat(admin.delete("objects/" + id).status()).isEqualTo(404);
         }
     }
 
     /** Returns the root of a new file. */
-    private static String putFile(String name, String text) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(node.uri("/api/drive/files/public/" + name))
-                .header("Accept", "application/json").PUT(BodyPublishers.ofString(text)).build();
-        HttpResponse<byte[]> answer = CLIENT.send(request, BodyHandlers.ofByteArray());
-        assertThat(answer.statusCode()).isEqualTo(201);
-        return document(answer).text("Root").orElseThrow();
+    private static String putFile(String name, String text) {
+        return TestClient.of(node).put("/api/drive/files/public/" + name, text, "Accept", "application/json").is(201)
+                .document().text("Root").orElseThrow();
     }
 
-    private static String store(String text) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(node.uri("/api/drive/chunk"))
-                .PUT(BodyPublishers.ofString(text)).build();
-        assertThat(CLIENT.send(request, BodyHandlers.ofByteArray()).statusCode()).isEqualTo(200);
+    private static String store(String text) {
+        TestClient.of(node).put("/api/drive/chunk", text).is(200);
         return Chunk.of(text.getBytes(UTF_8)).id().toString();
     }
 }

@@ -1,5 +1,6 @@
 package apidrive.api.admin;
 
+import static apidrive.testing.TestAdmin.linkToken;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ final class AdminBrowser extends Browser {
     void signIn(TestNode node) {
         size(1280, 900);
         driver.manage().deleteAllCookies();
-        clearLogsAndOpen(node.uri("/admin/#" + new AdminCaller(node).linkToken()));
+        clearLogsAndOpen(node.uri("/admin/#" + linkToken(node)));
     }
 
     /** Opens or reloads a view. The item to show may follow after a slash. */

@@ -1,20 +1,18 @@
 package apidrive.api.admin;
 
+import static apidrive.testing.TestAdmin.adminApi;
+import static apidrive.testing.TestAdmin.adminSession;
+import static apidrive.testing.TestFiles.storeObject;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
-import apidrive.common.wire.Document;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,7 +34,7 @@ class AdminPageIT {
     private static AdminBrowser browser;
 
     @BeforeAll
-    static void start() throws Exception {
+    static void start() {
         browser = new AdminBrowser(folder);
         node = TestNode.start(Map.of("slots", "1000"));
         for (int i = 0; i < CHUNKS; i++) {
@@ -187,14 +185,14 @@ class AdminPageIT {
 
     @Test
     void only_unpinned_chunks_show_an_expiry_date() {
-        Web web = new Web(node);
+        TestClient web = TestClient.of(node);
         byte[] object = "an object of the admin page's test".getBytes(StandardCharsets.UTF_8);
-        String root = web.store(object);
+        String root = storeObject(web, object);
         try {
             assertThat(retentionOf(Chunk.of(object))).isEqualTo("until deleted");
             assertThat(retentionOf(Chunk.of(bytes(1)))).matches("until .*\\d.*");
         } finally {
-            new AdminCaller(node).signedIn().delete("objects/" + root);
+            adminSession(node).delete("objects/" + root);
             browser.await("that its chunks are deleted",
                     () -> node.database().number("SELECT count(*) FROM apidrive.chunk") == CHUNKS);
         }
@@ -234,13 +232,13 @@ class AdminPageIT {
         String token = browser.find("dialog [readonly]").getDomProperty("value");
         browser.screenshot("admin-token");
         browser.click("Done");
-        assertThat(new AdminCaller(node).with(token).get("node").statusCode()).isEqualTo(200);
+        assertThat(adminApi(node).bearer(token).get("node").status()).isEqualTo(200);
         browser.show("access");
         assertThat(browser.text()).contains("of the page test").doesNotContain(token);
         browser.find("button[aria-label='Revoke of the page test']").click();
         browser.find("#confirm-input").sendKeys("revoke", Keys.ENTER);
         browser.awaitNotice("is revoked");
-        assertThat(new AdminCaller(node).with(token).get("node").statusCode()).isEqualTo(401);
+        assertThat(adminApi(node).bearer(token).get("node").status()).isEqualTo(401);
     }
 
     @Test
@@ -253,17 +251,16 @@ class AdminPageIT {
 
     @Test
     void stored_names_are_shown_as_text_never_as_markup() {
-        AdminCaller admin = new AdminCaller(node).signedIn();
-        admin.send("POST", "tokens", new Document().with("Name", "<img src=x onerror=alert(1)>"));
+        TestClient admin = adminSession(node);
+        admin.json("POST", "tokens", "Name", "<img src=x onerror=alert(1)>");
         browser.show("access");
 
         assertThat(browser.text()).contains("<img src=x onerror=alert(1)>");
         assertThat(browser.driver.findElements(By.cssSelector("#view img"))).isEmpty();
     }
 
-    private static void store(byte[] chunk) throws Exception {
-        HttpClient.newHttpClient().send(HttpRequest.newBuilder(node.uri("/api/drive/chunk"))
-                .PUT(BodyPublishers.ofByteArray(chunk)).build(), BodyHandlers.discarding());
+    private static void store(byte[] chunk) {
+        TestClient.of(node).put("/api/drive/chunk", chunk);
     }
 
     private static byte[] bytes(int number) {

@@ -1,24 +1,22 @@
 package apidrive.api.admin;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestAdmin.adminSession;
+import static apidrive.testing.TestFiles.share;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import apidrive.api.accounts.Person;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,7 +29,6 @@ import org.openqa.selenium.WebElement;
 /** Files and objects in the admin pages of two nodes, of which the first has the directory. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class FilesPageIT {
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final int MANY = 51;  // one more than a page has
 
     @TempDir
@@ -51,13 +48,13 @@ class FilesPageIT {
         node = TestNode.start(settings);
         settings.putAll(Map.of("join", node.uri("").toString(), "directory-node", node.uri("").toString()));
         other = TestNode.start(settings);
-        browser.await("both nodes", () -> AdminCaller.document(new AdminCaller(node).signedIn().get("network"))
+        browser.await("both nodes", () -> adminSession(node).get("network").document()
                 .get("Members", Document.class).orElseThrow().number("Alive").orElseThrow() == 2);
         for (int i = 0; i < MANY; i++) {
             put("many/%02d.txt".formatted(i), "many " + i);
         }
         String root = put("Photos/A cat in the garden.jpg", "a cat".repeat(50_000)).text("Root").orElseThrow();
-        cat = AdminCaller.document(new AdminCaller(node).signedIn().get("objects/" + root));
+        cat = adminSession(node).get("objects/" + root).document();
         put("Photos/2026/snow.jpg", "snow");
         put("Photos/Invoice December.pdf", "an invoice".repeat(18_000));
         put("Photos/README", "read me");
@@ -92,7 +89,7 @@ class FilesPageIT {
     }
 
     @Test
-    void deletes_a_folder_after_a_confirmation_and_frees_its_space_at_once() throws Exception {
+    void deletes_a_folder_after_a_confirmation_and_frees_its_space_at_once() {
         put("doomed/a?b.txt", "to be deleted");
         String chunks = "SELECT count(*) FROM apidrive.object WHERE size = 13";
         browser.show("files/public/");
@@ -121,7 +118,7 @@ class FilesPageIT {
 
     @Test
     void another_node_lists_and_deletes_shares() {
-        Person.administrator(node).invite("mara").share("mara/");
+        share(invite(administrator(node), "mara"), "mara/");
         browser.signIn(other);
         browser.show("shares");
 
@@ -147,11 +144,11 @@ class FilesPageIT {
     }
 
     @Test
-    void says_until_when_an_object_is_kept() throws Exception {
+    void says_until_when_an_object_is_kept() {
         Document object = send("/api/drive/object?lifetime=P7D", "for a week");
         String path = "objects/" + object.text("Root").orElseThrow();
         send("/api/drive/object?lifetime=P1D", "for a week");
-        assertThat(AdminCaller.document(new AdminCaller(node).signedIn().get(path)).text("EndsAt").orElseThrow())
+        assertThat(adminSession(node).get(path).document().text("EndsAt").orElseThrow())
                 .startsWith(object.text("EndsAt").orElseThrow().split("T")[0]);
         browser.show(path);
         browser.awaitText("or longer if");
@@ -162,11 +159,11 @@ class FilesPageIT {
         send("/api/drive/object", "for a week");
         browser.show(path);
         browser.awaitText("Until deleted");
-        new AdminCaller(node).signedIn().delete(path);
+        adminSession(node).delete(path);
     }
 
     @Test
-    void blocks_and_deletes_an_object_after_its_root_was_typed() throws Exception {
+    void blocks_and_deletes_an_object_after_its_root_was_typed() {
         Document object = send("/api/drive/object?name=a.txt", "an object without a path");
         String root = object.text("Root").orElseThrow();
         for (String action : List.of("Block", "Delete")) {
@@ -177,7 +174,7 @@ class FilesPageIT {
             browser.find("#confirm-input").clear();
             browser.find("#confirm-input").sendKeys(root.substring(0, 8), Keys.ENTER);
             browser.awaitNotice(action.equals("Block") ? "a.txt is blocked" : "a.txt is deleted");
-            new AdminCaller(node).signedIn().delete("blocks/" + root);
+            adminSession(node).delete("blocks/" + root);
         }
         assertThat(count("object_pin WHERE root = '" + root + "'")).isZero();
     }
@@ -215,9 +212,9 @@ class FilesPageIT {
         browser.click("Back up now");
 
         browser.await("a new dump", () -> !browser.text().contains("backed up"));
-        AdminCaller admin = new AdminCaller(node).signedIn();
+        TestClient admin = adminSession(node);
         browser.await("that the dump is not counted as an upload",
-                () -> AdminCaller.document(admin.get("storage")).number("Uploads").orElseThrow() == 0);
+                () -> admin.get("storage").document().number("Uploads").orElseThrow() == 0);
     }
 
     @Test
@@ -251,7 +248,7 @@ class FilesPageIT {
         return cat.text(member).orElseThrow();
     }
 
-    private static Document put(String path, String content) throws Exception {
+    private static Document put(String path, String content) {
         String url = "/api/drive/files/public/" + path.replace(" ", "%20").replace("?", "%3F");
         return send(url + "?ack=all", content);
     }
@@ -260,11 +257,7 @@ class FilesPageIT {
         return node.database().number("SELECT count(*) FROM apidrive." + table);
     }
 
-    private static Document send(String path, String content) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(node.uri(path)).header("Accept", Format.JSON_TYPE)
-                .PUT(BodyPublishers.ofString(content)).build();
-        HttpResponse<byte[]> answer = HTTP.send(request, BodyHandlers.ofByteArray());
-        assertThat(answer.statusCode()).as(new String(answer.body(), UTF_8)).isEqualTo(201);
-        return Format.JSON.readDocument(answer.body());
+    private static Document send(String path, String content) {
+        return TestClient.of(node).put(path, content, "Accept", Format.JSON_TYPE).is(201).document();
     }
 }

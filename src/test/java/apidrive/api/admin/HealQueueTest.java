@@ -1,19 +1,16 @@
 package apidrive.api.admin;
 
-import static apidrive.api.admin.AdminCaller.document;
+import static apidrive.testing.TestAdmin.adminSession;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.List;
 
 import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,7 +21,7 @@ class HealQueueTest {
     private static final String AWAY = "11111111-1111-8111-8111-111111111111";
     private static final String OTHER = "22222222-2222-8222-8222-222222222222";
     private static TestNode node;
-    private AdminCaller admin;
+    private TestClient admin;
 
     @BeforeAll
     static void start() {
@@ -39,7 +36,7 @@ class HealQueueTest {
     @BeforeEach
     void empty() {
         node.database().execute("DELETE FROM apidrive.heal; DELETE FROM apidrive.chunk");
-        admin = new AdminCaller(node).signedIn();
+        admin = adminSession(node);
     }
 
     @Test
@@ -52,7 +49,7 @@ class HealQueueTest {
         String after = "";
         int pages = 0;
         do {
-            Document page = document(admin.get("network/heal?limit=3&after=" + after));
+            Document page = admin.get("network/heal?limit=3&after=" + after).document();
             hints(page).forEach(hint -> seen.add(hint.text("Chunk").orElseThrow() + hint.text("Node").orElseThrow()));
             after = page.text("Next").orElse("");
             pages++;
@@ -67,42 +64,42 @@ class HealQueueTest {
         hint(id(1), AWAY, "", null);
         hint(id(2), AWAY, OTHER, "server " + AWAY + " is away");
 
-        List<Document> failing = hints(document(admin.get("network/heal?failing=true")));
+        List<Document> failing = hints(admin.get("network/heal?failing=true").document());
         assertThat(failing).hasSize(1);
         assertThat(failing.get(0).text("LastError")).contains("server " + AWAY + " is away");
         assertThat(failing.get(0).number("Known")).hasValue(1);
-        assertThat(hints(document(admin.get("network/heal")))).hasSize(2);
+        assertThat(hints(admin.get("network/heal").document())).hasSize(2);
     }
 
     @Test
     void rejects_a_malformed_cursor() {
         for (String after : List.of("x", AWAY, AWAY + "." + "x".repeat(36))) {
-            assertThat(admin.get("network/heal?after=" + after).statusCode()).as(after).isEqualTo(400);
+            assertThat(admin.get("network/heal?after=" + after).status()).as(after).isEqualTo(400);
         }
     }
 
     @Test
-    void counts_chunks_with_one_or_no_reachable_copy() throws Exception {
+    void counts_chunks_with_one_or_no_reachable_copy() {
         String here = store("kept here");
         hint(here, AWAY, "", null);
         hint(here, OTHER, "", null);
         hint(id(1), AWAY, OTHER, null);
 
-        Document risk = document(admin.get("network/risk"));
+        Document risk = admin.get("network/risk").document();
         assertThat(risk.number("Away")).hasValue(1);
         List<Document> servers = documents(risk, "Servers");
         assertThat(servers).hasSize(1);
-        assertThat(servers.get(0).text("Id")).isEqualTo(document(admin.get("node")).text("Id"));
+        assertThat(servers.get(0).text("Id")).isEqualTo(admin.get("node").document().text("Id"));
         assertThat(servers.get(0).number("Chunks")).hasValue(1);
     }
 
     @Test
-    void a_damaged_copy_does_not_count() throws Exception {
+    void a_damaged_copy_does_not_count() {
         String here = store("damaged");
         hint(here, AWAY, "", null);
         node.database().execute("UPDATE apidrive.chunk SET damaged_at = now() WHERE id = '" + here + "'");
 
-        Document risk = document(admin.get("network/risk"));
+        Document risk = admin.get("network/risk").document();
         assertThat(risk.number("Away")).hasValue(1);
         assertThat(documents(risk, "Servers")).isEmpty();
     }
@@ -114,11 +111,9 @@ class HealQueueTest {
                 + (error == null ? "NULL" : "'" + error + "'") + ")");
     }
 
-    private static String store(String text) throws Exception {
+    private static String store(String text) {
         byte[] bytes = text.getBytes(UTF_8);
-        assertThat(HttpClient.newHttpClient().send(HttpRequest.newBuilder(node.uri("/api/drive/chunk"))
-                .PUT(BodyPublishers.ofByteArray(bytes)).build(), BodyHandlers.discarding()).statusCode())
-                .isEqualTo(200);
+        assertThat(TestClient.of(node).put("/api/drive/chunk", bytes).status()).isEqualTo(200);
         return Chunk.of(bytes).id().toString();
     }
 

@@ -1,13 +1,8 @@
 package apidrive.api.admin;
 
-import static apidrive.api.admin.AdminCaller.document;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static apidrive.testing.TestAdmin.adminSession;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +12,7 @@ import java.util.function.Predicate;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
+import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,16 +20,15 @@ import org.junit.jupiter.api.Timeout;
 /** Compares the reported missing copies with the databases of all nodes while a server is lost and replaced. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MissingCopiesIT {
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final int CHUNKS = 60;
     private static final Map<String, String> SETTINGS = Map.of("allow-private-peers", "true", "gossip-period",
             "PT0.1S", "pool", "6",
             "heal-delay", "PT1H");
 
     @Test
-    void copies_of_a_lost_server_count_as_missing_until_healed() throws Exception {
+    void copies_of_a_lost_server_count_as_missing_until_healed() {
         try (TestNetwork network = TestNetwork.start(4, SETTINGS)) {
-            AdminCaller admin = new AdminCaller(network.node(0)).signedIn();
+            TestClient admin = adminSession(network.node(0));
             for (int i = 0; i < CHUNKS; i++) {
                 store(network.node(0), "a chunk of which a copy is lost, number " + i);
             }
@@ -47,22 +42,20 @@ class MissingCopiesIT {
 
             String dead = survivors.get(0).database()
                     .texts("SELECT id::text FROM apidrive_view.peers WHERE state = 'dead'").get(0);
-            survivors.forEach(node -> new AdminCaller(node).signedIn().delete("network/servers/" + dead));
+            survivors.forEach(node -> adminSession(node).delete("network/servers/" + dead));
             Document healed = await(admin, copies -> number(copies, "UnderReplicated") == 0);
             assertThat(countUnderReplicated(survivors)).isZero();
             assertThat(healed.number("RepairInSeconds")).isEmpty();
         }
     }
 
-    private static void store(TestNode node, String text) throws Exception {
-        assertThat(HTTP.send(HttpRequest.newBuilder(node.uri("/api/drive/chunk?ack=all"))
-                .PUT(BodyPublishers.ofByteArray(text.getBytes(UTF_8)))
-                .build(), BodyHandlers.discarding()).statusCode()).isEqualTo(200);
+    private static void store(TestNode node, String text) {
+        assertThat(TestClient.of(node).put("/api/drive/chunk?ack=all", text).status()).isEqualTo(200);
     }
 
-    private static Document await(AdminCaller admin, Predicate<Document> isReached) {
+    private static Document await(TestClient admin, Predicate<Document> isReached) {
         return Awaitility.await().atMost(Duration.ofSeconds(120)).pollInterval(Duration.ofMillis(200))
-                .until(() -> document(admin.get("network/repair")).get("Copies", Document.class).orElseThrow(),
+                .until(() -> admin.get("network/repair").document().get("Copies", Document.class).orElseThrow(),
                         isReached);
     }
 

@@ -1,12 +1,7 @@
 package apidrive.api.admin;
 
-import static apidrive.api.admin.AdminCaller.document;
-import static org.assertj.core.api.Assertions.assertThat;
+import static apidrive.testing.TestAdmin.adminSession;
 
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +11,7 @@ import java.util.Map;
 
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +23,6 @@ abstract class NetworkPageFixture {
     static final List<TestNode> NODES = new ArrayList<>();
     static AdminBrowser browser;
     static TestNode firstNode;
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
     /** The heal delay is long enough to see the copies queued for a dead server before they are made elsewhere. */
     private static final Map<String, String> SETTINGS = Map.of("allow-private-peers", "true", "gossip-period",
             "PT0.1S",
@@ -53,9 +48,9 @@ abstract class NetworkPageFixture {
         firstNode = node("berlin");
         startAndJoin("oslo");
         startAndJoin("porto");
-        AdminCaller admin = new AdminCaller(firstNode).signedIn();
+        TestClient admin = adminSession(firstNode);
         browser.await("three servers",
-                () -> document(admin.get("network")).get("Members", Document.class).orElseThrow()
+                () -> admin.get("network").document().get("Members", Document.class).orElseThrow()
                 .number("Alive").orElseThrow() == 3);
         store(0, CHUNKS);
     }
@@ -96,9 +91,7 @@ abstract class NetworkPageFixture {
     static void store(int from, int to) {
         for (int i = from; i < to; i++) {
             byte[] bytes = ("a chunk of the network page's test, number " + i).getBytes(StandardCharsets.UTF_8);
-            assertThat(HTTP.sendAsync(HttpRequest.newBuilder(firstNode.uri("/api/drive/chunk"))
-                    .PUT(BodyPublishers.ofByteArray(bytes)).build(),
-                    BodyHandlers.discarding()).join().statusCode()).isEqualTo(200);
+            TestClient.of(firstNode).put("/api/drive/chunk", bytes).is(200);
         }
     }
 

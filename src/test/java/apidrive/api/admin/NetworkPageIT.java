@@ -1,11 +1,13 @@
 package apidrive.api.admin;
 
+import static apidrive.testing.TestAdmin.adminSession;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
 
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -67,9 +69,9 @@ class NetworkPageIT extends NetworkPageFixture {
         browser.show("partitions");
         browser.click("Sync now");
         browser.awaitNotice("comparing its chunks");
-        AdminCaller admin = new AdminCaller(firstNode).signedIn();
+        TestClient admin = adminSession(firstNode);
         await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
-            admin.send("POST", "network/sync", null);
+            admin.post("network/sync");
             browser.show("partitions");
             assertThat(browser.text()).contains("1,024 of 1,024 stored here");
         });

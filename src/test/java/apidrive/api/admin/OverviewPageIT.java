@@ -1,5 +1,10 @@
 package apidrive.api.admin;
 
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestAdmin.adminSession;
+import static apidrive.testing.TestFiles.FILES;
+import static apidrive.testing.TestFiles.share;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
@@ -7,9 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-import apidrive.api.accounts.Person;
 import apidrive.app.TestNode;
-import apidrive.common.wire.Document;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -26,16 +30,16 @@ class OverviewPageIT {
     private static Path folder;
     private static TestNode node;
     private static AdminBrowser browser;
-    private static AdminCaller admin;
-    private static Person mara;
+    private static TestClient admin;
+    private static TestClient mara;
 
     @BeforeAll
     static void start() {
         browser = new AdminBrowser(folder);
         node = TestNode.startDurable(Map.of("slots", "1000"));
-        admin = new AdminCaller(node).signedIn();
-        mara = Person.administrator(node).invite("mara");
-        assertThat(mara.write(Person.FILES + "mara/Holiday/plan.txt", "x".repeat(950))).isEqualTo(201);
+        admin = adminSession(node);
+        mara = invite(administrator(node), "mara");
+        assertThat(mara.write(FILES + "mara/Holiday/plan.txt", "x".repeat(950))).isEqualTo(201);
         browser.signIn(node);
     }
 
@@ -51,8 +55,8 @@ class OverviewPageIT {
 
     @Test
     void lists_each_problem_until_its_button_has_settled_it() {
-        admin.put("spaces/mara", new Document().with("Quota", 1_000));
-        admin.put("network/state", new Document().with("State", "read-only"));
+        admin.json("PUT", "spaces/mara", "Quota", 1_000);
+        admin.json("PUT", "network/state", "State", "read-only");
 
         browser.show("overview");
         browser.awaitText("The space “mara” is nearly full");
@@ -86,7 +90,7 @@ class OverviewPageIT {
         node.database().execute("""
                 CREATE FUNCTION apidrive.fail() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE disk_full; END';
                 CREATE TRIGGER fail BEFORE INSERT ON apidrive.chunk EXECUTE FUNCTION apidrive.fail()""");
-        assertThat(mara.write(Person.FILES + "mara/more.txt", "more")).isEqualTo(507);
+        assertThat(mara.write(FILES + "mara/more.txt", "more")).isEqualTo(507);
 
         browser.show("overview");
         browser.awaitText("The disk of this server is full");
@@ -119,9 +123,9 @@ class OverviewPageIT {
 
     @Test
     void lists_the_link_of_another_person_without_its_secret_and_deletes_it() {
-        String link = URI.create(mara.share("mara/Holiday/").text("Url").orElseThrow()).getPath();
-        assertThat(Person.stranger(node).status("GET", link + "/plan.txt")).isEqualTo(200);
-        assertThat(AdminCaller.text(admin.get("shares"))).contains("Holiday/").doesNotContain(link);
+        String link = URI.create(share(mara, "mara/Holiday/").text("Url").orElseThrow()).getPath();
+        assertThat(TestClient.of(node).status("GET", link + "/plan.txt")).isEqualTo(200);
+        assertThat(admin.get("shares").text()).contains("Holiday/").doesNotContain(link);
 
         browser.show("shares");
         assertThat(browser.text()).contains("Holiday\nin mara", "Anyone with the link");
@@ -131,6 +135,6 @@ class OverviewPageIT {
         browser.click("Delete link");
 
         browser.awaitText("Nothing is shared");
-        assertThat(Person.stranger(node).status("GET", link + "/plan.txt")).isEqualTo(404);
+        assertThat(TestClient.of(node).status("GET", link + "/plan.txt")).isEqualTo(404);
     }
 }

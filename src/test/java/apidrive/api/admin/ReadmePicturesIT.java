@@ -1,5 +1,8 @@
 package apidrive.api.admin;
 
+import static apidrive.testing.TestAccounts.PASSWORD;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.invite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -8,9 +11,10 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
-import apidrive.api.accounts.Person;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
+import apidrive.testing.TestClient;
+import apidrive.testing.TestFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,7 +47,7 @@ class ReadmePicturesIT {
             browser.awaitText(oslo.uri("").getAuthority());
             browser.awaitText(porto.uri("").getAuthority());
             createAccountAsTheReadmeSays(browser);
-            addFiles(Person.administrator(berlin));
+            addFiles(administrator(berlin));
 
             browser.size(1100, 720);
             browser.clearLogsAndOpen(berlin.uri("/drive/"));
@@ -68,14 +72,14 @@ class ReadmePicturesIT {
         browser.click("Create your account");
         browser.find("dialog[open] [name=name]").sendKeys("mara", Keys.ENTER);
         browser.await("the password field", () -> browser.find("[autocomplete=new-password]").isDisplayed());
-        browser.find("[autocomplete=new-password]").sendKeys(Person.PASSWORD, Keys.ENTER);
+        browser.find("[autocomplete=new-password]").sendKeys(PASSWORD, Keys.ENTER);
         browser.await("the Files page", () -> browser.driver.getCurrentUrl().contains("/drive/"));
     }
 
-    private static void addFiles(Person administrator) {
-        administrator.invite("jonas");
+    private static void addFiles(TestClient administrator) {
+        invite(administrator, "jonas");
         FILES.forEach((path, size) -> assertThat(
-                administrator.write(Person.FILES + path.replace(" ", "%20"), "x".repeat(size))).isEqualTo(201));
+                administrator.write(TestFiles.FILES + path.replace(" ", "%20"), "x".repeat(size))).isEqualTo(201));
     }
 
     /** Saves a screenshot of the window, not of the whole page. */

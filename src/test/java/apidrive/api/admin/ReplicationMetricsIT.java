@@ -1,14 +1,9 @@
 package apidrive.api.admin;
 
-import static apidrive.api.admin.AdminCaller.document;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static apidrive.testing.TestAdmin.adminSession;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -25,6 +20,7 @@ import java.util.stream.Collectors;
 import apidrive.DocumentedCommands;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
+import apidrive.testing.TestClient;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,18 +34,17 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReplicationMetricsIT {
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final int CHUNKS = 30;
     private static TestNetwork network;
     private static TestNode one;
-    private static AdminCaller admin;
+    private static TestClient admin;
 
     @BeforeAll
-    static void start() throws Exception {
+    static void start() {
         network = TestNetwork.start(3,
                 Map.of("allow-private-peers", "true", "gossip-period", "PT0.1S", "pool", "6", "heal-delay", "PT1H"));
         one = network.node(0);
-        admin = new AdminCaller(one).signedIn();
+        admin = adminSession(one);
         for (int i = 0; i < CHUNKS; i++) {
             store("?ack=all", i);
         }
@@ -85,7 +80,7 @@ class ReplicationMetricsIT {
     @Order(2)
     void all_partitions_are_complete_after_a_sync() throws SQLException {
         soon(() -> {
-            admin.send("POST", "network/sync", null);
+            admin.post("network/sync");
             refreshStatus();
             assertThat(rows("SELECT complete || ' ' || partitions FROM apidrive_view.partitions"))
                     .containsExactly("3 1024");
@@ -113,11 +108,11 @@ class ReplicationMetricsIT {
         assertThat(rows("SELECT chunks::text FROM apidrive_view.risk WHERE chunks > 0"))
                 .containsExactly(Long.toString(kept));
         assertThat(rows("SELECT DISTINCT complete::text FROM apidrive_view.partitions")).containsExactly("1");
-        String id = document(admin.get("node")).text("Id").orElseThrow();
+        String id = admin.get("node").document().text("Id").orElseThrow();
         awaitMetric("apidrive_risk_chunks{server=\"" + id + "\"}", kept);
         awaitMetric("apidrive_partitions{complete=\"1\"}", 1_024);
         assertThat(metrics()).noneMatch(line -> line.startsWith("apidrive_partitions{complete=\"3\"}"));
-        assertThat(AdminCaller.text(admin.get("network/risk")))
+        assertThat(admin.get("network/risk").text())
                 .contains("\"Away\":0", "\"Id\":\"" + id + "\",\"Chunks\":" + kept + "}");
     }
 
@@ -141,13 +136,11 @@ class ReplicationMetricsIT {
 
     /** Triggers the replication status job, which runs asynchronously. */
     private static void refreshStatus() {
-        assertThat(admin.send("POST", "jobs/replication-status/run", null).statusCode()).isLessThan(300);
+        assertThat(admin.post("jobs/replication-status/run").status()).isLessThan(300);
     }
 
-    private static void store(String query, int number) throws Exception {
-        assertThat(HTTP.send(HttpRequest.newBuilder(one.uri("/api/drive/chunk" + query))
-                .PUT(BodyPublishers.ofByteArray(("test chunk " + number).getBytes(UTF_8))).build(),
-                BodyHandlers.discarding()).statusCode()).isEqualTo(200);
+    private static void store(String query, int number) {
+        assertThat(TestClient.of(one).put("/api/drive/chunk" + query, "test chunk " + number).status()).isEqualTo(200);
     }
 
     private static void soon(ThrowingRunnable assertion) {
@@ -165,8 +158,7 @@ class ReplicationMetricsIT {
     }
 
     private static List<String> metrics() {
-        return HTTP.sendAsync(HttpRequest.newBuilder(one.uri("/metrics")).build(), BodyHandlers.ofString()).join()
-                .body().lines().toList();
+        return TestClient.of(one).read("/metrics").lines().toList();
     }
 
     private static List<String> rows(String sql) throws SQLException {

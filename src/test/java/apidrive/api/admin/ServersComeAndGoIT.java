@@ -1,5 +1,6 @@
 package apidrive.api.admin;
 
+import static apidrive.testing.TestAdmin.adminSession;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
@@ -7,7 +8,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import apidrive.app.TestNode;
-import apidrive.common.wire.Document;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -89,7 +90,7 @@ class ServersComeAndGoIT extends NetworkPageFixture {
         browser.click("Join");
         browser.awaitNotice("1 server has answered");
         browser.await("the others", () -> browser.text().contains("4 servers, all online"));
-        new AdminCaller(alone).signedIn().send("PUT", "network/state", new Document().with("State", "left"));
+        adminSession(alone).json("PUT", "network/state", "State", "left");
         browser.signIn(firstNode);
         browser.show("network");
         browser.await("that it left", () -> row(url).contains("left"));
@@ -110,12 +111,12 @@ class ServersComeAndGoIT extends NetworkPageFixture {
         browser.await("no server", () -> browser.text().contains("No server matches the filter."));
         more.forEach(NetworkPageFixture::close);
         browser.await("the dead", () -> urls.stream().allMatch(url -> row(url).contains("dead")));
-        AdminCaller admin = new AdminCaller(firstNode).signedIn();
+        TestClient admin = adminSession(firstNode);
         List<?> ids = (List<?>) browser.driver.executeScript(
                 "return [...document.querySelectorAll('[aria-label=Servers] tr[data-key]')].map((row) => "
                         + "row.dataset.key)");
         assertThat(ids).hasSize(5)
-                .allSatisfy(id -> assertThat(admin.delete("network/servers/" + id).statusCode()).isEqualTo(204));
+                .allSatisfy(id -> assertThat(admin.delete("network/servers/" + id).status()).isEqualTo(204));
     }
 
     /** Makes the whole heal queue due now, which skips the back-off for an unreachable server. */

@@ -3,7 +3,6 @@ package apidrive.api.chunks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
-import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,6 +14,8 @@ import apidrive.common.wire.BsonSequence;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -22,12 +23,12 @@ import org.junit.jupiter.api.Test;
 /** Many chunks in one request. */
 class BatchTest {
     private static TestNode node;
-    private static Caller caller;
+    private static TestClient caller;
 
     @BeforeAll
     static void start() {
         node = TestNode.start();
-        caller = new Caller(node);
+        caller = TestClient.of(node);
     }
 
     @AfterAll
@@ -38,11 +39,11 @@ class BatchTest {
     @Test
     void chunks_are_stored_renewed_and_retrieved_in_the_order_sent() {
         List<Chunk> chunks = IntStream.range(0, 300).mapToObj(BatchTest::chunk).toList();
-        List<Document> stored = results(caller.bson("/api/drive/batch/store",
+        List<Document> stored = results(caller.postBson("/api/drive/batch/store",
                 chunks.stream().map(chunk -> new Document().with("Data", chunk.data())).toArray(Document[]::new)));
         Document[] ids = chunks.stream().map(chunk -> new Document().with("Id", chunk.id())).toArray(Document[]::new);
-        List<Document> renewed = results(caller.bson("/api/drive/batch/renew", ids));
-        List<Document> retrieved = results(caller.bson("/api/drive/batch/retrieve", ids));
+        List<Document> renewed = results(caller.postBson("/api/drive/batch/renew", ids));
+        List<Document> retrieved = results(caller.postBson("/api/drive/batch/retrieve", ids));
 
         assertThat(stored).hasSize(300);
         assertThat(renewed).hasSize(300);
@@ -59,13 +60,13 @@ class BatchTest {
     @Test
     void each_item_succeeds_or_fails_on_its_own() {
         List<Document> stored =
-                results(caller.bson("/api/drive/batch/store", new Document().with("Data", new byte[] {1}),
+                results(caller.postBson("/api/drive/batch/store", new Document().with("Data", new byte[] {1}),
                 new Document().with("Data", new byte[65_537]), new Document().with("Data", null), new Document(),
                 new Document().with("Data", new byte[] {2})));
-        List<Document> retrieved = results(caller.bson("/api/drive/batch/retrieve",
+        List<Document> retrieved = results(caller.postBson("/api/drive/batch/retrieve",
                 new Document().with("Id", Chunk.of(new byte[] {1}).id()), new Document().with("Id", "nonsense"),
                 new Document().with("Id", chunk(-1).id()), new Document().with("Id", Chunk.of(new byte[] {2}).id())));
-        List<Document> renewed = results(caller.bson("/api/drive/batch/renew",
+        List<Document> renewed = results(caller.postBson("/api/drive/batch/renew",
                 new Document().with("Id", chunk(-1).id()), new Document().with("Id", Chunk.of(new byte[] {2}).id())));
 
         assertThat(statuses(stored)).containsExactly(0L, 413L, 400L, 400L, 0L);
@@ -76,8 +77,7 @@ class BatchTest {
 
     @Test
     void an_empty_batch_has_no_results() {
-        assertThat(results(caller.call("POST", "/api/drive/batch/store", new byte[0], "Content-Type",
-                "application/bson")))
+        assertThat(results(caller.post("/api/drive/batch/store", new byte[0], "Content-Type", "application/bson")))
                 .isEmpty();
     }
 
@@ -86,13 +86,11 @@ class BatchTest {
         byte[] whole = Format.BSON.write(new Document().with("Data", new byte[] {3}));
         byte[] broken = Arrays.copyOf(whole, 2 * whole.length - 1);
         System.arraycopy(whole, 0, broken, whole.length, whole.length - 1);
-        HttpResponse<byte[]> answer = caller.call("POST", "/api/drive/batch/store", broken, "Content-Type",
-                "application/bson");
+        Reply answer = caller.post("/api/drive/batch/store", broken, "Content-Type", "application/bson");
 
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(Format.BSON.readDocument(answer.body()).get("type")).contains("urn:apidrive:problem:malformed");
-        assertThat(caller.call("GET", "/api/drive/chunk/" + Chunk.of(new byte[] {3}).id(), null).statusCode())
-                .isEqualTo(200);
+        assertThat(answer.status()).isEqualTo(400);
+        assertThat(Format.BSON.readDocument(answer.bytes()).get("type")).contains("urn:apidrive:problem:malformed");
+        assertThat(caller.get("/api/drive/chunk/" + Chunk.of(new byte[] {3}).id()).status()).isEqualTo(200);
     }
 
     @Test
@@ -100,18 +98,18 @@ class BatchTest {
         Document[] many = IntStream.range(0, 4_097).mapToObj(i -> new Document().with("Id", chunk(1).id()))
                 .toArray(Document[]::new);
 
-        assertThat(caller.bson("/api/drive/batch/retrieve", many).statusCode()).isEqualTo(413);
-        assertThat(caller.json("/api/drive/batch/retrieve", "{}").statusCode()).isEqualTo(415);
+        assertThat(caller.postBson("/api/drive/batch/retrieve", many).status()).isEqualTo(413);
+        assertThat(caller.postJson("/api/drive/batch/retrieve", "{}").status()).isEqualTo(415);
     }
 
     private static Chunk chunk(int number) {
         return Chunk.of(("chunk " + number).repeat(100).getBytes());
     }
 
-    private static List<Document> results(HttpResponse<byte[]> answer) {
-        assertThat(answer.statusCode()).isEqualTo(200);
+    private static List<Document> results(Reply answer) {
+        assertThat(answer.status()).isEqualTo(200);
         List<Document> results = new ArrayList<>();
-        BsonSequence documents = new BsonSequence(new ByteArrayInputStream(answer.body()), 1 << 20);
+        BsonSequence documents = new BsonSequence(new ByteArrayInputStream(answer.bytes()), 1 << 20);
         for (Optional<byte[]> next = documents.next(); next.isPresent(); next = documents.next()) {
             results.add(Format.BSON.readDocument(next.get()));
         }

@@ -1,14 +1,10 @@
 package apidrive.api.chunks;
 
-import static apidrive.api.chunks.Caller.header;
-import static apidrive.api.chunks.Caller.problem;
-import static apidrive.api.chunks.Caller.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +15,8 @@ import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -31,7 +29,7 @@ class LimitsTest {
             Document[] items = IntStream.range(0, 3).mapToObj(i -> new Document().with("Data", new byte[] {(byte) i}))
                     .toArray(Document[]::new);
             List<Document> results = Format.BSON.readDocuments(
-                    new Caller(node).bson("/api/drive/batch/store", items).body());
+                    TestClient.of(node).postBson("/api/drive/batch/store", items).bytes());
 
             assertThat(results.get(1).number("status")).isEmpty();
             assertThat(results.get(2).number("status")).hasValue(429);
@@ -42,18 +40,18 @@ class LimitsTest {
     @Test
     void limits_chunks_per_address_and_reports_the_remaining_quota() {
         try (TestNode node = TestNode.start(Map.of("rate-chunks", "2", "rate-period", "P1D"))) {
-            Caller caller = new Caller(node);
-            HttpResponse<byte[]> first = caller.call("PUT", "/api/drive/chunk", new byte[] {1});
-            caller.call("PUT", "/api/drive/chunk", new byte[] {2});
-            HttpResponse<byte[]> third = caller.call("PUT", "/api/drive/chunk", new byte[] {3});
+            TestClient caller = TestClient.of(node);
+            Reply first = caller.put("/api/drive/chunk", new byte[] {1});
+            caller.put("/api/drive/chunk", new byte[] {2});
+            Reply third = caller.put("/api/drive/chunk", new byte[] {3});
 
-            assertThat(header(first, "RateLimit-Policy")).isEqualTo("\"chunks\";q=2;w=86400");
-            assertThat(header(first, "RateLimit")).startsWith("\"chunks\";r=1;t=");
-            assertThat(problem(third)).isEqualTo("rate-limited");
-            assertThat(Integer.parseInt(header(third, "Retry-After"))).isBetween(1, 86_400);
-            assertThat(header(third, "RateLimit")).startsWith("\"chunks\";r=0;t=");
-            assertThat(caller.json("/api/drive/retrieve", "{\"Id\":\"" + Chunk.of(new byte[] {1}).id()
-                    + "\"}").statusCode()).as("retrieving is not counted").isEqualTo(200);
+            assertThat(first.header("RateLimit-Policy")).isEqualTo("\"chunks\";q=2;w=86400");
+            assertThat(first.header("RateLimit")).startsWith("\"chunks\";r=1;t=");
+            assertThat(third.problem()).isEqualTo("rate-limited");
+            assertThat(Integer.parseInt(third.header("Retry-After"))).isBetween(1, 86_400);
+            assertThat(third.header("RateLimit")).startsWith("\"chunks\";r=0;t=");
+            assertThat(caller.postJson("/api/drive/retrieve", "{\"Id\":\"" + Chunk.of(new byte[] {1}).id()
+                    + "\"}").status()).as("retrieving is not counted").isEqualTo(200);
         }
     }
 
@@ -81,17 +79,14 @@ class LimitsTest {
         try (TestDatabase database = TestDatabase.migrated()) {
             Map<String, String> settings = Map.of("rate-chunks", "2");
             try (TestNode node = TestNode.start(database, settings)) {
-                assertThat(new Caller(node).call("PUT", "/api/drive/chunk", new byte[] {1}).statusCode())
-                        .isEqualTo(200);
+                assertThat(TestClient.of(node).put("/api/drive/chunk", new byte[] {1}).status()).isEqualTo(200);
             }
             try (TestNode one = TestNode.start(database, settings);
                     TestNode other = TestNode.start(database, settings)) {
-                assertThat(new Caller(one).call("PUT", "/api/drive/chunk", new byte[] {2}).statusCode())
-                        .isEqualTo(200);
-                assertThat(new Caller(one).call("PUT", "/api/drive/chunk", new byte[] {3}).statusCode())
-                        .isEqualTo(429);
-                assertThat(text(new Caller(other).call("GET", "/api/drive/chunk/"
-                        + Chunk.of(new byte[] {2}).id(), null))).isEqualTo("\2");
+                assertThat(TestClient.of(one).put("/api/drive/chunk", new byte[] {2}).status()).isEqualTo(200);
+                assertThat(TestClient.of(one).put("/api/drive/chunk", new byte[] {3}).status()).isEqualTo(429);
+                assertThat(TestClient.of(other).get("/api/drive/chunk/"
+                        + Chunk.of(new byte[] {2}).id()).text()).isEqualTo("\2");
             }
         }
     }
@@ -99,21 +94,20 @@ class LimitsTest {
     @Test
     void a_full_node_refuses_only_new_chunks_with_507() {
         try (TestNode node = TestNode.start(Map.of("slots", "2"))) {
-            Caller caller = new Caller(node);
-            caller.call("PUT", "/api/drive/chunk", new byte[] {1});
-            caller.call("PUT", "/api/drive/chunk", new byte[] {2});
+            TestClient caller = TestClient.of(node);
+            caller.put("/api/drive/chunk", new byte[] {1});
+            caller.put("/api/drive/chunk", new byte[] {2});
 
-            assertThat(problem(caller.call("PUT", "/api/drive/chunk", new byte[] {3}))).isEqualTo("no-free-slot");
-            assertThat(caller.call("PUT", "/api/drive/chunk", new byte[] {1}).statusCode()).isEqualTo(200);
-            assertThat(text(caller.call("GET", "/api/drive/slots", null)))
-                    .startsWith("{\"Total\":2,\"Used\":2,\"Free\":0");
+            assertThat(caller.put("/api/drive/chunk", new byte[] {3}).problem()).isEqualTo("no-free-slot");
+            assertThat(caller.put("/api/drive/chunk", new byte[] {1}).status()).isEqualTo(200);
+            assertThat(caller.get("/api/drive/slots").text()).startsWith("{\"Total\":2,\"Used\":2,\"Free\":0");
         }
     }
 
     @Test
     void slow_or_aborted_uploads_hold_no_connection_and_store_nothing() throws IOException {
         try (TestNode node = TestNode.start(Map.of("pool", "4", "store-writers", "2"))) {
-            Caller caller = new Caller(node);
+            TestClient caller = TestClient.of(node);
             List<Socket> slow = new ArrayList<>();
             for (int i = 0; i < 50; i++) {
                 Socket socket = new Socket("127.0.0.1", node.uri("/").getPort());
@@ -124,20 +118,19 @@ class LimitsTest {
                 slow.add(socket);
             }
             for (int i = 0; i < 20; i++) {
-                assertThat(caller.call("PUT", "/api/drive/chunk", new byte[] {(byte) i}).statusCode()).isEqualTo(200);
+                assertThat(caller.put("/api/drive/chunk", new byte[] {(byte) i}).status()).isEqualTo(200);
             }
             for (Socket socket : slow) {
                 socket.close();
             }
-            Awaitility.await().untilAsserted(() -> assertThat(text(caller.call("GET", "/api/drive/load", null)))
+            Awaitility.await().untilAsserted(() -> assertThat(caller.get("/api/drive/load").text())
                     .startsWith("{\"InFlight\":1,"));
             assertThat(node.database().number("SELECT count(*) FROM apidrive.chunk")).isEqualTo(20);
         }
     }
 
     private static int statusFrom(TestNode node, int number, String forwardedFor) {
-        return new Caller(node)
-                .call("PUT", "/api/drive/chunk", new byte[] {(byte) number}, "X-Forwarded-For", forwardedFor)
-                .statusCode();
+        return TestClient.of(node).put("/api/drive/chunk", new byte[] {(byte) number}, "X-Forwarded-For", forwardedFor)
+                .status();
     }
 }

@@ -2,7 +2,6 @@ package apidrive.api.chunks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.http.HttpResponse;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Random;
@@ -11,7 +10,9 @@ import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.testing.Reply;
 import apidrive.testing.Rounds;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -29,24 +30,24 @@ class RobustnessTest {
         long seed = Long.getLong("apidrive.seed", System.nanoTime());
         Random random = new Random(seed);
         try (TestNode node = TestNode.start()) {
-            Caller caller = new Caller(node);
+            TestClient caller = TestClient.of(node);
             for (int i = 0; i < CASES; i++) {
                 String route = ROUTES[random.nextInt(ROUTES.length)];
                 String type = TYPES[random.nextInt(TYPES.length)];
                 byte[] body = mutated(valid(random, type), random);
                 String method = random.nextInt(4) == 0 && route.endsWith("chunk") ? "PUT" : "POST";
                 String path = method.equals("PUT") && random.nextBoolean() ? route + "/" + Chunk.of(body).id() : route;
-                HttpResponse<byte[]> answer = caller.call(method, path, body, "Content-Type", type);
+                Reply answer = caller.call(method, path, body, "Content-Type", type);
 
-                assertThat(answer.statusCode()).as("seed %d case %d: %s %s %s", seed, i, route, type,
+                assertThat(answer.status()).as("seed %d case %d: %s %s %s", seed, i, route, type,
                         HexFormat.of().formatHex(body, 0, Math.min(body.length, 300))).isLessThan(500);
-                if (answer.statusCode() >= 400) {
+                if (answer.status() >= 400) {
                     Format format = type.endsWith("bson") ? Format.BSON : Format.JSON;
-                    assertThat(format.readDocument(answer.body()).get("Message"))
+                    assertThat(format.readDocument(answer.bytes()).get("Message"))
                             .as("seed %d case %d", seed, i).isPresent();
                 }
             }
-            assertThat(caller.json("/api/drive/store", "{\"Data\":\"AQID\"}").statusCode()).isEqualTo(200);
+            assertThat(caller.postJson("/api/drive/store", "{\"Data\":\"AQID\"}").status()).isEqualTo(200);
         }
     }
 

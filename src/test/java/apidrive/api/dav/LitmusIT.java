@@ -1,11 +1,13 @@
 package apidrive.api.dav;
 
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.appPassword;
+import static apidrive.testing.TestAccounts.invite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 
 import apidrive.DocumentedCommands;
-import apidrive.api.accounts.Person;
 import apidrive.app.TestNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,7 +17,7 @@ class LitmusIT {
     @Test
     void passes_all_of_litmus_without_a_warning(@TempDir Path logs) throws Exception {
         try (TestNode node = TestNode.start()) {
-            String password = DavClient.appPassword(Person.administrator(node).invite("ada"));
+            String password = appPassword(invite(administrator(node), "ada"));
             String out = DocumentedCommands.run(logs, "litmus -k " + node.uri("/dav/ada/") + " ada " + password);
 
             assertThat(out).doesNotContain("WARNING", "SKIPPED", "FAIL")

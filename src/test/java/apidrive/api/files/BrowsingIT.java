@@ -1,13 +1,17 @@
 package apidrive.api.files;
 
-import static apidrive.api.accounts.Person.FILES;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestFiles.FILES;
+import static apidrive.testing.TestFiles.createLink;
+import static apidrive.testing.TestFiles.random;
+import static apidrive.testing.TestFiles.share;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.URLEncoder;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -20,8 +24,6 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-import apidrive.api.accounts.Person;
-import apidrive.api.objects.Web;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.common.config.JoinToken;
@@ -29,6 +31,8 @@ import apidrive.common.config.NodeConfig;
 import apidrive.common.wire.Document;
 import apidrive.directory.secret.Secret;
 import apidrive.drive.Pictures;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import com.google.zxing.common.BitMatrix;
 import com.google.zxing.qrcode.decoder.Decoder;
 import org.junit.jupiter.api.AfterAll;
@@ -44,10 +48,10 @@ class BrowsingIT {
     private static Path folder;
     private static TestNode first;
     private static TestNode forwarding;
-    private static Person admin;
-    private static Person stranger;
-    private static Person ada;
-    private static Person ben;
+    private static TestClient admin;
+    private static TestClient stranger;
+    private static TestClient ada;
+    private static TestClient ben;
 
     @BeforeAll
     static void start() throws IOException {
@@ -55,10 +59,10 @@ class BrowsingIT {
         first = TestNode.start(TestNetwork.closed(key));
         JoinToken token = new JoinToken(first.uri(""), first.uri(""), new NodeConfig.Key(Files.readAllBytes(key)));
         forwarding = TestNode.start(Map.of("join", token.text(), "allow-private-peers", "true"));
-        admin = Person.administrator(forwarding);
-        stranger = Person.stranger(forwarding);
-        ada = admin.invite("ada");
-        ben = admin.invite("ben");
+        admin = administrator(forwarding);
+        stranger = TestClient.of(forwarding);
+        ada = invite(admin, "ada");
+        ben = invite(admin, "ben");
     }
 
     @AfterAll
@@ -73,10 +77,10 @@ class BrowsingIT {
         admin.ok("PUT", "/api/admin/accounts/team/members/ben");
         write("ben/plan", "ben/old/plan", "team/plan", "public/plan", "ada/plan", "ada/one/plan", "ada/plans/a/plan",
                 "ada/drop/plan", "ada/ended/plan", "ada/old/plan", "ada/unlisted/plan");
-        Stream.of("one/plan", "plans/", "plans/a/", "old/").forEach(path -> ada.share("ada/" + path, "With", "ben"));
-        ada.share("ada/drop/", "With", "ben", "Rights", List.of("add"));
-        ada.share("ada/ended/", "With", "ben", "EndsAt", Instant.now().plusSeconds(600));
-        ada.share("ada/unlisted/", "Kind", "everybody");
+        Stream.of("one/plan", "plans/", "plans/a/", "old/").forEach(path -> share(ada, "ada/" + path, "With", "ben"));
+        share(ada, "ada/drop/", "With", "ben", "Rights", List.of("add"));
+        share(ada, "ada/ended/", "With", "ben", "EndsAt", Instant.now().plusSeconds(600));
+        share(ada, "ada/unlisted/", "Kind", "everybody");
         first.database().execute("UPDATE apidrive.right SET ends_at = now() WHERE ends_at IS NOT NULL");
         ada.ok("POST", FILES + "ada/old/?trash");
         ben.ok("POST", FILES + "ben/old/?trash");
@@ -113,15 +117,15 @@ class BrowsingIT {
         assertThat(unzip(ada, url + query)).containsExactly("a=ada/zip/a", "sub/=", "sub/c=ada/zip/sub/c");
         assertThat(List.of(ben.status("GET", url + query), ada.status("GET", url + query + "x"))).containsOnly(404);
         assertThat(List.of("../", "sub/c", "", 1))
-                .allMatch(name -> ada.json("POST", url + "zip", "Names", List.of(name)).statusCode() == 400);
+                .allMatch(name -> ada.json("POST", url + "zip", "Names", List.of(name)).status() == 400);
         ada.ok("DELETE", FILES + "ada/zip/a");
         assertThat(ada.status("GET", url + query)).isEqualTo(404);
     }
 
     @Test
     void a_file_that_cannot_be_read_aborts_the_zip() {
-        ada.call("PUT", FILES + "ada/broken/a", Web.random(300_000));
-        ada.call("PUT", FILES + "ada/broken/b", Web.random(4_321));
+        ada.put(FILES + "ada/broken/a", random(300_000));
+        ada.put(FILES + "ada/broken/b", random(4_321));
         first.database().execute("UPDATE apidrive.content SET root = sha256('lost') WHERE size = 4321");
 
         for (TestNode node : List.of(first, forwarding)) {
@@ -132,10 +136,10 @@ class BrowsingIT {
 
     @Test
     void a_download_limit_counts_zips_and_forbids_thumbnails() {
-        ada.call("PUT", FILES + "ada/limited/a", Pictures.of("png", 2, 2));
-        String link = ada.link("ada/limited/", "MaxDownloads", 1);
+        ada.put(FILES + "ada/limited/a", Pictures.of("png", 2, 2));
+        String link = createLink(ada, "ada/limited/", "MaxDownloads", 1);
 
-        assertThat(stranger.status("GET", ada.link("ada/limited/") + "/a?thumbnail=96")).isEqualTo(200);
+        assertThat(stranger.status("GET", createLink(ada, "ada/limited/") + "/a?thumbnail=96")).isEqualTo(200);
         assertThat(stranger.status("HEAD", link + "/?zip")).isEqualTo(200);
         assertThat(Stream.of("/a?thumbnail=96", "/missing/?zip", "/?zip", "/?zip")
                 .map(rest -> stranger.status("GET", link + rest))).containsExactly(404, 404, 200, 404);
@@ -144,18 +148,18 @@ class BrowsingIT {
     @Test
     void a_cached_thumbnail_needs_the_right_and_follows_its_file() throws IOException {
         String url = FILES + "ada/photo";
-        String tag = Web.header(ada.call("PUT", url, Pictures.of("jpeg", 200, 100)), "ETag");
+        String tag = ada.put(url, Pictures.of("jpeg", 200, 100)).header("ETag");
         String thumbnail = url + "?thumbnail=96&tag=" + URLEncoder.encode(tag, UTF_8);
 
-        HttpResponse<byte[]> old = ada.json("GET", thumbnail);
+        Reply old = ada.json("GET", thumbnail);
         assertThat(ben.status("GET", thumbnail)).isEqualTo(404);
-        ada.call("PUT", url, Pictures.of("jpeg", 100, 200));
-        HttpResponse<byte[]> current = ada.json("GET", thumbnail);
+        ada.put(url, Pictures.of("jpeg", 100, 200));
+        Reply current = ada.json("GET", thumbnail);
 
-        assertThat(Pictures.read(old.body()).getWidth()).isEqualTo(96);
-        assertThat(Web.header(old, "Cache-Control")).startsWith("private, max-age");
-        assertThat(Pictures.read(current.body()).getWidth()).isEqualTo(48);
-        assertThat(Web.header(current, "Cache-Control")).startsWith("private, no-cache");
+        assertThat(Pictures.read(old.bytes()).getWidth()).isEqualTo(96);
+        assertThat(old.header("Cache-Control")).startsWith("private, max-age");
+        assertThat(Pictures.read(current.bytes()).getWidth()).isEqualTo(48);
+        assertThat(current.header("Cache-Control")).startsWith("private, no-cache");
         assertThat(ada.status("GET", url + "?thumbnail=97")).isEqualTo(400);
     }
 
@@ -163,7 +167,7 @@ class BrowsingIT {
     void details_have_digests_rights_and_authors() {
         String url = FILES + "ada/details/a";
         ada.write(url, "one");
-        ada.share("ada/details/", "With", "ben", "Rights", List.of("read", "change"));
+        share(ada, "ada/details/", "With", "ben", "Rights", List.of("read", "change"));
         ben.write(url, "two");
         ada.ok("POST", FILES + "ada/details/?copy=copied/");
         ada.write(FILES + "public/signed", "one");
@@ -203,7 +207,7 @@ class BrowsingIT {
         Pattern.compile("M(\\d+) (\\d+)h1v1h-1z").matcher(code.text("Path").orElseThrow()).results().forEach(at ->
                 squares.set(Integer.parseInt(at.group(1)) - margin, Integer.parseInt(at.group(2)) - margin));
         assertThat(new Decoder().decode(squares).getText()).isEqualTo(text);
-        assertThat(ada.json("POST", "/api/drive/shares/qr", "Text", "x".repeat(2_001)).statusCode()).isEqualTo(400);
+        assertThat(ada.json("POST", "/api/drive/shares/qr", "Text", "x".repeat(2_001)).status()).isEqualTo(400);
     }
 
     /** Writes files that contain their own paths. */
@@ -211,19 +215,19 @@ class BrowsingIT {
         assertThat(paths).allMatch(path -> admin.write(FILES + path, path) == 201);
     }
 
-    private static List<String> search(Person person, String text) {
+    private static List<String> search(TestClient person, String text) {
         return entries(person, "/api/drive/search?q=" + URLEncoder.encode(text, UTF_8))
                 .map(entry -> entry.get("Space") + "/" + entry.get("Path")).toList();
     }
 
-    private static Stream<Map<String, Object>> entries(Person person, String url) {
+    private static Stream<Map<String, Object>> entries(TestClient person, String url) {
         List<?> entries = person.ok("GET", url).get("Entries", List.class).orElseThrow();
         return entries.stream().map(entry -> ((Document) entry).members());
     }
 
     /** Returns {@code name=text} for each entry. */
-    private static List<String> unzip(Person person, String url) throws IOException {
-        Path file = Files.write(Files.createTempFile(folder, null, null), person.json("GET", url).body());
+    private static List<String> unzip(TestClient person, String url) throws IOException {
+        Path file = Files.write(Files.createTempFile(folder, null, null), person.json("GET", url).bytes());
         List<String> entries = new ArrayList<>();
         try (ZipFile zip = new ZipFile(file.toFile())) {
             for (ZipEntry entry : Collections.list(zip.entries())) {

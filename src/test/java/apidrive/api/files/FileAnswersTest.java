@@ -1,14 +1,15 @@
 package apidrive.api.files;
 
+import static apidrive.testing.TestFiles.storeObject;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.stream.Stream;
 
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
 import apidrive.testing.OpenApi;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -19,12 +20,12 @@ class FileAnswersTest {
     private static final String SECRET = "a-secret-that-is-long-enough-for-this-test-0";
 
     private static TestNode node;
-    private static Web web;
+    private static TestClient web;
 
     @BeforeAll
     static void start() {
         node = TestNode.start();
-        web = new Web(node);
+        web = TestClient.of(node);
     }
 
     @AfterAll
@@ -34,10 +35,10 @@ class FileAnswersTest {
 
     @Test
     void real_answers_are_as_described() {
-        String root = web.store(DATA);
-        String tag = Web.header(call("PUT", "a/b", DATA), "ETag");
-        List<HttpResponse<byte[]>> answers = List.of(call("PUT", "a/new", DATA), call("PUT", "a/new", DATA),
-                web.call("PUT", path("a/new"), DATA), call("PUT", "a/c/", null),
+        String root = storeObject(web, DATA);
+        String tag = call("PUT", "a/b", DATA).header("ETag");
+        List<Reply> answers = List.of(call("PUT", "a/new", DATA), call("PUT", "a/new", DATA),
+                web.put(path("a/new"), DATA), call("PUT", "a/c/", null),
                 call("PUT", "a/c/", null), call("PUT", "a/linked?root=" + root, null), call("PUT", "a/../b", DATA),
                 call("PUT", "a/b", DATA, "If-None-Match", "*"), call("PUT", "a/z", DATA, "Content-Encoding", "gzip"),
                 call("PUT", "a/b", DATA, "Content-Digest", "sha-256=:" + "A".repeat(43) + "=:"),
@@ -47,17 +48,14 @@ class FileAnswersTest {
                 call("GET", "none", null),
                 call("GET", "a/", null), call("GET", "?recursive&limit=1", null), call("GET", "?limit=0", null),
                 call("GET", "a/new?versions", null), call("GET", "a/b?info", null), call("PUT", "a/b?check", null),
-                call("GET", "a/?zip", null), call("GET", "a/b?thumbnail=96", null),
-                web.call("GET", "/api/drive/search?q=a", null),
+                call("GET", "a/?zip", null), call("GET", "a/b?thumbnail=96", null), web.get("/api/drive/search?q=a"),
                 call("HEAD", "a/b", null), call("HEAD", "a/", null), call("HEAD", "none", null),
                 call("HEAD", "a/b", null, "If-None-Match", tag),
                 call("POST", "a/b?copy=a/copy", null), call("POST", "a/b?copy=a/copy", null),
-                call("POST", "a/copy?move=a/c/", null),
-                web.call("POST", path("a/b?trash"), null), call("POST", "a/b?trash", null),
-                call("GET", "?trash", null),
-                call("POST", "?restore=999999", null), call("POST", "a/new", null),
+                call("POST", "a/copy?move=a/c/", null), web.post(path("a/b?trash")), call("POST", "a/b?trash", null),
+                call("GET", "?trash", null), call("POST", "?restore=999999", null), call("POST", "a/new", null),
                 call("POST", "a/new?trash", null, "If-Match", "\"0\""),
-                call("DELETE", "a/", null), web.call("DELETE", path("a/new"), null),
+                call("DELETE", "a/", null), web.delete(path("a/new")),
                 call("DELETE", "a/new", null, "If-Match", "\"0\""),
                 call("DELETE", "a/new", null), call("DELETE", "a/new", null), call("DELETE", "", null));
 
@@ -65,7 +63,7 @@ class FileAnswersTest {
         assertThat(answers.stream().map(OpenApi::operation)).containsAll(OpenApi.operations("files"));
     }
 
-    private static HttpResponse<byte[]> call(String method, String path, byte[] body, String... headers) {
+    private static Reply call(String method, String path, byte[] body, String... headers) {
         return web.call(method, path(path), body, Stream.concat(Stream.of("Apidrive-Secret", SECRET),
                 Stream.of(headers)).toArray(String[]::new));
     }

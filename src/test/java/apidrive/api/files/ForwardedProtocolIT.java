@@ -1,13 +1,12 @@
 package apidrive.api.files;
 
-import static apidrive.api.objects.Web.header;
-import static apidrive.api.objects.Web.random;
-import static apidrive.api.objects.Web.text;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAdmin.adminSession;
+import static apidrive.testing.TestFiles.random;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -16,14 +15,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
-import apidrive.api.accounts.Person;
-import apidrive.api.admin.AdminCaller;
-import apidrive.api.objects.Web;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.common.config.JoinToken;
 import apidrive.common.config.NodeConfig;
-import apidrive.common.wire.Document;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -42,8 +39,8 @@ class ForwardedProtocolIT {
     private static NodeConfig.Key key;
     private static TestNode directory;
     private static TestNode node;
-    private static Web near;
-    private static Web far;
+    private static TestClient near;
+    private static TestClient far;
 
     @BeforeAll
     static void start() throws Exception {
@@ -51,8 +48,8 @@ class ForwardedProtocolIT {
         key = new NodeConfig.Key(Files.readAllBytes(file));
         directory = TestNode.start(TestNetwork.closed(file));
         node = joined(directory);
-        near = new Web(directory);
-        far = new Web(node);
+        near = TestClient.of(directory);
+        far = TestClient.of(node);
     }
 
     @AfterAll
@@ -64,13 +61,12 @@ class ForwardedProtocolIT {
     @Test
     void sos_clients_get_the_answers_of_the_node_with_the_directory() {
         String id = hash("SHA-1", DATA);
-        HttpResponse<byte[]> upload = far.call("POST", "/upload", DATA, "X-Colour", "blue", "X-Mime-Type",
-                "image/png");
-        assertThat(text(upload)).isEqualTo("{\"id\":\"" + id + "\",\"status\":\"OK\",\"size\":3000000}");
-        assertThat(far.call("POST", "/sos/blob/empty", new byte[0]).statusCode()).isEqualTo(200);
+        Reply upload = far.post("/upload", DATA, "X-Colour", "blue", "X-Mime-Type", "image/png");
+        assertThat(upload.text()).isEqualTo("{\"id\":\"" + id + "\",\"status\":\"OK\",\"size\":3000000}");
+        assertThat(far.post("/sos/blob/empty", new byte[0]).status()).isEqualTo(200);
 
-        assertThat(far.call("GET", "/fetch/" + id + ".png", null).body()).isEqualTo(DATA);
-        assertThat(far.call("GET", "/blob/" + id, null, "Range", "bytes=70000-70009").body())
+        assertThat(far.get("/fetch/" + id + ".png").bytes()).isEqualTo(DATA);
+        assertThat(far.get("/blob/" + id, "Range", "bytes=70000-70009").bytes())
                 .isEqualTo(Arrays.copyOfRange(DATA, 70_000, 70_010));
         assertSame("GET", "/fetch/" + id);
         assertSame("HEAD", "/fetch/" + id);
@@ -86,14 +82,14 @@ class ForwardedProtocolIT {
 
     @Test
     void webdav_clients_get_the_answers_of_the_node_with_the_directory() {
-        Person client = Person.administrator(directory).at(node);
-        assertThat(client.stream("/dav/public/a;b", DATA).statusCode()).isEqualTo(201);
+        TestClient client = administrator(directory).at(node);
+        assertThat(client.stream("PUT", "/dav/public/a;b", new ByteArrayInputStream(DATA)).status()).isEqualTo(201);
         assertThat(client.with("Destination", node.uri("/dav/public/moved").toString())
                 .status("MOVE", "/dav/public/a;b")).isEqualTo(201);
         byte[] query = "<propfind xmlns='DAV:'><prop><unknown/></prop></propfind>".getBytes(UTF_8);
 
-        assertThat(text(far.stream("PROPFIND", "/dav/public/", new ByteArrayInputStream(query), "Depth", "1",
-                "apidrive-dav-base", "/forged"))).contains(">/dav/public/moved<", "unknown");
+        assertThat(far.stream("PROPFIND", "/dav/public/", new ByteArrayInputStream(query), "Depth", "1",
+                "apidrive-dav-base", "/forged").text()).contains(">/dav/public/moved<", "unknown");
         assertThat(client.with("Depth", "1").status("PROPFIND", "/dav")).isEqualTo(207);
         assertSame("GET", "/dav/public/moved", "Range", "bytes=70000-70009");
         assertSame("PROPFIND", "/dav/public/moved");
@@ -103,11 +99,11 @@ class ForwardedProtocolIT {
     @Test
     void dtfc_clients_get_the_answers_of_the_node_with_the_directory() {
         String hash = hash("SHA-512", DATA);
-        assertThat(text(far.call("PUT", "/My%20Film.mp4", DATA))).contains(hash, "\"filename\":\"my-film.mp4\"");
+        assertThat(far.put("/My%20Film.mp4", DATA).text()).contains(hash, "\"filename\":\"my-film.mp4\"");
         String empty = "/" + hash("SHA-512", new byte[0]);
-        assertThat(far.call("PUT", "/dtfc/empty.txt", new byte[0]).statusCode()).isEqualTo(200);
+        assertThat(far.put("/dtfc/empty.txt", new byte[0]).status()).isEqualTo(200);
 
-        assertThat(far.call("GET", "/" + hash, null).body()).isEqualTo(DATA);
+        assertThat(far.get("/" + hash).bytes()).isEqualTo(DATA);
         assertSame("GET", "/" + hash);
         assertSame("HEAD", "/dtfc/" + hash);
         assertSame("GET", "/" + hash, "Range", "bytes=2999990-");
@@ -115,22 +111,22 @@ class ForwardedProtocolIT {
         assertSame("GET", empty);
         assertSame("GET", "/dtfc/my-film.mp4/sha512");
         assertSame("GET", "/no/such/path");
-        assertThat(far.call("DELETE", "/" + hash, null).statusCode()).isEqualTo(200);
+        assertThat(far.delete("/" + hash).status()).isEqualTo(200);
         assertSame("GET", "/" + hash);
-        assertThat(near.call("GET", "/" + hash, null).statusCode()).isEqualTo(404);
+        assertThat(near.get("/" + hash).status()).isEqualTo(404);
     }
 
     @Test
     void the_native_api_lists_no_hashes_of_objects_or_of_sos_and_dtfc_files() {
         byte[] data = random(77);
-        assertThat(near.call("PUT", "/dtfc/unlisted.txt", data).statusCode()).isEqualTo(200);
-        assertThat(near.call("POST", "/upload", data).statusCode()).isEqualTo(200);
+        assertThat(near.put("/dtfc/unlisted.txt", data).status()).isEqualTo(200);
+        assertThat(near.post("/upload", data).status()).isEqualTo(200);
 
-        for (Web web : List.of(near, far)) {
+        for (TestClient web : List.of(near, far)) {
             for (String list : List.of("files/dtfc/", "files/sos/", "files/dtfc/?recursive", "object", "name/sha1")) {
-                assertThat(web.call("GET", "/api/drive/" + list, null).statusCode()).as(list).isBetween(401, 405);
+                assertThat(web.get("/api/drive/" + list).status()).as(list).isBetween(401, 405);
             }
-            assertThat(web.call("GET", "/api/drive/object/" + hash("SHA-512", data), null).body()).isEqualTo(data);
+            assertThat(web.get("/api/drive/object/" + hash("SHA-512", data)).bytes()).isEqualTo(data);
         }
     }
 
@@ -138,21 +134,21 @@ class ForwardedProtocolIT {
     void a_dtfc_tombstone_applies_on_both_nodes_until_it_is_removed() {
         byte[] data = {1, 2, 3};
         String hash = hash("SHA-512", data);
-        AdminCaller admin = new AdminCaller(directory).signedIn();
-        admin.put("dtfc/tombstones/" + hash, new Document().with("Status", 403));
-        for (Web web : List.of(near, far)) {
-            assertThat(text(web.call("GET", "/" + hash, null))).isEqualTo("403 Forbidden.\n");
-            assertThat(web.call("HEAD", "/" + hash, null).statusCode()).isEqualTo(403);
-            assertThat(web.call("DELETE", "/" + hash, null).statusCode()).isEqualTo(403);
-            assertThat(web.call("PUT", "/marked.txt", data).statusCode()).isEqualTo(403);
+        TestClient admin = adminSession(directory);
+        admin.json("PUT", "dtfc/tombstones/" + hash, "Status", 403);
+        for (TestClient web : List.of(near, far)) {
+            assertThat(web.get("/" + hash).text()).isEqualTo("403 Forbidden.\n");
+            assertThat(web.head("/" + hash).status()).isEqualTo(403);
+            assertThat(web.delete("/" + hash).status()).isEqualTo(403);
+            assertThat(web.put("/marked.txt", data).status()).isEqualTo(403);
         }
-        admin.put("dtfc/tombstones/" + hash, new Document().with("Status", 404));
-        assertThat(text(far.call("GET", "/" + hash, null))).isEqualTo("404 Not Found.\n");
-        assertThat(far.call("PUT", "/marked.txt", data).statusCode()).isEqualTo(410);
+        admin.json("PUT", "dtfc/tombstones/" + hash, "Status", 404);
+        assertThat(far.get("/" + hash).text()).isEqualTo("404 Not Found.\n");
+        assertThat(far.put("/marked.txt", data).status()).isEqualTo(410);
 
         admin.delete("dtfc/tombstones/" + hash);
-        assertThat(far.call("PUT", "/marked.txt", data).statusCode()).isEqualTo(200);
-        assertThat(near.call("GET", "/" + hash, null).body()).isEqualTo(data);
+        assertThat(far.put("/marked.txt", data).status()).isEqualTo(200);
+        assertThat(near.get("/" + hash).bytes()).isEqualTo(data);
     }
 
     @Test
@@ -160,14 +156,14 @@ class ForwardedProtocolIT {
         TestNode gone = TestNode.start(TestNetwork.closed(folder.resolve("key")));
         try (TestNode alone = joined(gone)) {
             gone.close();
-            Web web = new Web(alone);
-            assertRefused(web.call("POST", "/upload", new byte[9]), "{\"error\":\"upload failed\"}");
-            assertRefused(web.call("POST", "/blob/a", new byte[9]), "failed to write to storage\n");
-            assertRefused(web.call("GET", "/fetch/a", null), "the node that has the directory does not answer\n");
-            assertRefused(web.call("GET", "/blobs", null), "the node that has the directory does not answer\n");
+            TestClient web = TestClient.of(alone);
+            assertRefused(web.post("/upload", new byte[9]), "{\"error\":\"upload failed\"}");
+            assertRefused(web.post("/blob/a", new byte[9]), "failed to write to storage\n");
+            assertRefused(web.get("/fetch/a"), "the node that has the directory does not answer\n");
+            assertRefused(web.get("/blobs"), "the node that has the directory does not answer\n");
             String busy = "Service Unavailable. Try again in 2 minutes.\n";
-            assertRefused(web.call("PUT", "/a.txt", new byte[9]), busy);
-            assertRefused(web.call("GET", "/" + hash("SHA-512", DATA), null), busy);
+            assertRefused(web.put("/a.txt", new byte[9]), busy);
+            assertRefused(web.get("/" + hash("SHA-512", DATA)), busy);
         }
     }
 
@@ -178,18 +174,18 @@ class ForwardedProtocolIT {
 
     /** Both nodes give the same answer. */
     private static void assertSame(String method, String path, String... headers) {
-        HttpResponse<byte[]> expected = near.call(method, path, null, headers);
-        HttpResponse<byte[]> answer = far.call(method, path, null, headers);
-        assertThat(answer.statusCode()).as(path).isEqualTo(expected.statusCode());
-        assertThat(answer.body()).as(path).isEqualTo(expected.body());
+        Reply expected = near.call(method, path, null, headers);
+        Reply answer = far.call(method, path, null, headers);
+        assertThat(answer.status()).as(path).isEqualTo(expected.status());
+        assertThat(answer.bytes()).as(path).isEqualTo(expected.bytes());
         assertThat(FIELDS).allSatisfy(field ->
-                assertThat(header(answer, field)).as(path).isEqualTo(header(expected, field)));
+                assertThat(answer.header(field)).as(path).isEqualTo(expected.header(field)));
     }
 
-    private static void assertRefused(HttpResponse<byte[]> answer, String words) {
-        assertThat(answer.statusCode()).as("%s", answer).isEqualTo(503);
-        assertThat(text(answer)).isEqualTo(words);
-        assertThat(header(answer, "Retry-After")).isNotNull();
+    private static void assertRefused(Reply answer, String words) {
+        assertThat(answer.status()).as("%s", answer).isEqualTo(503);
+        assertThat(answer.text()).isEqualTo(words);
+        assertThat(answer.header("Retry-After")).isNotNull();
     }
 
     private static String hash(String algorithm, byte[] data) {

@@ -1,14 +1,12 @@
 package apidrive.api.files;
 
+import static apidrive.testing.TestFiles.random;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.ArrayList;
@@ -20,11 +18,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 import apidrive.api.objects.Counts;
-import apidrive.api.objects.Web;
 import apidrive.app.launch.WarProcess;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
-import apidrive.common.wire.Format;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,8 +37,6 @@ class KilledFilesIT {
     private static final String PINS = "SELECT count(DISTINCT pin) FROM apidrive.pin";
     private static final String SECRET = "a-secret-that-is-long-enough-for-this-test-0";
 
-    private final HttpClient http = HttpClient.newHttpClient();
-
     @TempDir
     private Path folder;
 
@@ -54,7 +50,7 @@ class KilledFilesIT {
             List<String> files = files(url);
             answered.forEach((name, isThere) -> assertThat(files.contains(name)).as(name).isEqualTo(isThere));
             for (String name : files) {
-                assertThat(send(url, "GET", name, null).body()).as(name).isEqualTo(content(name));
+                assertThat(send(url, "GET", name, null).bytes()).as(name).isEqualTo(content(name));
             }
             Counts counts = new Counts(folder.resolve("data"));
             assertThat(counts.number("""
@@ -125,28 +121,27 @@ class KilledFilesIT {
     }
 
     /** Writes a file, and deletes every third one; returns false once the node is gone. */
-    private boolean change(URI url, String name, Map<String, Boolean> answered) throws Exception {
+    private boolean change(URI url, String name, Map<String, Boolean> answered) {
         try {
-            if (send(url, "PUT", name, content(name)).statusCode() != 201) {
+            if (send(url, "PUT", name, content(name)).status() != 201) {
                 return false;
             }
             if (!name.matches(".*[0369]")) {
                 answered.put(name, true);
-            } else if (send(url, "DELETE", name, null).statusCode() == 204) {
+            } else if (send(url, "DELETE", name, null).status() == 204) {
                 answered.put(name, false);
             }
             return true;
-        } catch (IOException e) {
+        } catch (UncheckedIOException e) {
             return false;
         }
     }
 
-    private List<String> files(URI url) throws Exception {
+    private List<String> files(URI url) {
         List<String> files = new ArrayList<>();
         String after = "";
         while (after != null) {
-            Document page = Format.JSON.readDocument(send(url, "GET", "?recursive&limit=500&after=" + after,
-                    null).body());
+            Document page = send(url, "GET", "?recursive&limit=500&after=" + after, null).document();
             ((List<?>) page.get("Entries").orElseThrow()).stream().map(Document.class::cast)
                     .filter(entry -> entry.text("Kind").orElseThrow().equals("file"))
                     .forEach(entry -> files.add(entry.text("Name").orElseThrow()));
@@ -155,16 +150,13 @@ class KilledFilesIT {
         return files;
     }
 
-    private HttpResponse<byte[]> send(URI url, String method, String path, byte[] body) throws Exception {
-        return http.send(HttpRequest.newBuilder(url.resolve(FILES + path)).header("Apidrive-Secret", SECRET)
-                .method(method, body == null ? HttpRequest.BodyPublishers.noBody()
-                        : HttpRequest.BodyPublishers.ofByteArray(body)).build(),
-                        HttpResponse.BodyHandlers.ofByteArray());
+    private Reply send(URI url, String method, String path, byte[] body) {
+        return TestClient.of(url).call(method, FILES + path, body, "Apidrive-Secret", SECRET);
     }
 
     /** Returns one or two chunks of bytes derived from the name. */
     private static byte[] content(String name) {
-        return Web.random(1 + Math.floorMod(name.hashCode(), 100_000));
+        return random(1 + Math.floorMod(name.hashCode(), 100_000));
     }
 
     private WarProcess begin(String log) throws Exception {

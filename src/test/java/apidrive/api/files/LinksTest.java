@@ -1,6 +1,11 @@
 package apidrive.api.files;
 
-import static apidrive.api.accounts.Person.FILES;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestClient.concurrently;
+import static apidrive.testing.TestFiles.FILES;
+import static apidrive.testing.TestFiles.createLink;
+import static apidrive.testing.TestFiles.share;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
@@ -10,10 +15,9 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import apidrive.api.accounts.Person;
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -23,16 +27,16 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class LinksTest {
     private static TestNode node;
-    private static Person admin;
-    private static Person stranger;
-    private static Person ada;
+    private static TestClient admin;
+    private static TestClient stranger;
+    private static TestClient ada;
 
     @BeforeAll
     static void start() {
         node = TestNode.start(Map.of("public-access", "none"));
-        admin = Person.administrator(node);
-        stranger = Person.stranger(node);
-        ada = admin.invite("ada");
+        admin = administrator(node);
+        stranger = TestClient.of(node);
+        ada = invite(admin, "ada");
     }
 
     @AfterAll
@@ -44,7 +48,7 @@ class LinksTest {
     void a_link_follows_its_file_and_is_suspended_while_it_is_trashed() {
         ada.write(FILES + "ada/follow/a", "old");
         ada.write(FILES + "ada/follow/a", "new");
-        String link = ada.link("ada/follow/a");
+        String link = createLink(ada, "ada/follow/a");
 
         ada.ok("POST", FILES + "ada/follow/?move=followed/");
         assertThat(stranger.read(link + "?version=1")).isEqualTo("new");
@@ -59,7 +63,7 @@ class LinksTest {
     void a_link_shows_nothing_outside_its_folder() {
         ada.write(FILES + "ada/hidden/shown/a", "inside");
         ada.write(FILES + "ada/hidden/b", "outside");
-        String link = ada.link("ada/hidden/shown/");
+        String link = createLink(ada, "ada/hidden/shown/");
 
         assertThat(stranger.read(link + "/a")).isEqualTo("inside");
         for (String rest : List.of("", "?info", "/?recursive", "/missing", "/../b", "/%2E%2E/b", "/..%2Fb",
@@ -71,11 +75,10 @@ class LinksTest {
     @Test
     void a_password_opens_only_its_link_and_allows_five_guesses() {
         ada.write(FILES + "ada/locked", "treasure");
-        String link = ada.link("ada/locked", "Password", "sésame");
-        String other = ada.link("ada/locked", "Password", "sésame");
-        Person browser = stranger.with("Cookie",
-                Web.header(stranger.json("POST", link + "/?unlock", "Password", "sésame"), "Set-Cookie")
-                .split(";")[0]);
+        String link = createLink(ada, "ada/locked", "Password", "sésame");
+        String other = createLink(ada, "ada/locked", "Password", "sésame");
+        TestClient browser = stranger.with("Cookie",
+                stranger.json("POST", link + "/?unlock", "Password", "sésame").header("Set-Cookie").split(";")[0]);
 
         assertThat(List.of(browser.read(link), stranger.basic("sésame").read(link))).containsOnly("treasure");
         assertThat(List.of(stranger.status("GET", link + "?info"), browser.status("GET", other))).containsOnly(401);
@@ -86,20 +89,20 @@ class LinksTest {
     @Test
     void concurrent_clients_get_exactly_the_allowed_downloads() {
         ada.write(FILES + "ada/limited", "three times");
-        String link = ada.link("ada/limited", "MaxDownloads", 3);
+        String link = createLink(ada, "ada/limited", "MaxDownloads", 3);
 
         assertThat(stranger.status("HEAD", link)).isEqualTo(200);
         assertThat(stranger.with("Range", "bytes=99-").status("GET", link)).isEqualTo(416);
-        assertThat(Person.concurrently(12, number -> stranger.with("Range", "bytes=1-").status("GET", link)))
+        assertThat(concurrently(12, number -> stranger.with("Range", "bytes=1-").status("GET", link)))
                 .containsOnly(206, 404).filteredOn(status -> status == 206).hasSize(3);
     }
 
     @Test
     void an_expired_or_deleted_link_looks_unknown_and_others_still_work() {
         ada.write(FILES + "ada/ending/a", "x");
-        String ended = ada.link("ada/ending/", "EndsAt", Instant.now().plusSeconds(600));
-        Document deleted = ada.share("ada/ending/");
-        String kept = ada.link("ada/ending/");
+        String ended = createLink(ada, "ada/ending/", "EndsAt", Instant.now().plusSeconds(600));
+        Document deleted = share(ada, "ada/ending/");
+        String kept = createLink(ada, "ada/ending/");
 
         node.database().execute("UPDATE apidrive.right SET ends_at = now() WHERE ends_at IS NOT NULL");
         ada.ok("DELETE", "/api/drive/shares/" + deleted.text("Id").orElseThrow());
@@ -112,7 +115,7 @@ class LinksTest {
     @Test
     void a_link_that_collects_files_neither_shows_nor_replaces_any() {
         ada.write(FILES + "ada/inbox/cv.pdf", "first");
-        String link = ada.link("ada/inbox/", "Rights", List.of("add"));
+        String link = createLink(ada, "ada/inbox/", "Rights", List.of("add"));
 
         assertThat(stranger.with("If-None-Match", "*").write(link + "/cv.pdf", "second")).isEqualTo(201);
         assertThat(stranger.read(link + "/cv.pdf")).contains("'see'").isEqualTo(stranger.read(link + "/missing"));
@@ -125,19 +128,19 @@ class LinksTest {
     void a_misspelled_or_mistyped_restriction_is_refused() {
         Map<String, Object> faults = Map.of("Password", 1234, "Pasword", "x", "MaxDownloads", "3", "EndsAt", "soon");
         faults.forEach((name, value) ->
-                assertThat(ada.json("POST", "/api/drive/shares", "Space", "ada", "Path", "", name, value).statusCode())
+                assertThat(ada.json("POST", "/api/drive/shares", "Space", "ada", "Path", "", name, value).status())
                         .as(name).isEqualTo(400));
     }
 
     @Test
     void a_former_member_of_a_group_keeps_no_link() {
-        Person ben = admin.invite("ben");
+        TestClient ben = invite(admin, "ben");
         admin.ok("POST", "/api/admin/accounts", "Name", "team", "IsGroup", true);
         admin.ok("PUT", "/api/admin/accounts/team/members/ada");
         admin.ok("PUT", "/api/admin/accounts/team/members/ben");
-        String ofAda = ada.link("team/");
-        String ofBen = ben.link("team/");
-        ben.share("team/", "With", "ben");
+        String ofAda = createLink(ada, "team/");
+        String ofBen = createLink(ben, "team/");
+        share(ben, "team/", "With", "ben");
         assertThat(ben.read("/api/drive/shares")).contains(ofBen).doesNotContain(ofAda);
         assertThat(ben.read("/api/drive/shares/received")).contains("\"Space\":\"team\"");
 

@@ -1,20 +1,24 @@
 package apidrive.api.files;
 
-import static apidrive.api.accounts.Person.FILES;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestClient.concurrently;
+import static apidrive.testing.TestFiles.FILES;
+import static apidrive.testing.TestFiles.random;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.http.HttpResponse;
+import java.io.ByteArrayInputStream;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
-import apidrive.api.accounts.Person;
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,16 +29,16 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class PrivateFilesTest {
     private static TestNode node;
-    private static Person admin;
-    private static Person stranger;
-    private static Person ada;
+    private static TestClient admin;
+    private static TestClient stranger;
+    private static TestClient ada;
 
     @BeforeAll
     static void start() {
         node = TestNode.start();
-        admin = Person.administrator(node);
-        stranger = Person.stranger(node);
-        ada = admin.invite("ada");
+        admin = administrator(node);
+        stranger = TestClient.of(node);
+        ada = invite(admin, "ada");
     }
 
     @AfterAll
@@ -45,12 +49,12 @@ class PrivateFilesTest {
     @Test
     void a_private_file_is_stored_encrypted_and_read_in_any_range() {
         for (int size : new int[] {1_000, 65_536, 200_003}) {
-            byte[] data = Web.random(size);
-            HttpResponse<byte[]> put = ada.call("PUT", FILES + "ada/diary", data);
+            byte[] data = random(size);
+            Reply put = ada.put(FILES + "ada/diary", data);
 
-            assertThat(Web.header(put, "ETag")).contains(Digest.of(data).toString());
-            assertThat(ada.call("GET", FILES + "ada/diary", null).body()).isEqualTo(data);
-            assertThat(ada.with("Range", "bytes=777-").call("GET", FILES + "ada/diary", null).body())
+            assertThat(put.header("ETag")).contains(Digest.of(data).toString());
+            assertThat(ada.get(FILES + "ada/diary").bytes()).isEqualTo(data);
+            assertThat(ada.with("Range", "bytes=777-").get(FILES + "ada/diary").bytes())
                     .isEqualTo(Arrays.copyOfRange(data, 777, size));
             assertThat(isStoredPlain(data)).isFalse();
             assertThat(stranger.status("GET", "/api/drive/object/" + Digest.of(data))).isEqualTo(404);
@@ -62,7 +66,7 @@ class PrivateFilesTest {
 
     @Test
     void a_compressed_file_needs_fewer_chunks_and_is_read_in_any_range() {
-        Person zoe = admin.invite("zoe");
+        TestClient zoe = invite(admin, "zoe");
         zoe.ok("PUT", "/api/drive/account/spaces/zoe", "IsCompressed", true);
         int mib = 1 << 20;
         for (int size : new int[] {0, 1, mib, 3 * mib + 5}) {
@@ -70,82 +74,81 @@ class PrivateFilesTest {
             for (int at = 0; at < size; at += 31) {
                 data[at] = (byte) ThreadLocalRandom.current().nextInt();
             }
-            zoe.call("PUT", FILES + "zoe/log", data);
+            zoe.put(FILES + "zoe/log", data);
 
-            assertThat(zoe.call("GET", FILES + "zoe/log", null).body()).isEqualTo(data);
+            assertThat(zoe.get(FILES + "zoe/log").bytes()).isEqualTo(data);
             IntStream.of(0, mib - 10, mib - 1, mib, 2 * mib + 7, 3 * mib).filter(from -> from < size).forEach(from ->
-                    assertThat(zoe.with("Range", "bytes=" + from + "-" + (from + 9))
-                            .call("GET", FILES + "zoe/log", null).body())
+                    assertThat(zoe.with("Range", "bytes=" + from + "-" + (from + 9)).get(FILES + "zoe/log").bytes())
                             .isEqualTo(Arrays.copyOfRange(data, from, Math.min(size, from + 10))));
         }
         assertThat(node.database().texts("""
                 SELECT pin::text FROM apidrive.pin JOIN apidrive.content ON pin = content WHERE size = 3145733"""))
                 .hasSizeBetween(2, 8);
-        assertThat(ada.json("PUT", "/api/drive/account/spaces/zoe", "Copies", 1).statusCode()).isEqualTo(404);
+        assertThat(ada.json("PUT", "/api/drive/account/spaces/zoe", "Copies", 1).status()).isEqualTo(404);
         assertThat(zoe.ok("GET", "/api/drive/account/spaces/zoe").get("IsCompressed")).contains(true);
     }
 
     @Test
     void a_private_resumable_upload_continues_at_any_byte() {
-        byte[] data = Web.random(150_001);
-        Person tus = ada.with("Tus-Resumable", "1.0.0").with("Content-Type", "application/offset+octet-stream");
-        String upload = Web.header(tus.with("Upload-Length", "150001").with("Upload-Metadata", "private")
-                .call("POST", "/api/drive/upload", Arrays.copyOf(data, 70_007)), "Location");
-        HttpResponse<byte[]> done = tus.with("Upload-Offset", "70007")
+        byte[] data = random(150_001);
+        TestClient tus = ada.with("Tus-Resumable", "1.0.0").with("Content-Type", "application/offset+octet-stream");
+        String upload = tus.with("Upload-Length", "150001").with("Upload-Metadata", "private")
+                .post("/api/drive/upload", Arrays.copyOf(data, 70_007)).header("Location");
+        Reply done = tus.with("Upload-Offset", "70007")
                 .call("PATCH", upload, Arrays.copyOfRange(data, 70_007, data.length));
 
-        String path = FILES + "ada/resumed?root=" + Web.header(done, "Object-Location").split("/object/")[1];
+        String path = FILES + "ada/resumed?root=" + done.header("Object-Location").split("/object/")[1];
 
         assertThat(List.of(ada.status("PUT", path), ada.with("Apidrive-Key", "0".repeat(64)).status("PUT", path)))
                 .as("without the right key").containsOnly(400);
-        assertThat(ada.with("Apidrive-Key", Web.header(done, "Apidrive-Key"))
+        assertThat(ada.with("Apidrive-Key", done.header("Apidrive-Key"))
                 .with("Repr-Digest", "sha-256=:" + "A".repeat(43) + "=:").status("PUT", path)).isEqualTo(422);
-        Document file = ada.with("Apidrive-Key", Web.header(done, "Apidrive-Key")).ok("PUT", path);
+        Document file = ada.with("Apidrive-Key", done.header("Apidrive-Key")).ok("PUT", path);
 
         assertThat(file.text("ETag")).contains('"' + Digest.of(data).toString() + '"');
-        assertThat(ada.call("GET", FILES + "ada/resumed", null).body()).isEqualTo(data);
+        assertThat(ada.get(FILES + "ada/resumed").bytes()).isEqualTo(data);
         assertThat(isStoredPlain(data)).isFalse();
     }
 
     @Test
     void moving_a_folder_to_another_space_rewrites_its_bytes() {
-        byte[] data = Web.random(100_002);
-        ada.call("PUT", FILES + "ada/out/deep/a", data);
+        byte[] data = random(100_002);
+        ada.put(FILES + "ada/out/deep/a", data);
 
         ada.ok("POST", FILES + "ada/out/?move=published/&space=public");
 
         assertThat(isStoredPlain(data)).isTrue();
-        assertThat(stranger.call("GET", FILES + "public/published/deep/a", null).body()).isEqualTo(data);
+        assertThat(stranger.get(FILES + "public/published/deep/a").bytes()).isEqualTo(data);
         assertThat(stranger.status("DELETE", FILES + "public/published/deep/a")).isEqualTo(403);
         assertThat(ada.read(FILES + "ada/?trash")).contains("out/");
         ada.ok("POST", FILES + "public/published/deep/a?copy=back&space=ada");
         assertThat(ada.status("POST", FILES + "public/published/deep/a?move=back&space=ada")).isEqualTo(409);
-        assertThat(ada.call("GET", FILES + "ada/back", null).body()).isEqualTo(data);
+        assertThat(ada.get(FILES + "ada/back").bytes()).isEqualTo(data);
     }
 
     @Test
     void only_the_uploader_deletes_an_object() {
-        HttpResponse<byte[]> put = stranger.call("PUT", "/api/drive/object", Web.random(444));
-        String object = Web.header(put, "Location");
+        Reply put = stranger.put("/api/drive/object", random(444));
+        String object = put.header("Location");
         assertThat(List.of(stranger.status("DELETE", object), ada.status("DELETE", object))).containsOnly(403);
 
-        ada.call("PUT", "/api/drive/object", Web.random(444));
+        ada.put("/api/drive/object", random(444));
         ada.ok("DELETE", object);
 
-        stranger.with("Apidrive-Secret", Web.header(put, "Apidrive-Secret")).ok("DELETE", object);
+        stranger.with("Apidrive-Secret", put.header("Apidrive-Secret")).ok("DELETE", object);
         Awaitility.await().until(() -> stranger.status("GET", object) == 404);
     }
 
     @Test
     void concurrent_uploads_fill_a_quota_exactly() {
-        Person quinn = admin.invite("quinn");
-        quinn.call("PUT", FILES + "quinn/before", new byte[1_000]);
+        TestClient quinn = invite(admin, "quinn");
+        quinn.put(FILES + "quinn/before", new byte[1_000]);
         admin.ok("PUT", "/api/admin/spaces/quinn", "Quota", 6_000);
 
-        assertThat(Person.concurrently(20, number ->
-                quinn.call("PUT", FILES + "quinn/" + number, new byte[1_000]).statusCode()))
+        assertThat(concurrently(20, number -> quinn.put(FILES + "quinn/" + number, new byte[1_000]).status()))
                 .containsOnly(201, 507).filteredOn(status -> status == 201).hasSize(5);
-        assertThat(Web.problem(quinn.stream(FILES + "quinn/stream", new byte[1]))).isEqualTo("quota-exceeded");
+        assertThat(quinn.stream("PUT", FILES + "quinn/stream", new ByteArrayInputStream(new byte[1])).problem())
+                .isEqualTo("quota-exceeded");
         assertThat(counted("quinn")).isEqualTo(6_000);
         Awaitility.await().alias("the chunks of refused uploads are deleted").until(() -> node.database().number("""
                 SELECT count(*) FROM apidrive.pin WHERE pin NOT IN (
@@ -154,11 +157,11 @@ class PrivateFilesTest {
 
     @Test
     void a_quota_counts_files_versions_and_trash_separately() {
-        Person uma = admin.invite("uma");
+        TestClient uma = invite(admin, "uma");
         admin.ok("PUT", "/api/admin/spaces/uma", "Quota", 10_000);
-        IntStream.range(0, 12).forEach(version -> uma.call("PUT", FILES + "uma/a", new byte[10]));
+        IntStream.range(0, 12).forEach(version -> uma.put(FILES + "uma/a", new byte[10]));
         uma.ok("POST", FILES + "uma/a?copy=b");
-        uma.call("PUT", FILES + "uma/old/c", new byte[700]);
+        uma.put(FILES + "uma/old/c", new byte[700]);
         uma.ok("POST", FILES + "uma/old/?trash");
 
         assertThat(uma.read("/api/drive/account")).contains("\"Used\":800,\"Files\":10,\"Versions\":90,\"Trash\":700");

@@ -3,18 +3,18 @@ package apidrive.api.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.http.HttpResponse;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-import apidrive.api.chunks.Caller;
 import apidrive.api.peer.PeerServlet;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
 import apidrive.http.ApiServlet;
 import apidrive.testing.OpenApi;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import io.swagger.v3.parser.OpenAPIV3Parser;
 import io.swagger.v3.parser.core.models.ParseOptions;
 import io.swagger.v3.parser.core.models.SwaggerParseResult;
@@ -29,12 +29,12 @@ import org.junit.jupiter.api.Test;
 /** The OpenAPI description is valid, and matches the real routes and their answers. */
 class OpenApiTest {
     private static TestNode node;
-    private static Caller caller;
+    private static TestClient caller;
 
     @BeforeAll
     static void start() {
         node = TestNode.start();
-        caller = new Caller(node);
+        caller = TestClient.of(node);
     }
 
     @AfterAll
@@ -44,11 +44,11 @@ class OpenApiTest {
 
     @Test
     void the_description_is_valid_and_matches_routes_and_their_security() throws Exception {
-        HttpResponse<byte[]> served = caller.call("GET", "/api/drive/openapi.json", null);
-        assertThat(Caller.header(served, "Content-Type")).isEqualTo("application/json");
+        Reply served = caller.get("/api/drive/openapi.json");
+        assertThat(served.header("Content-Type")).isEqualTo("application/json");
         ParseOptions options = new ParseOptions();
         options.setResolve(true);
-        SwaggerParseResult parsed = new OpenAPIV3Parser().readContents(Caller.text(served), null, options);
+        SwaggerParseResult parsed = new OpenAPIV3Parser().readContents(served.text(), null, options);
 
         assertThat(parsed.getMessages()).isEmpty();
         assertThat(parsed.getOpenAPI().getOpenapi()).isEqualTo("3.1.0");
@@ -73,30 +73,25 @@ class OpenApiTest {
         Document storeRequest = new Document().with("Data", data);
         Document idRequest = new Document().with("Id", Chunk.of(data).id());
         Set<String> answered = new TreeSet<>();
-        Stream.of(caller.call("PUT", "/api/drive/chunk", data), caller.call("POST", "/api/drive/chunk", data),
-                caller.call("PUT", chunk, data), caller.call("PUT", chunk, new byte[1]),
-                caller.call("PUT", chunk, data, "If-None-Match", "*"), caller.call("PUT", chunk, new byte[65_537]),
-                caller.call("GET", chunk, null), caller.call("HEAD", chunk, null),
-                caller.call("GET", chunk, null, "Range", "bytes=0-3"),
-                caller.call("GET", chunk, null, "Range", "bytes=99-"),
-                caller.call("GET", unknown, null), caller.call("HEAD", unknown, null),
-                caller.json("/api/drive/store", "{\"Data\":\"AQID\"}"), caller.json("/api/drive/store", "{}"),
-                caller.call("POST", "/api/drive/store", data, "Content-Type", "text/plain"),
-                caller.json("/api/drive/retrieve", "{\"Id\":\"" + id + "\"}"),
-                caller.json("/api/drive/retrieve", "{\"Id\":\"00000000-0000-8000-8000-000000000001\"}"),
-                caller.bson("/api/drive/batch/store", storeRequest),
-                caller.bson("/api/drive/batch/retrieve", idRequest),
-                caller.bson("/api/drive/batch/renew", idRequest),
-                caller.call("GET", "/api/drive/slots", null), caller.call("GET", "/api/drive/load", null),
-                caller.call("GET", "/api/drive/network", null), caller.call("GET", "/api/drive/servers", null),
-                caller.call("GET", "/api/drive/servers", null, "Accept", "text/json"),
-                caller.call("GET", "/api/drive/servers?near=", null),
-                caller.call("GET", "/api/drive/servers?limit=x", null),
-                caller.call("GET", "/api/drive/servers", null, "If-None-Match",
-                        Caller.header(caller.call("GET", "/api/drive/servers", null), "ETag")),
-                caller.call("GET", "/api/drive/openapi.json", null), caller.call("GET", "/metrics", null),
-                caller.call("GET", "/health/live", null), caller.call("GET", "/health/ready", null))
-                .forEach(answer -> {
+        Stream.of(caller.put("/api/drive/chunk", data), caller.post("/api/drive/chunk", data),
+                caller.put(chunk, data), caller.put(chunk, new byte[1]),
+                caller.put(chunk, data, "If-None-Match", "*"), caller.put(chunk, new byte[65_537]),
+                caller.get(chunk), caller.head(chunk), caller.get(chunk, "Range", "bytes=0-3"),
+                caller.get(chunk, "Range", "bytes=99-"), caller.get(unknown), caller.head(unknown),
+                caller.postJson("/api/drive/store", "{\"Data\":\"AQID\"}"), caller.postJson("/api/drive/store", "{}"),
+                caller.post("/api/drive/store", data, "Content-Type", "text/plain"),
+                caller.postJson("/api/drive/retrieve", "{\"Id\":\"" + id + "\"}"),
+                caller.postJson("/api/drive/retrieve", "{\"Id\":\"00000000-0000-8000-8000-000000000001\"}"),
+                caller.postBson("/api/drive/batch/store", storeRequest),
+                caller.postBson("/api/drive/batch/retrieve", idRequest),
+                caller.postBson("/api/drive/batch/renew", idRequest),
+                caller.get("/api/drive/slots"), caller.get("/api/drive/load"),
+                caller.get("/api/drive/network"), caller.get("/api/drive/servers"),
+                caller.get("/api/drive/servers", "Accept", "text/json"), caller.get("/api/drive/servers?near="),
+                caller.get("/api/drive/servers?limit=x"), caller.get("/api/drive/servers", "If-None-Match",
+                        caller.get("/api/drive/servers").header("ETag")),
+                caller.get("/api/drive/openapi.json"), caller.get("/metrics"),
+                caller.get("/health/live"), caller.get("/health/ready")).forEach(answer -> {
                     OpenApi.check(answer);
                     answered.add(OpenApi.operation(answer));
                 });

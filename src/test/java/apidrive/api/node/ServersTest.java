@@ -3,7 +3,6 @@ package apidrive.api.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
-import java.net.http.HttpResponse;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import apidrive.api.chunks.Caller;
 import apidrive.app.TestNode;
 import apidrive.cluster.membership.PeerTable;
 import apidrive.cluster.membership.member.AnnouncedState;
@@ -22,8 +20,9 @@ import apidrive.cluster.membership.member.ObservedState;
 import apidrive.cluster.membership.member.Profile;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
-import apidrive.common.wire.Format;
 import apidrive.testing.OpenApi;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,7 +33,7 @@ class ServersTest {
     private static final int OTHERS = 250;
     private static TestDatabase database;
     private static TestNode node;
-    private static Caller caller;
+    private static TestClient caller;
 
     @BeforeAll
     static void start() {
@@ -52,7 +51,7 @@ class ServersTest {
         }
         new PeerTable(new Database(database.runner())).save("default", saved, List.of());
         node = TestNode.start(database, Map.of("zone", "mine"));
-        caller = new Caller(node);
+        caller = TestClient.of(node);
     }
 
     @AfterAll
@@ -67,36 +66,36 @@ class ServersTest {
         String query = "?limit=100";
         int pages = 0;
         while (query != null) {
-            HttpResponse<byte[]> answer = caller.call("GET", "/api/drive/servers" + query, null);
+            Reply answer = caller.get("/api/drive/servers" + query);
             OpenApi.check(answer);
             servers(answer).forEach(server -> ids.add(server.text("Id").orElseThrow()));
-            String link = Caller.header(answer, "Link");
+            String link = answer.header("Link");
             query = link == null ? null : link.replaceAll("<(.*)>; rel=\"next\"", "$1");
             pages++;
         }
 
         assertThat(pages).isEqualTo(3);
         assertThat(ids).hasSize(OTHERS + 1).doesNotHaveDuplicates().isSorted();
-        assertThat(servers(caller.call("GET", "/api/drive/servers", null))).hasSize(OTHERS + 1);
+        assertThat(servers(caller.get("/api/drive/servers"))).hasSize(OTHERS + 1);
     }
 
     @Test
     void filters_apply_to_every_page() {
-        HttpResponse<byte[]> first = caller.call("GET", "/api/drive/servers?zone=zone3&limit=20", null);
-        String next = Caller.header(first, "Link").replaceAll("<(.*)>.*", "$1");
+        Reply first = caller.get("/api/drive/servers?zone=zone3&limit=20");
+        String next = first.header("Link").replaceAll("<(.*)>.*", "$1");
         assertThat(next).contains("zone=zone3");
         assertThat(servers(first)).hasSize(20).allMatch(server -> server.text("Zone").orElseThrow().equals("zone3"));
-        assertThat(servers(caller.call("GET", "/api/drive/servers" + next, null))).hasSize(20)
+        assertThat(servers(caller.get("/api/drive/servers" + next))).hasSize(20)
                 .allMatch(server -> server.text("Zone").orElseThrow().equals("zone3"));
-        assertThat(servers(caller.call("GET", "/api/drive/servers?state=dead", null))).hasSizeBetween(10, 25)
+        assertThat(servers(caller.get("/api/drive/servers?state=dead"))).hasSizeBetween(10, 25)
                 .allMatch(server -> server.text("State").orElseThrow().equals("dead"));
-        assertThat(servers(caller.call("GET", "/api/drive/servers?state=read-only&zone=zone1", null))).isNotEmpty();
+        assertThat(servers(caller.get("/api/drive/servers?state=read-only&zone=zone1"))).isNotEmpty();
     }
 
     @Test
     void a_server_never_contacted_has_no_load_figures() {
-        Document self = servers(caller.call("GET", "/api/drive/servers?zone=mine", null)).get(0);
-        Document other = servers(caller.call("GET", "/api/drive/servers?zone=zone0", null)).get(0);
+        Document self = servers(caller.get("/api/drive/servers?zone=mine")).get(0);
+        Document other = servers(caller.get("/api/drive/servers?zone=zone0")).get(0);
 
         assertThat(self.number("LastSeen")).hasValue(0);
         assertThat(self.get("Load")).isPresent();
@@ -107,7 +106,7 @@ class ServersTest {
 
     @Test
     void near_returns_a_stable_selection_inside_and_outside_the_zone() {
-        HttpResponse<byte[]> near = caller.call("GET", "/api/drive/servers?near=zone2", null);
+        Reply near = caller.get("/api/drive/servers?near=zone2");
         OpenApi.check(near);
         List<String> zones = servers(near).stream().map(server -> server.text("Zone").orElseThrow()).toList();
 
@@ -116,34 +115,33 @@ class ServersTest {
                 .contains("mine", "zone0", "zone1");
         assertThat(servers(near))
                 .noneMatch(server -> List.of("dead", "left").contains(server.text("State").orElseThrow()));
-        assertThat(ids(caller.call("GET", "/api/drive/servers?near=zone2", null))).isEqualTo(ids(near));
-        assertThat(servers(caller.call("GET", "/api/drive/servers?near=", null)).get(0).text("Zone")).contains("mine");
+        assertThat(ids(caller.get("/api/drive/servers?near=zone2"))).isEqualTo(ids(near));
+        assertThat(servers(caller.get("/api/drive/servers?near=")).get(0).text("Zone")).contains("mine");
     }
 
     @Test
     void honours_the_etag_and_validates_the_query() {
-        String tag = Caller.header(caller.call("GET", "/api/drive/servers", null), "ETag");
+        String tag = caller.get("/api/drive/servers").header("ETag");
         assertThat(tag).startsWith("W/\"");
-        HttpResponse<byte[]> again = caller.call("GET", "/api/drive/servers", null, "If-None-Match", tag);
+        Reply again = caller.get("/api/drive/servers", "If-None-Match", tag);
         OpenApi.check(again);
-        assertThat(again.statusCode()).isEqualTo(304);
-        assertThat(caller.call("GET", "/api/drive/servers", null, "If-None-Match", "W/\"other\"").statusCode())
-                .isEqualTo(200);
+        assertThat(again.status()).isEqualTo(304);
+        assertThat(caller.get("/api/drive/servers", "If-None-Match", "W/\"other\"").status()).isEqualTo(200);
 
         for (String query : List.of("?limit=many", "?after=nonsense", "?state=tired")) {
-            HttpResponse<byte[]> refused = caller.call("GET", "/api/drive/servers" + query, null);
+            Reply refused = caller.get("/api/drive/servers" + query);
             OpenApi.check(refused);
-            assertThat(refused.statusCode()).as(query).isEqualTo(400);
+            assertThat(refused.status()).as(query).isEqualTo(400);
         }
-        assertThat(servers(caller.call("GET", "/api/drive/servers?limit=0", null))).hasSize(1);
-        assertThat(servers(caller.call("GET", "/api/drive/servers?limit=99999999999", null))).hasSize(OTHERS + 1);
+        assertThat(servers(caller.get("/api/drive/servers?limit=0"))).hasSize(1);
+        assertThat(servers(caller.get("/api/drive/servers?limit=99999999999"))).hasSize(OTHERS + 1);
     }
 
-    private static List<Document> servers(HttpResponse<byte[]> answer) {
-        return Format.JSON.readDocuments(answer.body());
+    private static List<Document> servers(Reply answer) {
+        return answer.documents();
     }
 
-    private static List<String> ids(HttpResponse<byte[]> answer) {
+    private static List<String> ids(Reply answer) {
         return servers(answer).stream().map(server -> server.text("Id").orElseThrow()).toList();
     }
 }

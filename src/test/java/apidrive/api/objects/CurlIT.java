@@ -1,5 +1,6 @@
 package apidrive.api.objects;
 
+import static apidrive.testing.TestFiles.random;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Stores and reads objects with curl. */
 @Timeout(120)
 class CurlIT {
-    private static final byte[] DATA = Web.random(3_000_000);
+    private static final byte[] DATA = random(3_000_000);
     private static TestNode node;
 
     @TempDir

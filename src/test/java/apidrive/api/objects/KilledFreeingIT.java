@@ -1,15 +1,11 @@
 package apidrive.api.objects;
 
+import static apidrive.testing.TestFiles.UPLOADER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -17,6 +13,8 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 
 import apidrive.app.launch.WarProcess;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
@@ -29,8 +27,6 @@ class KilledFreeingIT {
     private static final long MIB = 1 << 20;
     private static final long SIZE = 96 * MIB;
     private static final long KEPT = 4 * MIB + 77;  // a prefix of the deleted object: shares all but its last chunk
-
-    private final HttpClient http = HttpClient.newHttpClient();
 
     @TempDir
     private Path folder;
@@ -45,7 +41,7 @@ class KilledFreeingIT {
             kept = store(url, KEPT);
             pins = counts.number(Counts.PINS);  // one for each chunk
             String deleted = store(url, SIZE);
-            assertThat(send(url, deleted, "DELETE", BodyPublishers.noBody())).isEqualTo(204);
+            assertThat(TestClient.of(url).delete(deleted, UPLOADER).status()).isEqualTo(204);
             soon().until(() -> counts.number(Counts.DEFERRED_DELETES) > 0);
             node.kill();
         }
@@ -82,19 +78,11 @@ class KilledFreeingIT {
     }
 
     /** Stores an object and returns its path. */
-    private String store(URI url, long size) throws Exception {
-        HttpResponse<String> answer = http.send(HttpRequest.newBuilder(url.resolve("/api/drive/object?copies=1"))
-                .headers(Web.UPLOADER)
-                .PUT(BodyPublishers.ofInputStream(() -> new GeneratedBytes(size))).build(),
-                HttpResponse.BodyHandlers.ofString());
-        assertThat(answer.statusCode()).isEqualTo(201);
+    private String store(URI url, long size) {
+        Reply answer = TestClient.of(url)
+                .stream("PUT", "/api/drive/object?copies=1", new GeneratedBytes(size), UPLOADER);
+        assertThat(answer.status()).isEqualTo(201);
         return answer.headers().firstValue("Location").orElseThrow();
-    }
-
-    /** Sends a request and returns the status. */
-    private int send(URI url, String path, String method, BodyPublisher body) throws Exception {
-        return http.send(HttpRequest.newBuilder(url.resolve(path)).headers(Web.UPLOADER).method(method, body).build(),
-                HttpResponse.BodyHandlers.discarding()).statusCode();
     }
 
     private static ConditionFactory soon() {

@@ -6,11 +6,6 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -19,6 +14,8 @@ import java.util.concurrent.CountDownLatch;
 
 import apidrive.app.launch.WarProcess;
 import apidrive.common.tree.TreeShape;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,8 +30,6 @@ class KilledUploadIT {
     private static final long SIZE = STALL + 5 * MIB + 77;
     private static final long MAX_LOST = 18 * MIB;  // 16 MiB between checkpoints, plus bytes in flight
 
-    private final HttpClient http = HttpClient.newHttpClient();
-
     @TempDir
     private Path folder;
 
@@ -44,12 +39,10 @@ class KilledUploadIT {
         CountDownLatch killed = new CountDownLatch(1);
         try (WarProcess node = begin("before")) {
             URI url = node.awaitUrl();
-            upload = send(url, "/api/drive/upload", "POST", BodyPublishers.noBody(), "Upload-Length",
-                    Long.toString(SIZE)).headers()
+            upload = tus(url).with("Upload-Length", Long.toString(SIZE)).post("/api/drive/upload").headers()
                     .firstValue("Location").orElseThrow();
-            CompletableFuture<HttpResponse<Void>> part =
-                    http.sendAsync(part(url, upload, 0, new Stalling(new GeneratedBytes(STALL), killed)),
-                    HttpResponse.BodyHandlers.discarding());
+            InputStream stalling = new Stalling(new GeneratedBytes(STALL), killed);
+            CompletableFuture<Integer> part = CompletableFuture.supplyAsync(() -> append(url, upload, 0, stalling));
             Counts counts = new Counts(folder.resolve("data"));  // not HEAD, which would save the progress itself
             Awaitility.await().atMost(Duration.ofSeconds(120)).pollInterval(Duration.ofMillis(500))
                     .until(() -> counts.number("SELECT received FROM apidrive.upload") > STALL - MAX_LOST);
@@ -68,10 +61,8 @@ class KilledUploadIT {
             rest.skipNBytes(offset);
             assertThat(append(url, upload, offset, rest)).isEqualTo(204);
 
-            String object = send(url, upload, "HEAD", BodyPublishers.noBody()).headers().firstValue("Object-Location")
-                    .orElseThrow();
-            HttpResponse<Void> atOnce = send(url, "/api/drive/object", "PUT",
-                    BodyPublishers.ofInputStream(() -> new GeneratedBytes(SIZE)));
+            String object = tus(url).head(upload).headers().firstValue("Object-Location").orElseThrow();
+            Reply atOnce = tus(url).stream("PUT", "/api/drive/object", new GeneratedBytes(SIZE));
             assertThat(atOnce.headers().firstValue("Location")).as("the same root and digests").hasValue(object);
             GeneratedBytes whole = new GeneratedBytes(SIZE);
             try (InputStream got = url.resolve(object).toURL().openStream()) {
@@ -111,30 +102,17 @@ class KilledUploadIT {
                 "--cache-bytes", "0");
     }
 
-    private long offset(URI url, String upload) throws Exception {
-        return send(url, upload, "HEAD", BodyPublishers.noBody()).headers().firstValueAsLong("Upload-Offset")
-                .orElseThrow();
+    private long offset(URI url, String upload) {
+        return tus(url).head(upload).headers().firstValueAsLong("Upload-Offset").orElseThrow();
     }
 
     /** Appends bytes and returns the status. */
-    private int append(URI url, String upload, long offset, InputStream bytes) throws Exception {
-        return http.send(part(url, upload, offset, bytes), HttpResponse.BodyHandlers.discarding()).statusCode();
+    private int append(URI url, String upload, long offset, InputStream bytes) {
+        return tus(url).stream("PATCH", upload, bytes, "Upload-Offset", Long.toString(offset),
+                "Content-Type", "application/offset+octet-stream").status();
     }
 
-    private HttpResponse<Void> send(URI url, String path, String method, BodyPublisher body, String... more)
-            throws Exception {
-        HttpRequest.Builder request = HttpRequest.newBuilder(url.resolve(path)).method(method, body)
-                .header("Tus-Resumable", "1.0.0");
-        if (more.length > 0) {
-            request.headers(more);
-        }
-        return http.send(request.build(), HttpResponse.BodyHandlers.discarding());
-    }
-
-    private static HttpRequest part(URI url, String upload, long offset, InputStream bytes) {
-        return HttpRequest.newBuilder(url.resolve(upload)).method("PATCH", BodyPublishers.ofInputStream(() -> bytes))
-                .headers("Tus-Resumable", "1.0.0", "Upload-Offset", Long.toString(offset), "Content-Type",
-                        "application/offset+octet-stream")
-                .build();
+    private static TestClient tus(URI url) {
+        return TestClient.of(url).with("Tus-Resumable", "1.0.0");
     }
 }

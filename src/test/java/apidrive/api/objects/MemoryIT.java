@@ -7,10 +7,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
@@ -23,7 +19,8 @@ import java.util.concurrent.TimeUnit;
 
 import apidrive.app.launch.WarProcess;
 import apidrive.common.wire.Document;
-import apidrive.common.wire.Format;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -33,7 +30,6 @@ class MemoryIT {
     /** The 24 MB that an idle node uses, plus 64 MB. */
     private static final String HEAP = "-Xmx88m";
     private static final long SIZE = 300L << 20;
-    private final HttpClient http = HttpClient.newHttpClient();
 
     @Test
     void streams_two_300_mib_objects_through_a_small_heap() throws Exception {
@@ -66,25 +62,20 @@ class MemoryIT {
 
     /** Stores the object and returns its path. */
     private String put(URI base) throws IOException, InterruptedException {
-        HttpResponse<byte[]> answer = http.send(HttpRequest.newBuilder(base.resolve("/api/drive/object"))
-                .PUT(BodyPublishers.ofInputStream(() -> new GeneratedBytes(SIZE))).build(),
-                HttpResponse.BodyHandlers.ofByteArray());
-        Document stored = Format.JSON.readDocument(answer.body());
-        return "/api/drive/object/" + stored.text("Root").orElseThrow(() -> new AssertionError(Web.text(answer)));
+        Reply answer = TestClient.of(base).stream("PUT", "/api/drive/object", new GeneratedBytes(SIZE));
+        Document stored = answer.document();
+        return "/api/drive/object/" + stored.text("Root").orElseThrow(() -> new AssertionError(answer.text()));
     }
 
     private String upload(URI base) throws IOException, InterruptedException {
-        HttpResponse<byte[]> answer = http.send(HttpRequest.newBuilder(base.resolve("/api/drive/upload"))
-                .header("Tus-Resumable", "1.0.0").header("Upload-Length", Long.toString(SIZE))
-                .header("Content-Type", "application/offset+octet-stream")
-                .POST(BodyPublishers.ofInputStream(() -> new GeneratedBytes(SIZE))).build(),
-                HttpResponse.BodyHandlers.ofByteArray());
-        return answer.headers().firstValue("Object-Location").orElseThrow(() -> new AssertionError(Web.text(answer)));
+        Reply answer = TestClient.of(base).stream("POST", "/api/drive/upload", new GeneratedBytes(SIZE),
+                "Tus-Resumable", "1.0.0", "Upload-Length", Long.toString(SIZE), "Content-Type",
+                "application/offset+octet-stream");
+        return answer.headers().firstValue("Object-Location").orElseThrow(() -> new AssertionError(answer.text()));
     }
 
     private String download(URI object) throws Exception {
-        return sha256(http.send(HttpRequest.newBuilder(object).build(),
-                HttpResponse.BodyHandlers.ofInputStream()).body());
+        return sha256(TestClient.of(object).open("").body());
     }
 
     static String sha256(InputStream in) throws Exception {

@@ -1,8 +1,7 @@
 package apidrive.api.objects;
 
-import static apidrive.api.objects.Web.header;
-import static apidrive.api.objects.Web.problem;
-import static apidrive.api.objects.Web.random;
+import static apidrive.testing.TestFiles.random;
+import static apidrive.testing.TestFiles.storeObject;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
@@ -10,7 +9,6 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.Statement;
@@ -26,6 +24,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 import apidrive.app.TestNode;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,11 +39,11 @@ class ObjectLimitsIT {
     @Test
     void limits_object_size_with_or_without_content_length() {
         try (TestNode node = TestNode.start(Map.of("object-bytes", "100KiB"))) {
-            Web web = new Web(node);
-            assertThat(web.call("PUT", PATH, random(102_400)).statusCode()).isEqualTo(201);
-            assertThat(web.stream("PUT", PATH, new ByteArrayInputStream(random(102_400))).statusCode()).isEqualTo(201);
-            assertThat(problem(web.call("PUT", PATH, random(102_401)))).isEqualTo("too-large");
-            assertThat(problem(web.stream("PUT", PATH, new ByteArrayInputStream(random(102_401)))))
+            TestClient web = TestClient.of(node);
+            assertThat(web.put(PATH, random(102_400)).status()).isEqualTo(201);
+            assertThat(web.stream("PUT", PATH, new ByteArrayInputStream(random(102_400))).status()).isEqualTo(201);
+            assertThat(web.put(PATH, random(102_401)).problem()).isEqualTo("too-large");
+            assertThat(web.stream("PUT", PATH, new ByteArrayInputStream(random(102_401))).problem())
                     .isEqualTo("too-large");
             assertThat(node.database().number("SELECT count(*) FROM apidrive.object")).isOne();
         }
@@ -52,55 +52,49 @@ class ObjectLimitsIT {
     @Test
     void checks_the_quota_before_and_during_an_upload() {
         try (TestNode node = TestNode.start(Map.of("rate-chunks", "10"))) {
-            Web web = new Web(node);
-            assertThat(problem(web.call("PUT", PATH, random(10 * 65_536)))).as("ten leaves and the root")
+            TestClient web = TestClient.of(node);
+            assertThat(web.put(PATH, random(10 * 65_536)).problem()).as("ten leaves and the root")
                     .isEqualTo("rate-limited");
             assertThat(node.database().number("SELECT count(*) FROM apidrive.chunk")).isZero();
-            HttpResponse<byte[]> upload = web.call("POST", "/api/drive/upload", new byte[0], "Tus-Resumable", "1.0.0",
+            Reply upload = web.post("/api/drive/upload", new byte[0], "Tus-Resumable", "1.0.0",
                     "Upload-Length", "655360");
-            assertThat(problem(upload)).isEqualTo("rate-limited");
+            assertThat(upload.problem()).isEqualTo("rate-limited");
 
-            HttpResponse<byte[]> stored = web.call("PUT", PATH, random(4 * 65_536));
-            assertThat(stored.statusCode()).isEqualTo(201);
-            assertThat(header(stored, "RateLimit")).startsWith("\"chunks\";r=5;");
-            HttpResponse<byte[]> streamed = web.stream("PUT", PATH, new ByteArrayInputStream(random(10 * 65_536)));
-            assertThat(problem(streamed)).isEqualTo("rate-limited");
-            assertThat(header(streamed, "Retry-After")).isNotNull();
+            Reply stored = web.put(PATH, random(4 * 65_536));
+            assertThat(stored.status()).isEqualTo(201);
+            assertThat(stored.header("RateLimit")).startsWith("\"chunks\";r=5;");
+            Reply streamed = web.stream("PUT", PATH, new ByteArrayInputStream(random(10 * 65_536)));
+            assertThat(streamed.problem()).isEqualTo("rate-limited");
+            assertThat(streamed.header("Retry-After")).isNotNull();
         }
     }
 
     @Test
     void transfers_over_the_concurrency_limit_get_503() throws Exception {
         try (TestNode node = TestNode.start(Map.of("uploads", "1", "downloads", "1", "transfer-wait", "PT0S"))) {
-            Web web = new Web(node);
-            String large = Web.document(web.stream("PUT", PATH, new GeneratedBytes(64 << 20))).text("Root")
-                    .orElseThrow();
+            TestClient web = TestClient.of(node);
+            String large = web.stream("PUT", PATH, new GeneratedBytes(64 << 20)).document().text("Root").orElseThrow();
             try (Socket slow = open(web, "PUT " + PATH + " HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n"
                     + "Expect: 100-continue\r\n\r\n")) {
                 assertThat(slow.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 100");
-                Awaitility.await().untilAsserted(() ->
-                        assertThat(web.call("PUT", PATH, new byte[1]).statusCode()).isEqualTo(503));
-                HttpResponse<byte[]> refused = web.call("PUT", PATH, new byte[1]);
-                assertThat(problem(refused)).isEqualTo("busy");
-                assertThat(header(refused, "Retry-After")).isNotNull();
+                Awaitility.await().untilAsserted(() -> assertThat(web.put(PATH, new byte[1]).status()).isEqualTo(503));
+                Reply refused = web.put(PATH, new byte[1]);
+                assertThat(refused.problem()).isEqualTo("busy");
+                assertThat(refused.header("Retry-After")).isNotNull();
             }
-            Awaitility.await()
-                    .untilAsserted(() -> assertThat(web.call("PUT", PATH, new byte[1]).statusCode()).isEqualTo(201));
+            Awaitility.await().untilAsserted(() -> assertThat(web.put(PATH, new byte[1]).status()).isEqualTo(201));
             try (Socket slow = open(web, "GET " + PATH + "/" + large + " HTTP/1.1\r\nHost: x\r\n\r\n")) {
                 assertThat(slow.getInputStream().read()).isEqualTo('H');
-                assertThat(problem(web.call("GET", PATH + "/" + large, null, "Range", "bytes=0-0"))).isEqualTo("busy");
-                assertThat(web.call("HEAD", PATH + "/" + large, null).statusCode()).isEqualTo(200);
+                assertThat(web.get(PATH + "/" + large, "Range", "bytes=0-0").problem()).isEqualTo("busy");
+                assertThat(web.head(PATH + "/" + large).status()).isEqualTo(200);
             }
             Awaitility.await().untilAsserted(() ->
-                    assertThat(web.call("GET", PATH + "/" + large, null, "Range", "bytes=0-0").statusCode())
-                    .isEqualTo(206));
+                    assertThat(web.get(PATH + "/" + large, "Range", "bytes=0-0").status()).isEqualTo(206));
             for (int i = 0; i < 3; i++) {
-                assertThat(web.call("HEAD", PATH + "/" + large + ".apidrive", null).statusCode()).isEqualTo(200);
-                assertThat(web.call("GET", PATH + "/" + large, null, "Range", "bytes=99999999-").statusCode())
-                        .isEqualTo(416);
-                assertThat(web.call("GET", PATH + "/" + large + "?name=a%0Ab", null).statusCode()).isEqualTo(400);
-                assertThat(web.call("GET", PATH + "/" + large + ".apidrive", null).statusCode()).as("no permit leaked")
-                        .isEqualTo(200);
+                assertThat(web.head(PATH + "/" + large + ".apidrive").status()).isEqualTo(200);
+                assertThat(web.get(PATH + "/" + large, "Range", "bytes=99999999-").status()).isEqualTo(416);
+                assertThat(web.get(PATH + "/" + large + "?name=a%0Ab").status()).isEqualTo(400);
+                assertThat(web.get(PATH + "/" + large + ".apidrive").status()).as("no permit leaked").isEqualTo(200);
             }
         }
     }
@@ -115,7 +109,7 @@ class ObjectLimitsIT {
                      Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
             statement.execute("LOCK TABLE apidrive.chunk IN ACCESS EXCLUSIVE MODE");
-            Web web = new Web(node);
+            TestClient web = TestClient.of(node);
             InputStream counted = new FilterInputStream(new GeneratedBytes(size)) {
                 @Override
                 public int read(byte[] into, int offset, int length) throws IOException {
@@ -124,7 +118,7 @@ class ObjectLimitsIT {
                     return read;
                 }
             };
-            Future<Integer> put = thread.submit(() -> web.stream("PUT", PATH, counted).statusCode());
+            Future<Integer> put = thread.submit(() -> web.stream("PUT", PATH, counted).status());
             Awaitility.await().until(() -> isStable(sent));
             assertThat(sent.get()).as("bytes buffered in the node and sockets").isBetween(1L << 20, 24L << 20);
             connection.rollback();
@@ -138,8 +132,8 @@ class ObjectLimitsIT {
     @Test
     void concurrent_stores_wait_for_a_short_queue() throws Exception {
         try (TestNode node = TestNode.start(Map.of("store-queue", "64"))) {
-            Web web = new Web(node);
-            assertThat(runConcurrently(number -> web.call("PUT", PATH, random(4_000_000 + number)).statusCode()))
+            TestClient web = TestClient.of(node);
+            assertThat(runConcurrently(number -> web.put(PATH, random(4_000_000 + number)).status()))
                     .containsOnly(201);
         }
     }
@@ -147,15 +141,15 @@ class ObjectLimitsIT {
     @Test
     void concurrent_reads_are_refused_early_or_served_completely() throws Exception {
         try (TestNode node = TestNode.start(Map.of("read-queue", "1", "readers", "1", "cache-bytes", "0"))) {
-            Web web = new Web(node);
+            TestClient web = TestClient.of(node);
             byte[] data = random(3_000_000);
-            String path = PATH + "/" + web.store(data);
+            String path = PATH + "/" + storeObject(web, data);
             assertThat(runConcurrently(number -> {
-                HttpResponse<byte[]> answer = web.call("GET", path, null);
-                while (answer.statusCode() == 503) {
-                    answer = web.call("GET", path, null);
+                Reply answer = web.get(path);
+                while (answer.status() == 503) {
+                    answer = web.get(path);
                 }
-                return Arrays.equals(answer.body(), data);
+                return Arrays.equals(answer.bytes(), data);
             })).containsOnly(true);
         }
     }
@@ -163,8 +157,8 @@ class ObjectLimitsIT {
     @Test
     void refuses_a_multipart_form() {
         try (TestNode node = TestNode.start()) {
-            assertThat(problem(new Web(node)
-                    .call("POST", PATH, new byte[3], "Content-Type", "multipart/form-data; boundary=x")))
+            assertThat(TestClient.of(node)
+                    .post(PATH, new byte[3], "Content-Type", "multipart/form-data; boundary=x").problem())
                     .isEqualTo("unsupported-media-type");
         }
     }
@@ -198,7 +192,7 @@ class ObjectLimitsIT {
         }
     }
 
-    private static Socket open(Web web, String request) throws Exception {
+    private static Socket open(TestClient web, String request) throws Exception {
         Socket socket = new Socket("127.0.0.1", web.uri("/").getPort());
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
         socket.getOutputStream().flush();

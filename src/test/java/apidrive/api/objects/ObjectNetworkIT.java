@@ -1,11 +1,10 @@
 package apidrive.api.objects;
 
-import static apidrive.api.objects.Web.header;
-import static apidrive.api.objects.Web.random;
+import static apidrive.testing.TestFiles.UPLOADER;
+import static apidrive.testing.TestFiles.random;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
-import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 
@@ -13,6 +12,8 @@ import apidrive.app.TestNetwork;
 import apidrive.common.manifest.Manifest;
 import apidrive.common.manifest.ManifestReader;
 import apidrive.common.wire.Document;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -59,8 +60,7 @@ class ObjectNetworkIT {
     void the_manifest_names_three_servers_for_each_chunk() throws Exception {
         String path = PATH + "/" + store(random(300_000)).text("Root").orElseThrow() + ".apidrive";
 
-        Manifest manifest = ManifestReader.read(new ByteArrayInputStream(web(1).call("GET", path, null).body()))
-                .get(0);
+        Manifest manifest = ManifestReader.read(new ByteArrayInputStream(web(1).get(path).bytes())).get(0);
 
         for (int order = 0; order < manifest.count(); order++) {
             assertThat(manifest.urls(order)).hasSize(3).doesNotHaveDuplicates()
@@ -72,35 +72,34 @@ class ObjectNetworkIT {
     void a_deletion_through_another_node_deletes_the_object_on_all() {
         byte[] data = random(150_000);
         String path = PATH + "/" + store(data).text("Root").orElseThrow();
-        assertThat(web(2).call("DELETE", path, null).statusCode()).isEqualTo(403);
-        assertThat(web(2).call("DELETE", path, null, Web.UPLOADER).statusCode()).isEqualTo(204);
+        assertThat(web(2).delete(path).status()).isEqualTo(403);
+        assertThat(web(2).delete(path, UPLOADER).status()).isEqualTo(204);
         for (int node = 0; node < network.size(); node++) {
-            Web web = web(node);
-            Awaitility.await("node " + node).until(() -> web.call("HEAD", path, null).statusCode() == 404);
+            TestClient web = web(node);
+            Awaitility.await("node " + node).until(() -> web.head(path).status() == 404);
         }
     }
 
     /** Stores an object through the first node; returns when three nodes have it. */
     private static Document store(byte[] data) {
-        HttpResponse<byte[]> answer =
-                web(0).call("PUT", PATH + "?ack=3&name=a%20b.txt", data, "Content-Type", "text/plain",
-                        Web.UPLOADER[0], Web.UPLOADER[1]);
-        assertThat(answer.statusCode()).as(Web.text(answer)).isEqualTo(201);
-        return Web.document(answer);
+        Reply answer = web(0).put(PATH + "?ack=3&name=a%20b.txt", data, "Content-Type", "text/plain",
+                        UPLOADER[0], UPLOADER[1]);
+        assertThat(answer.status()).as(answer.text()).isEqualTo(201);
+        return answer.document();
     }
 
     private static void assertFound(Document object, byte[] data, int... nodes) {
         for (int node : nodes) {
             for (String id : List.of("Sha1", "Sha256", "Sha512", "Root")) {
-                HttpResponse<byte[]> got = web(node).call("GET", PATH + "/" + object.text(id).orElseThrow(), null);
-                assertThat(got.body()).as("node %d by %s", node, id).isEqualTo(data);
-                assertThat(header(got, "Content-Type")).as("node %d by %s", node, id).startsWith("text/plain");
-                assertThat(header(got, "Content-Disposition")).as("node %d by %s", node, id).contains("a b.txt");
+                Reply got = web(node).get(PATH + "/" + object.text(id).orElseThrow());
+                assertThat(got.bytes()).as("node %d by %s", node, id).isEqualTo(data);
+                assertThat(got.header("Content-Type")).as("node %d by %s", node, id).startsWith("text/plain");
+                assertThat(got.header("Content-Disposition")).as("node %d by %s", node, id).contains("a b.txt");
             }
         }
     }
 
-    private static Web web(int node) {
-        return new Web(network.node(node));
+    private static TestClient web(int node) {
+        return TestClient.of(network.node(node));
     }
 }

@@ -1,24 +1,25 @@
 package apidrive.api.pages;
 
+import static apidrive.legacy.cloudstrype.CloudstrypeRequests.expect;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAdmin.linkToken;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-import apidrive.api.accounts.Person;
-import apidrive.api.admin.AdminCaller;
-import apidrive.api.objects.Web;
 import apidrive.api.s3.TestS3;
 import apidrive.app.TestNode;
-import apidrive.legacy.cloudstrype.auth.FormClient;
 import apidrive.testing.Ports;
+import apidrive.testing.Reply;
+import apidrive.testing.TestAccounts;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -48,7 +49,7 @@ class AccountPagesIT {
                 "public-access", "none", "registration", "true"));
         mara = register("mara");
         for (String path : List.of("Plans/2027/%3Cimg%20src=x%3E%20%231%3F.txt", "Inbox/offer.txt", "Team/list.txt")) {
-            assertThat(call(mara, "PUT", "files/mara/" + path, "by Mara").statusCode()).isEqualTo(201);
+            assertThat(call(mara, "PUT", "files/mara/" + path, "by Mara").status()).isEqualTo(201);
         }
     }
 
@@ -78,14 +79,14 @@ class AccountPagesIT {
     void the_owner_sees_an_unfinished_upload_and_discards_it() {
         String path = "backups/" + MARKUP;
         try (TestS3 s3 = TestS3.on(node, "sam")) {
-            Person.administrator(node).ok("PUT", "/api/admin/spaces/sam", "Quota", 1_000_000);
+            administrator(node).ok("PUT", "/api/admin/spaces/sam", "Quota", 1_000_000);
             s3.client().createBucket(request -> request.bucket("backups"));
             String id = s3.client().createMultipartUpload(start -> start.bucket("backups").key(MARKUP)).uploadId();
             s3.client().uploadPart(part -> part.bucket("backups").key(MARKUP).uploadId(id).partNumber(1),
                     RequestBody.fromBytes(new byte[250_000]));
         }
         open("/account/#storage");
-        browser.type("name", "sam", Keys.TAB, Person.PASSWORD, Keys.ENTER);
+        browser.type("name", "sam", Keys.TAB, TestAccounts.PASSWORD, Keys.ENTER);
         browser.awaitText("Unfinished uploads 250");
         browser.assertFitsAndIsAccessible("account-unfinished-uploads");
 
@@ -97,7 +98,7 @@ class AccountPagesIT {
 
     @Test
     void the_first_administrator_creates_an_account_and_manages_people() {
-        open("/admin/#" + new AdminCaller(node).linkToken());
+        open("/admin/#" + linkToken(node));
         browser.click("Create your account");
         browser.type("name", "ada", Keys.ENTER);
         browser.type("password", PASSWORD, Keys.ENTER);
@@ -133,7 +134,7 @@ class AccountPagesIT {
         browser.type("disabled", Keys.SPACE);
         browser.click("Save");
         browser.awaitText("are saved");
-        assertThat(call(null, "POST", "jwt", credentials("ben")).statusCode()).isEqualTo(401);
+        assertThat(call(null, "POST", "jwt", credentials("ben")).status()).isEqualTo(401);
     }
 
     @Test
@@ -150,11 +151,11 @@ class AccountPagesIT {
         String token = browser.copyFieldValue();
         browser.click("Done");
         browser.awaitText(MARKUP);
-        assertThat(call(token, "GET", "account", null).statusCode()).isEqualTo(200);
+        assertThat(call(token, "GET", "account", null).status()).isEqualTo(200);
         browser.click("Delete: " + MARKUP);
         browser.click("Delete");
         browser.click("Security");
-        assertThat(call(token, "GET", "account", null).statusCode()).isEqualTo(401);
+        assertThat(call(token, "GET", "account", null).status()).isEqualTo(401);
 
         browser.awaitText("This browser");
         browser.assertFitsAndIsAccessible("account-security");
@@ -212,7 +213,7 @@ class AccountPagesIT {
         browser.awaitState("done");
 
         assertThat(browser.text()).doesNotContain("offer.txt");
-        assertThat(Web.text(call(mara, "GET", "files/mara/Inbox/reply%20%232.txt", null))).isEqualTo("by a guest");
+        assertThat(call(mara, "GET", "files/mara/Inbox/reply%20%232.txt", null).text()).isEqualTo("by a guest");
         browser.assertFitsAndIsAccessible("account-link-add");
     }
 
@@ -222,10 +223,10 @@ class AccountPagesIT {
         browser.awaitText("list.txt");
         browser.choose("#share-input", Files.writeString(folder.resolve("list.txt"), "by Jonas"));
         browser.awaitText("already there");
-        assertThat(Web.text(call(mara, "GET", "files/mara/Team/list.txt", null))).isEqualTo("by Mara");
+        assertThat(call(mara, "GET", "files/mara/Team/list.txt", null).text()).isEqualTo("by Mara");
         browser.press("Replace");
         browser.awaitState("done");
-        assertThat(Web.text(call(mara, "GET", "files/mara/Team/list.txt", null))).isEqualTo("by Jonas");
+        assertThat(call(mara, "GET", "files/mara/Team/list.txt", null).text()).isEqualTo("by Jonas");
     }
 
     @Test
@@ -237,9 +238,8 @@ class AccountPagesIT {
         browser.press("Keep both");
 
         browser.awaitText("Added as “film (2).bin”");
-        assertThat(Web.text(call(mara, "GET", "files/mara/Films/film.bin", null))).isEqualTo("by Mara");
-        assertThat(Person.stranger(node).status("PUT", link.getPath() + "/a?root=" + UUID.randomUUID()))
-                .isEqualTo(401);
+        assertThat(call(mara, "GET", "files/mara/Films/film.bin", null).text()).isEqualTo("by Mara");
+        assertThat(TestClient.of(node).status("PUT", link.getPath() + "/a?root=" + UUID.randomUUID())).isEqualTo(401);
     }
 
     @Test
@@ -263,7 +263,7 @@ class AccountPagesIT {
 
     @Test
     void a_person_refuses_connects_and_disconnects_an_application() {
-        String id = new FormClient(Person.stranger(node)).bearer(mara).expect(201, "POST /oauth2/applications/",
+        String id = expect(TestClient.of(node).bearer(mara), 201, "POST /oauth2/applications/",
                 "name", MARKUP, "redirect_uris", node.uri("/").toString()).get("client_id");
         String request = "/oauth2/authorize/?response_type=code&state=a/b&client_id=" + id;
 
@@ -285,14 +285,14 @@ class AccountPagesIT {
 
     @Test
     void consent_applies_only_to_the_displayed_redirect_uri() {
-        FormClient developer = new FormClient(Person.stranger(node)).bearer(mara);
-        String id = developer.expect(201, "POST /oauth2/applications/", "name", "Bank",
+        TestClient developer = TestClient.of(node).bearer(mara);
+        String id = expect(developer, 201, "POST /oauth2/applications/", "name", "Bank",
                 "redirect_uris", "https.evil://bank.example/").get("client_id");
         open("/oauth2/authorize/?response_type=code&REDIRECT_URI=&client_id=" + id);
         signIn("mara");
         browser.awaitText("runs at https.evil");
 
-        developer.expect(200, "POST /oauth2/applications/" + id + "/update/", "redirect_uris",
+        expect(developer, 200, "POST /oauth2/applications/" + id + "/update/", "redirect_uris",
                 node.uri("/").toString());
         browser.click("Allow");
 
@@ -310,7 +310,7 @@ class AccountPagesIT {
     /** Creates an account and returns a JWT of it. */
     private static String register(String name) {
         call(null, "POST", "registration", credentials(name));
-        return Web.document(call(null, "POST", "jwt", credentials(name))).text("AccessToken").orElseThrow();
+        return call(null, "POST", "jwt", credentials(name)).document().text("AccessToken").orElseThrow();
     }
 
     private static String credentials(String name) {
@@ -318,15 +318,15 @@ class AccountPagesIT {
     }
 
     private static URI link(String members) {
-        HttpResponse<byte[]> answer = call(mara, "POST", "shares", "{'Space': 'mara', " + members + "}");
-        return URI.create(Web.document(answer).text("Url").orElseThrow());
+        Reply answer = call(mara, "POST", "shares", "{'Space': 'mara', " + members + "}");
+        return URI.create(answer.document().text("Url").orElseThrow());
     }
 
     /** Calls the API; single quotes in the body stand for double ones. */
-    private static HttpResponse<byte[]> call(String token, String method, String route, String body) {
+    private static Reply call(String token, String method, String route, String body) {
         byte[] bytes = body == null ? null : body.replace('\'', '"').getBytes(UTF_8);
         String[] headers = token == null ? new String[] {"Content-Type", "application/json"}
                 : new String[] {"Content-Type", "application/json", "Authorization", "Bearer " + token};
-        return new Web(node).call(method, "/api/drive/" + route, bytes, headers);
+        return TestClient.of(node).call(method, "/api/drive/" + route, bytes, headers);
     }
 }

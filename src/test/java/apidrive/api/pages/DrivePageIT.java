@@ -1,5 +1,8 @@
 package apidrive.api.pages;
 
+import static apidrive.testing.TestAccounts.PASSWORD;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestFiles.share;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,8 +16,10 @@ import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-import apidrive.api.accounts.Person;
 import apidrive.common.wire.Digest;
+import apidrive.testing.TestAccounts;
+import apidrive.testing.TestClient;
+import apidrive.testing.TestFiles;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -25,16 +30,16 @@ import org.openqa.selenium.interactions.Actions;
 
 /** The Files page, used as a person uses it. Each test has a folder of its own. */
 class DrivePageIT extends PageFixture {
-    private static final String FILES = Person.FILES + "mara/";
+    private static final String FILES = TestFiles.FILES + "mara/";
     private static final String ODD_NAME = "<img src=x> #1 & 2+?.txt";
-    private static Person mara;
-    private static Person jonas;
+    private static TestClient mara;
+    private static TestClient jonas;
 
     @BeforeAll
     static void signInAsANewUser() {
-        Person administrator = Person.administrator(node);
-        mara = administrator.invite("mara");
-        jonas = administrator.invite("jonas");
+        TestClient administrator = TestAccounts.administrator(node);
+        mara = invite(administrator, "mara");
+        jonas = invite(administrator, "jonas");
         administrator.json("POST", "/api/admin/accounts", "Name", "family", "IsGroup", true);
         administrator.status("PUT", "/api/admin/accounts/family/members/mara");
         browser.size(1280, 900);
@@ -156,18 +161,18 @@ class DrivePageIT extends PageFixture {
         browser.screenshot("drive-move-to-another-space");
         browser.click("Move here");
         awaitNames();
-        assertThat(jonas.read(Person.FILES + "public/due.txt")).isEqualTo("text of due.txt");
+        assertThat(jonas.read(TestFiles.FILES + "public/due.txt")).isEqualTo("text of due.txt");
 
         browser.click("Trash");
         browser.click("Empty trash");
         browser.click("Delete forever");
         browser.awaitText("The trash is empty");
 
-        assertThat(mara.read(Person.FILES + "family/?trash")).contains("due.txt");
+        assertThat(mara.read(TestFiles.FILES + "family/?trash")).contains("due.txt");
         browser.click("Trash of family");
         browser.click("Restore: due.txt");
         awaitNames();
-        assertThat(mara.read(Person.FILES + "family/due.txt")).isEqualTo("text of due.txt");
+        assertThat(mara.read(TestFiles.FILES + "family/due.txt")).isEqualTo("text of due.txt");
     }
 
     @Test
@@ -249,7 +254,7 @@ class DrivePageIT extends PageFixture {
         Map.of("image/png", SampleFiles.picture(), "video/webm", SampleFiles.film(browser, 2, 0),
                 "audio/wav", SampleFiles.sound(1, 8_000), "application/pdf", SampleFiles.pdf())
                 .forEach((type, bytes) -> mara.with("Content-Type", type)
-                        .call("PUT", FILES + "Lake/lake." + type.split("/")[1], bytes));
+                        .put(FILES + "Lake/lake." + type.split("/")[1], bytes));
         open("Lake", "lake.txt");
         awaitScript("document.querySelector('#files img').naturalWidth > 0");
         browser.screenshot("drive-thumbnails");
@@ -287,8 +292,8 @@ class DrivePageIT extends PageFixture {
 
     @Test
     void a_phone_offers_only_what_a_received_share_allows() {
-        jonas.write(Person.FILES + "jonas/Private/Recipes/soup.txt", "leeks");
-        jonas.share("jonas/Private/Recipes/", "With", "mara", "Rights", List.of("read"));
+        jonas.write(TestFiles.FILES + "jonas/Private/Recipes/soup.txt", "leeks");
+        share(jonas, "jonas/Private/Recipes/", "With", "mara", "Rights", List.of("read"));
         browser.size(390, 800);
         browser.open(node.uri("/drive/#files/jonas/Private/"));
         browser.awaitText("This folder is not here");
@@ -320,7 +325,7 @@ class DrivePageIT extends PageFixture {
     }
 
     private static void signIn() {
-        browser.type("name", "mara", Keys.TAB, Person.PASSWORD, Keys.ENTER);
+        browser.type("name", "mara", Keys.TAB, PASSWORD, Keys.ENTER);
     }
 
     /** Writes text files into one of Mara's folders, and opens it. */

@@ -1,5 +1,9 @@
 package apidrive.api.pages;
 
+import static apidrive.testing.TestAccounts.PASSWORD;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestFiles.createLink;
+import static apidrive.testing.TestFiles.share;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -10,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import apidrive.api.accounts.Person;
+import apidrive.testing.TestAccounts;
+import apidrive.testing.TestClient;
+import apidrive.testing.TestFiles;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Cookie;
@@ -19,19 +25,19 @@ import org.openqa.selenium.WebElement;
 
 /** Uploads on the page /drive/ and through links, and what happens when they go wrong. */
 class DriveUploadsIT extends PageFixture {
-    private static final String FILES = Person.FILES + "mara/";
-    private static Person administrator;
-    private static Person mara;
-    private static Person jonas;
+    private static final String FILES = TestFiles.FILES + "mara/";
+    private static TestClient administrator;
+    private static TestClient mara;
+    private static TestClient jonas;
 
     @BeforeAll
     static void signIn() {
-        administrator = Person.administrator(node);
-        mara = administrator.invite("mara");
-        jonas = administrator.invite("jonas");
+        administrator = TestAccounts.administrator(node);
+        mara = invite(administrator, "mara");
+        jonas = invite(administrator, "jonas");
         browser.size(1280, 800);
         browser.open(node.uri("/account/"));
-        browser.find("[name=name]").sendKeys("mara", Keys.TAB, Person.PASSWORD, Keys.ENTER);
+        browser.find("[name=name]").sendKeys("mara", Keys.TAB, PASSWORD, Keys.ENTER);
         browser.await("a session", () -> !browser.driver.manage().getCookies().isEmpty());
     }
 
@@ -59,7 +65,7 @@ class DriveUploadsIT extends PageFixture {
     void a_file_that_another_person_changed_is_not_replaced() throws IOException {
         mara.write(FILES + "Team/budget.txt", "first");
         mara.write(FILES + "Team/notes.txt", "first");
-        mara.share("mara/Team/", "With", "jonas", "Rights", List.of("read", "change"));
+        share(mara, "mara/Team/", "With", "jonas", "Rights", List.of("read", "change"));
         open(node.uri("/"), "Team");
         jonas.write(FILES + "Team/budget.txt", "changed");
 
@@ -91,8 +97,8 @@ class DriveUploadsIT extends PageFixture {
 
     @Test
     void an_add_only_share_takes_files_and_replaces_none() throws IOException {
-        jonas.write(Person.FILES + "jonas/Inbox/cv.txt", "by Jonas");
-        jonas.share("jonas/Inbox/", "With", "mara", "Rights", List.of("add"));
+        jonas.write(TestFiles.FILES + "jonas/Inbox/cv.txt", "by Jonas");
+        share(jonas, "jonas/Inbox/", "With", "mara", "Rights", List.of("add"));
         browser.clearLogsAndOpen(node.uri("/drive/#received"));
         browser.click("Inbox");
         browser.awaitText("you cannot see what is in the folder");
@@ -101,8 +107,8 @@ class DriveUploadsIT extends PageFixture {
 
         awaitTray("1 file uploaded");
         browser.screenshot("drive-add-only");
-        assertThat(jonas.read(Person.FILES + "jonas/Inbox/cv.txt")).isEqualTo("by Jonas");
-        assertThat(jonas.read(Person.FILES + "jonas/Inbox/cv%20(2).txt")).isEqualTo("by Mara");
+        assertThat(jonas.read(TestFiles.FILES + "jonas/Inbox/cv.txt")).isEqualTo("by Jonas");
+        assertThat(jonas.read(TestFiles.FILES + "jonas/Inbox/cv%20(2).txt")).isEqualTo("by Mara");
     }
 
     @Test
@@ -134,7 +140,7 @@ class DriveUploadsIT extends PageFixture {
         Path clips = Files.createDirectory(folder.resolve("Clips"));
         Path clip = file("Clips/clip.bin", 8_000_000, 5);
         mara.status("PUT", FILES + "Guests/");
-        String link = mara.link("mara/Guests/", "Rights", List.of("add"));
+        String link = createLink(mara, "mara/Guests/", "Rights", List.of("add"));
         Set<Cookie> session = browser.driver.manage().getCookies();
         try (TcpProxy proxy = new TcpProxy(node.uri(""))) {
             browser.driver.manage().deleteAllCookies();
@@ -150,7 +156,7 @@ class DriveUploadsIT extends PageFixture {
         } finally {
             session.forEach(browser.driver.manage()::addCookie);
         }
-        assertThat(mara.call("GET", FILES + "Guests/Clips/clip.bin", null).body()).isEqualTo(Files.readAllBytes(clip));
+        assertThat(mara.get(FILES + "Guests/Clips/clip.bin").bytes()).isEqualTo(Files.readAllBytes(clip));
     }
 
     @Test
@@ -190,7 +196,7 @@ class DriveUploadsIT extends PageFixture {
             awaitTray("1 file uploaded");
             assertThat(proxy.sent()).isLessThan(12_000_000);
         }
-        assertThat(mara.call("GET", FILES + "Broken/film.bin", null).body()).isEqualTo(Files.readAllBytes(film));
+        assertThat(mara.get(FILES + "Broken/film.bin").bytes()).isEqualTo(Files.readAllBytes(film));
     }
 
     @Test

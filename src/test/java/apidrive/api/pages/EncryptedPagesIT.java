@@ -1,5 +1,7 @@
 package apidrive.api.pages;
 
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestFiles.FILES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.awt.image.BufferedImage;
@@ -12,8 +14,9 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import javax.imageio.ImageIO;
 
-import apidrive.api.accounts.Person;
 import apidrive.client.Computer;
+import apidrive.testing.TestAccounts;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -25,11 +28,11 @@ import org.openqa.selenium.logging.LogType;
 /** Encrypted spaces on the Files page, together with the command line. */
 class EncryptedPagesIT extends PageFixture {
     private static final String PASSWORD = "what the server never sees";
-    private static Person administrator;
+    private static TestClient administrator;
 
     @BeforeAll
     static void findAdministrator() {
-        administrator = Person.administrator(node);
+        administrator = TestAccounts.administrator(node);
         browser.size(1280, 900);
     }
 
@@ -51,7 +54,7 @@ class EncryptedPagesIT extends PageFixture {
 
     @Test
     void the_browser_and_the_command_line_read_what_the_other_wrote() throws IOException {
-        Person mara = signInAsNew("mara", node.uri("/account/"));
+        TestClient mara = signInAsNew("mara", node.uri("/account/"));
         browser.click("Encrypt this space");
         browser.awaitText("lost forever");
         browser.assertFitsAndIsAccessible("encryption-start");
@@ -104,9 +107,9 @@ class EncryptedPagesIT extends PageFixture {
         browser.click("Undo");
         browser.awaitText("1 folder · 4 files");
         computer.ok(computer.encryption("a second password", "password", "--new-password-file",
-                computer.file(PASSWORD), "--login-password-file", computer.file(Person.PASSWORD)));
+                computer.file(PASSWORD), "--login-password-file", computer.file(TestAccounts.PASSWORD)));
 
-        String damaged = Person.FILES + "mara/" + "A".repeat(59) + node.database().texts("""
+        String damaged = FILES + "mara/" + "A".repeat(59) + node.database().texts("""
                 SELECT '.' || left(encode(key_id, 'hex'), 8) || '.e1/' FROM apidrive.space WHERE name = 'mara'""")
                 .get(0);
         mara.ok("PUT", damaged);
@@ -175,17 +178,17 @@ class EncryptedPagesIT extends PageFixture {
         browser.awaitText("only on a page that comes over https");
     }
 
-    private static Person signInAsNew(String name, URI page) {
-        Person person = administrator.invite(name);
+    private static TestClient signInAsNew(String name, URI page) {
+        TestClient person = invite(administrator, name);
         browser.driver.executeCdpCommand("Network.clearBrowserCookies", Map.of());
         browser.open(page);
-        browser.type("name", name, Keys.TAB, Person.PASSWORD, Keys.ENTER);
+        browser.type("name", name, Keys.TAB, TestAccounts.PASSWORD, Keys.ENTER);
         browser.awaitText("Upload your first files");
         return person;
     }
 
     private static Computer member(String name) throws IOException {
-        administrator.invite(name);
+        invite(administrator, name);
         administrator.status("PUT", "/api/admin/accounts/family/members/" + name);
         return Computer.login(folder, node.uri(""), name);
     }

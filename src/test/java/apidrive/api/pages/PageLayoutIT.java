@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import java.io.IOException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -80,24 +79,23 @@ class PageLayoutIT extends PageFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"/", "/index.html", "/style.css", "/favicon.svg", "/page/page.js", "/view/",
-            "/view/view.js",
-        "/lib/js-sha256.js", "/lib/pdfjs/pdf.mjs", "/lib/pdfjs/pdf.worker.mjs",
+            "/view/view.js", "/lib/js-sha256.js", "/lib/pdfjs/pdf.mjs", "/lib/pdfjs/pdf.worker.mjs",
         "/lib/pdfjs/standard_fonts/FoxitSerif.pfb", "/lib/pdfjs/cmaps/H.bcmap"})
-    void static_files_have_security_headers_and_an_etag(String path) throws Exception {
-        HttpResponse<byte[]> first = get(path, null);
-        assertThat(first.statusCode()).isEqualTo(200);
+    void static_files_have_security_headers_and_an_etag(String path) {
+        Reply first = get(path, null);
+        assertThat(first.status()).isEqualTo(200);
         assertThat(first.headers().firstValue("Content-Security-Policy").orElse("")).contains("default-src 'none'")
                 .doesNotContain("unsafe");
         assertThat(first.headers().firstValue("X-Content-Type-Options")).contains("nosniff");
         assertThat(first.headers().firstValue("Referrer-Policy")).contains("no-referrer");
         assertThat(first.headers().firstValue("Cache-Control")).contains("no-cache");
         String tag = first.headers().firstValue("ETag").orElseThrow();
-        assertThat(get(path, tag).statusCode()).isEqualTo(304);
-        assertThat(get(path, "\"other\"").body()).isEqualTo(first.body());
+        assertThat(get(path, tag).status()).isEqualTo(304);
+        assertThat(get(path, "\"other\"").bytes()).isEqualTo(first.bytes());
     }
 
     @Test
-    void the_not_found_page_links_to_the_start_page() throws Exception {
+    void the_not_found_page_links_to_the_start_page() {
         browser.driver.get(node.uri("/no/such/page").toString());
         assertThat(browser.find("h1").getText()).isEqualTo("Page not found");
         browser.screenshot("not-found");
@@ -109,31 +107,26 @@ class PageLayoutIT extends PageFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"/view", "/admin"})
-    void a_page_is_found_without_its_trailing_slash(String path) throws Exception {
-        HttpResponse<byte[]> answer = get(path, null);
-        assertThat(answer.statusCode()).isEqualTo(302);
+    void a_page_is_found_without_its_trailing_slash(String path) {
+        Reply answer = get(path, null);
+        assertThat(answer.status()).isEqualTo(302);
         assertThat(node.uri(path).resolve(answer.headers().firstValue("Location").orElseThrow()))
                 .isEqualTo(node.uri(path + "/"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/page/none.js", "/page/", "/WEB-INF/web.xml", "/page/../WEB-INF/web.xml",
-            "/lib/other.js"})
-    void other_paths_are_not_served(String path) throws Exception {
-        assertThat(get(path, null).statusCode()).isIn(400, 404);
+            "/lib/other.js"}) void other_paths_are_not_served(String path) {
+        assertThat(get(path, null).status()).isIn(400, 404);
     }
 
     @Test
-    void api_responses_have_no_content_security_policy() throws Exception {
+    void api_responses_have_no_content_security_policy() {
         assertThat(get("/api/drive/slots", null).headers().firstValue("Content-Security-Policy")).isEmpty();
     }
 
-    private static HttpResponse<byte[]> get(String path, String tag) throws Exception {
-        HttpRequest.Builder request = HttpRequest.newBuilder(node.uri(path));
-        if (tag != null) {
-            request.header("If-None-Match", tag);
-        }
-        return HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+    private static Reply get(String path, String tag) {
+        return tag == null ? TestClient.of(node).get(path) : TestClient.of(node).get(path, "If-None-Match", tag);
     }
 
     private static void assertFitsAndIsAccessible() {

@@ -1,15 +1,18 @@
 package apidrive.api.pages;
 
-import static apidrive.api.accounts.Person.FILES;
+import static apidrive.testing.TestAccounts.PASSWORD;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestFiles.FILES;
+import static apidrive.testing.TestFiles.random;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Map;
 
-import apidrive.api.accounts.Person;
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
 import apidrive.piece.cloud.TestBucket;
+import apidrive.testing.TestClient;
 import apidrive.testing.TestDesktop;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -49,10 +52,10 @@ class StoragePageIT {
 
     @Test
     void a_person_moves_files_to_a_computer_and_a_bucket_and_sees_the_computer_fail() {
-        Person admin = Person.administrator(node);
-        Person mara = admin.invite("mara");
+        TestClient admin = administrator(node);
+        TestClient mara = invite(admin, "mara");
         admin.ok("PUT", "/api/admin/accounts/mara", "IsAdministrator", true);
-        mara.call("PUT", FILES + "mara/film.mp4", Web.random(2_400_000));
+        mara.put(FILES + "mara/film.mp4", random(2_400_000));
         signIn("mara");
         browser.awaitText("Files are stored as 1 copy on this server.");
 
@@ -81,8 +84,8 @@ class StoragePageIT {
 
     @Test
     void an_administrator_adds_reconnects_and_removes_a_shared_store() {
-        Person admin = Person.administrator(node);
-        String password = admin.invite("root").ok("POST", "/api/drive/account/credentials", "Kind", "app-password",
+        TestClient admin = administrator(node);
+        String password = invite(admin, "root").ok("POST", "/api/drive/account/credentials", "Kind", "app-password",
                 "Name", "store").text("Secret").orElseThrow();
         admin.ok("PUT", "/api/admin/accounts/root", "IsAdministrator", true);
         signIn("root");
@@ -109,7 +112,7 @@ class StoragePageIT {
         browser.size(1280, 900);
         browser.driver.executeCdpCommand("Network.clearBrowserCookies", Map.of());
         browser.clearLogsAndOpen(node.uri("/account/#storage"));
-        browser.type("name", name, Keys.TAB, Person.PASSWORD, Keys.ENTER);
+        browser.type("name", name, Keys.TAB, PASSWORD, Keys.ENTER);
     }
 
     /** Types a wrong secret first. */
@@ -136,7 +139,7 @@ class StoragePageIT {
         browser.click("Save");
     }
 
-    private static void assertAdministratorsSeeTheFailure(Person admin) {
+    private static void assertAdministratorsSeeTheFailure(TestClient admin) {
         browser.open(node.uri("/admin/#overview"));
         browser.awaitText("3 parts of files lack a copy or piece");
         assertThat(browser.text()).contains("· pieces missing", "1 store does not work", "“Laptop” of mara");

@@ -1,21 +1,19 @@
 package apidrive.api.pages;
 
+import static apidrive.testing.TestAdmin.adminSession;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-import apidrive.api.admin.AdminCaller;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,7 +142,7 @@ class UploadListIT extends PageFixture {
         browser.choose("#share-input", file("gone.bin", 1_000, 5));
         awaitUploads(1);
         assertThat(status("DELETE", browser.link("gone.bin"))).as("without the browser's secret").isEqualTo(403);
-        new AdminCaller(node).signedIn().delete("objects/" + URI.create(browser.link("gone.bin")).getFragment());
+        adminSession(node).delete("objects/" + URI.create(browser.link("gone.bin")).getFragment());
         awaitDeletion(browser.link("gone.bin"));
 
         browser.open(node.uri("/"));
@@ -170,10 +168,8 @@ class UploadListIT extends PageFixture {
     }
 
     /** The status of a request for the file that the link leads to. */
-    private static int status(String method, String link) throws Exception {
+    private static int status(String method, String link) {
         URI file = node.uri("/api/drive/object/" + URI.create(link).getFragment());
-        return HttpClient.newHttpClient()
-                .send(HttpRequest.newBuilder(file).method(method, HttpRequest.BodyPublishers.noBody()).build(),
-                BodyHandlers.discarding()).statusCode();
+        return TestClient.of(file).call(method, "", null).status();
     }
 }

@@ -1,13 +1,16 @@
 package apidrive.api.pages;
 
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestFiles.FILES;
+import static apidrive.testing.TestFiles.createLink;
+import static apidrive.testing.TestFiles.gzip;
+import static apidrive.testing.TestFiles.storeObject;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,9 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import apidrive.api.accounts.Person;
-import apidrive.api.objects.Web;
-import apidrive.common.wire.Format;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +32,6 @@ import org.openqa.selenium.logging.LogType;
 
 /** Opens the links of objects and folders in a real browser, and runs tus-js-client in it. */
 class ViewPageIT extends PageFixture {
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final Pattern RANGE = Pattern.compile("\"Range\":\"bytes=(\\d+)-");
     private static final int SECONDS = 60;
     private static final int PADDING = 500_000;  // bytes per second of video
@@ -43,7 +44,7 @@ class ViewPageIT extends PageFixture {
     }
 
     @Test
-    void video_plays_and_seeks_with_range_requests() throws Exception {
+    void video_plays_and_seeks_with_range_requests() {
         browser.clearLogsAndOpen(node.uri("/"));
         String root = put("Dolomites.webm", "video/webm", SampleFiles.film(browser, SECONDS, PADDING));
         view(root);
@@ -61,7 +62,7 @@ class ViewPageIT extends PageFixture {
     }
 
     @Test
-    void audio_plays_and_seeks_with_range_requests() throws Exception {
+    void audio_plays_and_seeks_with_range_requests() {
         int rate = 96_000;
         view(put("tone.wav", "audio/wav", SampleFiles.sound(100, rate)));
         assertSeeks("audio", 90, 80L * rate * 2);
@@ -89,7 +90,7 @@ class ViewPageIT extends PageFixture {
     }
 
     @Test
-    void a_pdf_is_drawn_under_the_content_security_policy() throws Exception {
+    void a_pdf_is_drawn_under_the_content_security_policy() {
         view(put("plan.pdf", "application/pdf", SampleFiles.pdf()));
 
         browser.await("the text of the drawn page",
@@ -100,10 +101,10 @@ class ViewPageIT extends PageFixture {
 
     @Test
     void a_folder_link_offers_thumbnails_a_zip_and_deletion() throws Exception {
-        Person mara = Person.administrator(node).invite("mara");
-        String sunset = Person.FILES + "mara/Photos/sunset.png";
-        mara.with("Content-Type", "image/png").call("PUT", sunset, SampleFiles.picture());
-        browser.clearLogsAndOpen(node.uri(mara.link("mara/Photos/", "Rights", List.of("read", "delete"))));
+        TestClient mara = invite(administrator(node), "mara");
+        String sunset = FILES + "mara/Photos/sunset.png";
+        mara.with("Content-Type", "image/png").put(sunset, SampleFiles.picture());
+        browser.clearLogsAndOpen(node.uri(createLink(mara, "mara/Photos/", "Rights", List.of("read", "delete"))));
         browser.await("a thumbnail", () -> "640".equals(browser.find(".pictures img").getDomProperty("naturalWidth")));
 
         browser.click("Download all");
@@ -118,7 +119,7 @@ class ViewPageIT extends PageFixture {
 
     @Test
     void shows_the_beginning_of_a_text_with_content_encoding() throws Exception {
-        view(new Web(node).store(Web.gzip("ä".repeat(100_000).getBytes(UTF_8)), "Content-Type", "text/plain",
+        view(storeObject(TestClient.of(node), gzip("ä".repeat(100_000).getBytes(UTF_8)), "Content-Type", "text/plain",
                 "Content-Encoding", "gzip"));
 
         assertThat(browser.find("#stage pre").getDomProperty("textContent").length()).isEqualTo(32_768);
@@ -126,7 +127,7 @@ class ViewPageIT extends PageFixture {
     }
 
     @Test
-    void text_is_escaped_and_html_is_only_a_download() throws Exception {
+    void text_is_escaped_and_html_is_only_a_download() {
         String markup = "<b onclick=alert(1)>größer</b>\n<script>document.title = 'ran'</script>\n";
         view(put("notes.txt", "text/plain; charset=utf-8", markup.getBytes(UTF_8)));
         assertThat(browser.find("#stage pre").getDomProperty("textContent")).isEqualTo(markup);
@@ -141,9 +142,7 @@ class ViewPageIT extends PageFixture {
         view(page);
         assertThat(browser.driver.findElements(By.cssSelector(".file-preview > :not(p)"))).isEmpty();
         assertThat(browser.find("#stage p").getText()).isEqualTo("No preview for this type of file.");
-        HttpResponse<byte[]> download =
-                HTTP.send(HttpRequest.newBuilder(node.uri("/api/drive/object/" + page)).build(),
-                HttpResponse.BodyHandlers.ofByteArray());
+        Reply download = TestClient.of(node).get("/api/drive/object/" + page);
         assertThat(download.headers().map()).containsEntry("content-security-policy", List.of("sandbox"))
                 .containsEntry("x-content-type-options", List.of("nosniff"))
                 .containsEntry("content-disposition", List.of("attachment; filename=\"page.html\""));
@@ -151,7 +150,7 @@ class ViewPageIT extends PageFixture {
     }
 
     @Test
-    void explains_invalid_links_and_missing_or_empty_files() throws Exception {
+    void explains_invalid_links_and_missing_or_empty_files() {
         Map.of("0b41d7a2-9a0d-8c1e-b1f4-5d6c7e8f9a0b", "This file is gone", "nonsense", "This link is not valid",
                 "", "No file in this link").forEach((id, title) -> {
                     view(id);
@@ -164,7 +163,7 @@ class ViewPageIT extends PageFixture {
     }
 
     @Test
-    void offers_a_retry_when_the_node_is_unavailable() throws Exception {
+    void offers_a_retry_when_the_node_is_unavailable() {
         String root = put("later.txt", "text/plain", "later".getBytes(UTF_8));
         try (FaultProxy proxy = new FaultProxy(node.uri(""))) {
             proxy.inject((exchange, body) -> {
@@ -235,14 +234,10 @@ class ViewPageIT extends PageFixture {
                     + "first.start();", bytes.length);
             assertThat(done).isInstanceOf(List.class);
             assertThat((Long) ((List<?>) done).get(0)).as("resume offset").isGreaterThanOrEqualTo(5_000_000);
-            HttpResponse<byte[]> upload =
-                    HTTP.send(HttpRequest.newBuilder(URI.create((String) ((List<?>) done).get(1)))
-                    .method("HEAD", HttpRequest.BodyPublishers.noBody()).header("Tus-Resumable", "1.0.0").build(),
-                    HttpResponse.BodyHandlers.ofByteArray());
-            HttpResponse<byte[]> object = HTTP.send(HttpRequest.newBuilder(node.uri(
-                    upload.headers().firstValue("Object-Location").orElseThrow())).build(),
-                    HttpResponse.BodyHandlers.ofByteArray());
-            assertThat(object.body()).isEqualTo(bytes);
+            Reply upload =
+                    TestClient.of(URI.create((String) ((List<?>) done).get(1))).head("", "Tus-Resumable", "1.0.0");
+            Reply object = TestClient.of(node).get(upload.headers().firstValue("Object-Location").orElseThrow());
+            assertThat(object.bytes()).isEqualTo(bytes);
             assertThat(object.headers().firstValue("Content-Type")).contains("application/x-test");
         }
     }
@@ -274,13 +269,11 @@ class ViewPageIT extends PageFixture {
                 .mapToLong(range -> Long.parseLong(range.group(1))).max().orElse(-1);
     }
 
-    private static String put(String name, String type, byte[] bytes) throws Exception {
-        HttpResponse<byte[]> answer =
-                HTTP.send(HttpRequest.newBuilder(node.uri("/api/drive/object?name=" + name.replace(" ", "%20")))
-                .header("Content-Type", type).PUT(HttpRequest.BodyPublishers.ofByteArray(bytes)).build(),
-                HttpResponse.BodyHandlers.ofByteArray());
-        assertThat(answer.statusCode()).isEqualTo(201);
-        return Format.JSON.readDocument(answer.body()).id("Root").orElseThrow().toString();
+    private static String put(String name, String type, byte[] bytes) {
+        Reply answer = TestClient.of(node)
+                .put("/api/drive/object?name=" + name.replace(" ", "%20"), bytes, "Content-Type", type);
+        assertThat(answer.status()).isEqualTo(201);
+        return answer.document().id("Root").orElseThrow().toString();
     }
 
     /** Fetches the client from npm; skips the test if that fails. */

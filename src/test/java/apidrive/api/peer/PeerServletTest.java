@@ -10,10 +10,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -45,6 +41,7 @@ import apidrive.common.wire.NodeId;
 import apidrive.http.RequestMetrics;
 import apidrive.http.connection.SlowClientFilter;
 import apidrive.http.limit.ClientAddresses;
+import apidrive.testing.TestClient;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
@@ -248,14 +245,11 @@ class PeerServletTest {
     }
 
     @Test
-    void refuses_other_methods_and_unsigned_calls() throws Exception {
-        HttpClient http = HttpClient.newHttpClient();
+    void refuses_other_methods_and_unsigned_calls() {
         URI open = URI.create(peer + "/api/peer/open");
 
-        assertThat(http.send(HttpRequest.newBuilder(open).build(), BodyHandlers.discarding()).statusCode())
-                .isEqualTo(405);
-        assertThat(http.send(HttpRequest.newBuilder(open).POST(BodyPublishers.ofString("hello")).build(),
-                BodyHandlers.discarding()).statusCode()).isEqualTo(403);
+        assertThat(TestClient.of(open).get("").status()).isEqualTo(405);
+        assertThat(TestClient.of(open).post("", "hello").status()).isEqualTo(403);
     }
 
     private static byte[] chunk(int number) {

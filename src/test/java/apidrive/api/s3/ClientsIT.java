@@ -1,6 +1,6 @@
 package apidrive.api.s3;
 
-import static apidrive.api.accounts.Person.FILES;
+import static apidrive.testing.TestFiles.FILES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -64,7 +64,7 @@ class ClientsIT {
                 aws s3 sync s3://awscli back
                 diff -r files back""");
 
-        assertThat(s3.person().call("GET", FILES + "ada/awscli/large", null).body())
+        assertThat(s3.person().get(FILES + "ada/awscli/large").bytes())
                 .isEqualTo(Files.readAllBytes(folder.resolve("files/large")));
     }
 

@@ -1,6 +1,9 @@
 package apidrive.api.s3;
 
-import static apidrive.api.accounts.Person.FILES;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestClient.concurrently;
+import static apidrive.testing.TestFiles.FILES;
+import static apidrive.testing.TestFiles.random;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -29,12 +32,11 @@ import java.util.zip.CRC32;
 import java.util.zip.ZipInputStream;
 import javax.imageio.ImageIO;
 
-import apidrive.api.accounts.Person;
-import apidrive.api.objects.Web;
 import apidrive.app.TestNetwork;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Digest;
 import apidrive.object.ObjectHasher;
+import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.awaitility.Awaitility;
@@ -63,14 +65,14 @@ import software.amazon.awssdk.services.s3.model.UploadPartResponse;
 /** Multipart uploads with the AWS SDK, through the node that has the directory and through one that forwards. */
 class MultipartTest {
     private static final int SPLIT = (5 << 20) + 7;
-    private static final byte[] DATA = Web.random(SPLIT + 100_000);
+    private static final byte[] DATA = random(SPLIT + 100_000);
     private static final byte[] SMALL = "a small part".getBytes(UTF_8);
 
     private static TestNetwork network;
     private static TestS3 s3;
     private static S3Client client;
     private static S3Client forwarded;
-    private static Person alice;
+    private static TestClient alice;
     private static String large;  // a bucket whose object "file" has DATA in two parts
 
     private final String bucket = s3.newBucket();
@@ -153,17 +155,17 @@ class MultipartTest {
     void other_protocols_read_the_file_in_any_range() throws IOException {
         String path = FILES + "alice/" + large + "/file";
         for (int from : new int[] {0, SPLIT - 10, SPLIT - 1, SPLIT, DATA.length - 10}) {
-            assertThat(alice.with("Range", "bytes=" + from + "-" + (from + 9)).call("GET", path, null).body())
+            assertThat(alice.with("Range", "bytes=" + from + "-" + (from + 9)).get(path).bytes())
                     .isEqualTo(Arrays.copyOfRange(DATA, from, from + 10));
         }
-        assertThat(Web.header(alice.call("HEAD", path, null), "ETag")).contains(Digest.of(DATA).toString());
+        assertThat(alice.head(path).header("ETag")).contains(Digest.of(DATA).toString());
         assertThat(alice.read("/api/filesystem/info?path=/" + large + "/file"))
                 .contains(HexFormat.of().formatHex(md5(DATA)));
         ZipInputStream zip = new ZipInputStream(
-                new ByteArrayInputStream(alice.call("GET", FILES + "alice/" + large + "/?zip", null).body()));
+                new ByteArrayInputStream(alice.get(FILES + "alice/" + large + "/?zip").bytes()));
         assertThat(zip.getNextEntry().getName()).endsWith("file");
         assertThat(Digest.of(zip.readAllBytes())).isEqualTo(Digest.of(DATA));
-        assertThat(Person.administrator(s3.node()).ok("POST", "/api/admin/fsck", "Part", "files").get("Findings"))
+        assertThat(administrator(s3.node()).ok("POST", "/api/admin/fsck", "Part", "files").get("Findings"))
                 .contains(List.of());
     }
 
@@ -176,7 +178,7 @@ class MultipartTest {
 
         assertThat(alice.status("GET", file() + "?thumbnail=96")).isEqualTo(200);
         alice.ok("POST", file() + "?move=picture&space=public");
-        assertThat(alice.call("GET", FILES + "public/picture", null).body()).isEqualTo(picture.toByteArray());
+        assertThat(alice.get(FILES + "public/picture").bytes()).isEqualTo(picture.toByteArray());
     }
 
     @Test
@@ -204,7 +206,7 @@ class MultipartTest {
         String tag = client.uploadPartCopy(copy).copyPartResult().eTag();
         upload.complete(CompletedPart.builder().partNumber(1).eTag(tag).build());
 
-        assertThat(alice.call("GET", file(), null).body()).isEqualTo(Arrays.copyOfRange(DATA, SPLIT - 5, SPLIT + 5));
+        assertThat(alice.get(file()).bytes()).isEqualTo(Arrays.copyOfRange(DATA, SPLIT - 5, SPLIT + 5));
     }
 
     @Test
@@ -214,7 +216,7 @@ class MultipartTest {
         Sending upload = start();
         CompletedPart part = upload.part(1, SMALL);
 
-        Person.concurrently(4,
+        concurrently(4,
                 number -> upload.complete(request -> request.ifNoneMatch("*"), part).sdkHttpResponse().statusCode());
         alice.write(file(), "newer");
 
@@ -229,7 +231,7 @@ class MultipartTest {
         List<Sending> uploads = Stream.generate(this::start).limit(4).toList();
         List<CompletedPart> parts = uploads.stream().map(upload -> upload.part(1, SMALL)).toList();
 
-        assertThat(Person.concurrently(uploads.size(), index -> {
+        assertThat(concurrently(uploads.size(), index -> {
             try {
                 uploads.get(index).complete(request -> request.ifNoneMatch("*"), parts.get(index));
                 return 200;
@@ -273,7 +275,7 @@ class MultipartTest {
     @Test
     void only_the_owner_lists_and_cancels_an_upload() {
         Sending upload = start();
-        Person.concurrently(3, index -> upload.part(index + 1, SMALL).partNumber());
+        concurrently(3, index -> upload.part(index + 1, SMALL).partNumber());
         String path = "/api/drive/account/uploads";
         try (TestS3 mallory = TestS3.on(s3.node(), "mallory")) {
             mallory.client().createBucket(request -> request.bucket(bucket));

@@ -1,9 +1,12 @@
 package apidrive.api.s3;
 
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestClient.concurrently;
+import static apidrive.testing.TestFiles.FILES;
+import static apidrive.testing.TestFiles.createLink;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.http.HttpResponse;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
@@ -12,8 +15,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import apidrive.api.accounts.Person;
-import apidrive.api.objects.Web;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -42,10 +45,10 @@ class ObjectsTest {
             Comparator.comparing(key -> HexFormat.of().formatHex(key.getBytes(UTF_8)));
     private static TestS3 fixture;
     private static S3Client s3;
-    private static Person alice;
+    private static TestClient alice;
 
     private final String bucket = fixture.newBucket();
-    private final String folder = Person.FILES + "alice/" + bucket + "/";
+    private final String folder = FILES + "alice/" + bucket + "/";
     private final long contentsBefore = contents();
 
     @BeforeAll
@@ -71,10 +74,10 @@ class ObjectsTest {
         assertThat(head.checksumCRC32()).isEqualTo("emyG8Q==");
         assertThat(head.contentEncoding()).isNull();
         assertThat(head.metadata()).isEqualTo(Map.of("colour", "red"));
-        HttpResponse<byte[]> download = alice.call("GET", folder + "page", null);
-        assertThat(Web.text(download)).isEqualTo("one");
-        assertThat(Web.header(download, "Apidrive-Meta-Colour")).isEqualTo("red");
-        assertThat(Web.header(download, "Content-Disposition")).startsWith("attachment");
+        Reply download = alice.get(folder + "page");
+        assertThat(download.text()).isEqualTo("one");
+        assertThat(download.header("Apidrive-Meta-Colour")).isEqualTo("red");
+        assertThat(download.header("Content-Disposition")).startsWith("attachment");
     }
 
     @Test
@@ -89,9 +92,9 @@ class ObjectsTest {
 
     @Test
     void exactly_one_of_concurrent_conditional_writes_succeeds() {
-        assertThat(Person.concurrently(6, n -> status(() -> put("d/lock", "one", r -> r.ifNoneMatch("*")))))
+        assertThat(concurrently(6, n -> status(() -> put("d/lock", "one", r -> r.ifNoneMatch("*")))))
                 .containsOnly(200, 412).containsOnlyOnce(200);
-        assertThat(Person.concurrently(6, n -> status(() -> put("d/lock", "" + n, r -> r.ifMatch(MD5_OF_ONE)))))
+        assertThat(concurrently(6, n -> status(() -> put("d/lock", "" + n, r -> r.ifMatch(MD5_OF_ONE)))))
                 .containsOnly(200, 412).containsOnlyOnce(200);
         assertThat(status(() -> s3.deleteObject(r -> r.bucket(bucket).key("d/lock").ifMatch(MD5_OF_ONE))))
                 .isEqualTo(412);
@@ -150,7 +153,7 @@ class ObjectsTest {
     @Test
     void folders_of_keys_disappear_with_their_last_key() {
         List.of("a/b/c", "shared/c", "native/c").forEach(key -> put(key, "one"));
-        alice.link("alice/" + bucket + "/shared/");
+        createLink(alice, "alice/" + bucket + "/shared/");
         assertThat(error(() -> get("a/"))).isEqualTo("404 NoSuchKey");
         assertThat(error(() -> s3.deleteBucket(r -> r.bucket(bucket)))).isEqualTo("409 BucketNotEmpty");
 
@@ -167,7 +170,7 @@ class ObjectsTest {
 
     @Test
     void writers_are_not_disturbed_when_their_folder_disappears() {
-        assertThat(Person.concurrently(4, n -> status(() -> IntStream.range(0, 5).forEach(round -> {
+        assertThat(concurrently(4, n -> status(() -> IntStream.range(0, 5).forEach(round -> {
             put("a/locks/" + n, "");
             delete("a/locks/" + n, null);
         })))).containsOnly(200);
@@ -257,7 +260,7 @@ class ObjectsTest {
                 SELECT entry FROM apidrive.trash WHERE path = '%s/d/' AND ends_at > now() + interval '100 years'"""
                 .formatted(bucket));
 
-        assertThat(alice.status("POST", Person.FILES + "alice/?restore=" + number)).isEqualTo(200);
+        assertThat(alice.status("POST", FILES + "alice/?restore=" + number)).isEqualTo(200);
         assertThat(get("d/")).isEqualTo("one");
     }
 
@@ -302,7 +305,7 @@ class ObjectsTest {
         try (TestS3 other = TestS3.on(fixture.node(), "bob")) {
             S3Client bob = other.client();
             String own = other.newBucket();
-            Person.administrator(fixture.node()).ok("PUT", "/api/admin/spaces/bob", "Quota", 2);
+            administrator(fixture.node()).ok("PUT", "/api/admin/spaces/bob", "Quota", 2);
 
             assertThat(bob.listBuckets().buckets()).extracting("name").containsExactly(own);
             assertThat(error(() -> bob.copyObject(r -> copy(r, "a", "a").destinationBucket(own))))

@@ -1,5 +1,6 @@
 package apidrive.api.s3;
 
+import static apidrive.testing.TestFiles.FILES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -20,12 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-import apidrive.api.accounts.Person;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.testing.Ports;
+import apidrive.testing.TestClient;
 import com.google.common.hash.Hashing;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -135,7 +136,7 @@ class SignaturesTest {
 
     @Test
     void urls_of_version_2_work_until_they_expire() {
-        s3.person().write(Person.FILES + "alice/box/old", "text");
+        s3.person().write(FILES + "alice/box/old", "text");
 
         assertThat(s3.person().read(urlOfVersion2(600))).isEqualTo("text");
         assertThat(s3.person().read(urlOfVersion2(600) + "&tagging")).contains("SignatureDoesNotMatch");
@@ -170,7 +171,7 @@ class SignaturesTest {
 
     @Test
     void pages_of_any_origin_may_send_signed_requests() throws IOException {
-        Person page = Person.stranger(node).with("Origin", "https://app.test");
+        TestClient page = TestClient.of(node).with("Origin", "https://app.test");
 
         assertThat(page.with("Access-Control-Request-Method", "PUT").status("OPTIONS", "/s3/box/a")).isEqualTo(200);
         assertThat(new Call("PUT", "/s3/box/cors").with("Origin", "https://app.test").send())
@@ -193,7 +194,7 @@ class SignaturesTest {
     void paths_ports_and_virtual_hosts_work_through_another_node() throws IOException {
         int shared = forwarder.uri("").getPort();
         String key = "s3/a%2B%3B%25%20%C3%A4";
-        s3.person().write(Person.FILES + "alice/box/" + key, "text");
+        s3.person().write(FILES + "alice/box/" + key, "text");
 
         for (String start : List.of("/s3/box/", "//s3.test/box/", "//box.s3.test/")) {
             assertThat(send(shared, new Call("GET", start + key).with("Date", "signed").sign())).endsWith("text");
@@ -218,11 +219,11 @@ class SignaturesTest {
     }
 
     private static String stored(String key) {
-        return s3.person().read(Person.FILES + "alice/box/" + key);
+        return s3.person().read(FILES + "alice/box/" + key);
     }
 
     private static void assertMissing(String key) {
-        assertThat(s3.person().status("GET", Person.FILES + "alice/box/" + key)).isEqualTo(404);
+        assertThat(s3.person().status("GET", FILES + "alice/box/" + key)).isEqualTo(404);
     }
 
     private static String urlOfVersion2(int seconds) {
@@ -247,8 +248,8 @@ class SignaturesTest {
     }
 
     private static String post(String form) {
-        return new String(Person.stranger(node).with("Content-Type", "multipart/form-data; boundary=border")
-                .call("POST", "/s3/box", form.getBytes(UTF_8)).body(), UTF_8);
+        return TestClient.of(node).with("Content-Type", "multipart/form-data; boundary=border")
+                .post("/s3/box", form).text();
     }
 
     private static String send(String request) throws IOException {

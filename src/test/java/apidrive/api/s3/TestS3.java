@@ -1,10 +1,13 @@
 package apidrive.api.s3;
 
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.invite;
+
 import java.util.UUID;
 
-import apidrive.api.accounts.Person;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
+import apidrive.testing.TestClient;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
@@ -15,14 +18,14 @@ import software.amazon.awssdk.services.s3.S3Client;
 public final class TestS3 implements AutoCloseable {
     private final TestNode node;
     private final boolean ownsNode;
-    private final Person person;
+    private final TestClient person;
     private final AwsBasicCredentials key;
     private final S3Client client;
 
     private TestS3(TestNode node, boolean ownsNode, String account) {
         this.node = node;
         this.ownsNode = ownsNode;
-        this.person = Person.administrator(node).invite(account);
+        this.person = invite(administrator(node), account);
         Document created = person.ok("POST", "/api/drive/account/credentials", "Kind", "access-key", "Name", "test");
         this.key = AwsBasicCredentials.create(created.text("User").orElseThrow(),
                 created.text("Secret").orElseThrow());
@@ -51,7 +54,7 @@ public final class TestS3 implements AutoCloseable {
     }
 
     /** The account's browser, for the native API. */
-    public Person person() {
+    public TestClient person() {
         return person;
     }
 

@@ -1,6 +1,9 @@
 package apidrive.api.storage;
 
-import static apidrive.api.accounts.Person.FILES;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestFiles.FILES;
+import static apidrive.testing.TestFiles.random;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -12,8 +15,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-import apidrive.api.accounts.Person;
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
 import apidrive.client.Cli;
 import apidrive.client.http.ServerResponse;
@@ -22,6 +23,7 @@ import apidrive.common.wire.Document;
 import apidrive.directory.right.Caller;
 import apidrive.piece.SpaceStorage;
 import apidrive.piece.cloud.TestBucket;
+import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
@@ -34,21 +36,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The routes for policies and stores, and {@code apidrive storage}, with real buckets and WebDAV folders. */
 class StorageIT {
     private static final String STORAGE = "/api/drive/storage/";
-    private static final byte[] DATA = Web.random(100_000);
+    private static final byte[] DATA = random(100_000);
 
     @TempDir
     private static Path folder;
     private static TestNode node;
     private static TestBucket bucket;
-    private static Person admin;
-    private static Person ada;
+    private static TestClient admin;
+    private static TestClient ada;
 
     @BeforeAll
     static void start() {
         node = TestNode.start(TestBucket.SETTINGS);
         bucket = new TestBucket(node);
-        admin = Person.administrator(node);
-        ada = admin.invite("ada");
+        admin = administrator(node);
+        ada = invite(admin, "ada");
         await(() -> assertThat(stores(ada, "ada")).hasSize(1));  // the row of the server
     }
 
@@ -68,7 +70,7 @@ class StorageIT {
 
     @Test
     void copies_on_servers_are_the_copies_setting_of_the_space() {
-        Person ben = admin.invite("ben");
+        TestClient ben = invite(admin, "ben");
 
         ben.ok("PUT", STORAGE + "spaces/ben/policy", "Location", "servers", "Copies", 5);
         assertThat(ben.ok("GET", "/api/drive/account/spaces/ben").number("Copies")).hasValue(5);
@@ -79,7 +81,7 @@ class StorageIT {
 
     @Test
     void the_status_counts_with_the_copies_that_older_files_have() {
-        Person finn = admin.invite("finn");
+        TestClient finn = invite(admin, "finn");
         SpaceStorage onFiveServers = new SpaceStorage(new Database(node.database().runner()),
                 new SpaceStorage.Network(3, () -> 5, () -> false));
         Caller caller = new Caller("test", "", true, Optional.empty(), Optional.empty(), List.of());
@@ -101,10 +103,10 @@ class StorageIT {
 
     @Test
     void erasure_coding_defaults_to_four_plus_two_pieces() {
-        Person cleo = admin.invite("cleo");
+        TestClient cleo = invite(admin, "cleo");
         Stream.of("a", "b", "c", "d", "e").forEach(name -> bucket.addTo(cleo, "cleo", name));
         String url = STORAGE + "spaces/cleo/policy";
-        assertThat(Web.text(cleo.json("PUT", url, "Location", "clouds")))
+        assertThat(cleo.json("PUT", url, "Location", "clouds").text())
                 .contains("too-few-stores", "this needs 6, and the space can use 5");
         bucket.addTo(cleo, "cleo", "f");
 
@@ -121,12 +123,12 @@ class StorageIT {
         "MinAge,P99999D", "Copys,2"})
     void refuses_a_malformed_policy(String member, String value) {
         assertThat(ada.json("PUT", STORAGE + "spaces/ada/policy", "Location", "servers", "Copies", 1, member,
-                value.matches("-?\\d") ? (Object) Integer.valueOf(value) : value).statusCode()).isEqualTo(400);
+                value.matches("-?\\d") ? (Object) Integer.valueOf(value) : value).status()).isEqualTo(400);
     }
 
     @Test
     void others_can_neither_see_nor_change_the_storage_of_a_space() {
-        UUID store = bucket.addTo(admin.invite("dora"), "dora", "private");
+        UUID store = bucket.addTo(invite(admin, "dora"), "dora", "private");
 
         for (String space : List.of("dora", "public", "unknown")) {
             String url = STORAGE + "spaces/" + space;
@@ -135,8 +137,8 @@ class StorageIT {
                     "{\"Location\":\"servers\",\"Copies\":1}")).isIn(400, 404);
         }
         for (String url : List.of("spaces/dora/stores/", "spaces/ada/stores/")) {
-            assertThat(ada.json("DELETE", STORAGE + url + store).statusCode()).isEqualTo(404);
-            assertThat(ada.json("POST", STORAGE + url + store + "/verify").statusCode()).isEqualTo(404);
+            assertThat(ada.json("DELETE", STORAGE + url + store).status()).isEqualTo(404);
+            assertThat(ada.json("POST", STORAGE + url + store + "/verify").status()).isEqualTo(404);
         }
         // The server may close the connection after this answer, and the client repeats only a GET.
         assertThat(ada.status("GET", STORAGE + "spaces/%00")).isIn(400, 404);
@@ -152,7 +154,7 @@ class StorageIT {
                     + "WHERE name = 'common'");
             assertThat(ada.read(STORAGE + "spaces/ada")).contains("common", "failing")
                     .doesNotContain("inside", bucket.name());
-            assertThat(Web.text(admin.json("GET", STORAGE + "shared"))).contains("inside", bucket.name())
+            assertThat(admin.json("GET", STORAGE + "shared").text()).contains("inside", bucket.name())
                     .doesNotContain(bucket.s3().key().secretAccessKey());
         });
 
@@ -165,12 +167,12 @@ class StorageIT {
 
     @Test
     void the_command_adds_uses_verifies_and_removes_stores() throws IOException {
-        Person eve = admin.invite("eve");
+        TestClient eve = invite(admin, "eve");
         Path token = file(eve.ok("POST", "/api/drive/account/credentials", "Kind", "token", "Name", "cli")
                 .text("Secret").orElseThrow());
         Path password = file(ada.ok("POST", "/api/drive/account/credentials", "Kind", "app-password", "Name", "nas")
                 .text("Secret").orElseThrow());
-        eve.call("PUT", FILES + "eve/data", DATA);
+        eve.put(FILES + "eve/data", DATA);
         try (TestBucket own = new TestBucket(node)) {
             storage(token, "add-s3", "my bucket", "--url", own.url(), "--bucket", own.name(), "--access-key",
                     own.s3().key().accessKeyId(), "--secret-key-file", file(own.s3().key().secretAccessKey()));
@@ -186,7 +188,7 @@ class StorageIT {
             storage(token, "remove", "my bucket");
             await(() -> assertThat(storage(token)).containsPattern("webdav +working +9\\d\\.\\d KiB"));
             assertThat(run(token, "verify", "my bucket").err()).contains("you have no store 'my bucket'");
-            assertThat(eve.call("GET", FILES + "eve/data", null).body()).isEqualTo(DATA);
+            assertThat(eve.get(FILES + "eve/data").bytes()).isEqualTo(DATA);
 
             String pieces = FILES + "ada/apidrive-" + storeId(eve, "nas") + "/";
             assertThat(ada.status("DELETE", pieces + "?recursive")).isEqualTo(204);
@@ -195,7 +197,7 @@ class StorageIT {
         }
     }
 
-    private static String storeId(Person owner, String name) {
+    private static String storeId(TestClient owner, String name) {
         return stores(owner, "eve").stream().filter(store -> store.text("Name").orElseThrow().equals(name))
                 .findFirst().flatMap(store -> store.text("Id")).orElseThrow();
     }
@@ -215,11 +217,11 @@ class StorageIT {
                 List.of("--server", node.uri(""), "--token-file", token)).flatMap(List::stream).toArray());
     }
 
-    private static Document status(Person person, String space) {
+    private static Document status(TestClient person, String space) {
         return person.ok("GET", STORAGE + "spaces/" + space);
     }
 
-    private static List<Document> stores(Person person, String space) {
+    private static List<Document> stores(TestClient person, String space) {
         return ServerResponse.documents(status(person, space), "Stores");
     }
 

@@ -3,12 +3,9 @@ package apidrive.app.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,10 +69,8 @@ class AdminLinkIT {
         return link.substring(link.indexOf('#') + 1);
     }
 
-    private static int signIn(URI node, String token) throws Exception {
-        return HttpClient.newHttpClient().send(HttpRequest.newBuilder(node.resolve("/api/admin/session"))
-                .header("Content-Type", "application/json")
-                .POST(BodyPublishers.ofString("{\"Token\":\"" + token + "\"}"))
-                .build(), BodyHandlers.discarding()).statusCode();
+    private static int signIn(URI node, String token) {
+        return TestClient.of(node).post("/api/admin/session", "{\"Token\":\"" + token + "\"}", "Content-Type",
+                "application/json").status();
     }
 }

@@ -10,10 +10,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -27,6 +23,7 @@ import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,8 +39,6 @@ class DemoIT {
     /** A line of the table. */
     private record Row(int node, long pid, String zone, URI page, String link) {
     }
-
-    private final HttpClient http = HttpClient.newHttpClient();
 
     @TempDir
     private Path folder;
@@ -177,17 +172,14 @@ class DemoIT {
         return Files.write(folder.resolve("film.bin"), bytes);
     }
 
-    private String get(URI url) throws Exception {
-        return http.send(HttpRequest.newBuilder(url).header("Accept", "application/json").build(),
-                BodyHandlers.ofString()).body();
+    private String get(URI url) {
+        return TestClient.of(url).get("", "Accept", "application/json").text();
     }
 
-    private int signIn(Row row) throws Exception {
+    private int signIn(Row row) {
         String token = row.link().substring(row.link().indexOf('#') + 1);
-        return http.send(HttpRequest.newBuilder(row.page().resolve("/api/admin/session"))
-                .header("Content-Type", "application/json")
-                .POST(BodyPublishers.ofString("{\"Token\":\"" + token + "\"}"))
-                .build(), BodyHandlers.discarding()).statusCode();
+        return TestClient.of(row.page()).post("/api/admin/session", "{\"Token\":\"" + token + "\"}", "Content-Type",
+                "application/json").status();
     }
 
     /** Whether the role of node {@code of} can connect to the database of node {@code to}. */

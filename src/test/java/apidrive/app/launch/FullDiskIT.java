@@ -7,11 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +15,8 @@ import java.util.Random;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -37,7 +34,6 @@ class FullDiskIT {
     private static final String SECRET = "0123456789abcdef".repeat(4);
     private static final int FILE_BYTES = 4 << 20;
     private static final int MAX_FILES = 100;  // more than the disk holds
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     @TempDir
     private static Path folder;
@@ -69,24 +65,24 @@ class FullDiskIT {
     void refuses_uploads_before_they_fill_the_disk() throws Exception {
         AtomicInteger next = new AtomicInteger();
         soon().untilAsserted(() -> {  // a checkpoint may free some space after the first refusal
-            HttpResponse<String> answer;
+            Reply answer;
             do {
                 answer = upload(next.getAndIncrement());
-            } while (answer.statusCode() == 201 && next.get() < MAX_FILES);
+            } while (answer.status() == 201 && next.get() < MAX_FILES);
 
-            assertThat(answer.statusCode()).as(answer.body()).isEqualTo(507);
-            assertThat(answer.body()).contains("disk", "delete files");
-            assertThat(get("/health/ready")).contains("\"Status\":\"up\"", "\"Disk\":\"full\"");
+            assertThat(answer.status()).as(answer.text()).isEqualTo(507);
+            assertThat(answer.text()).contains("disk", "delete files");
+            assertThat(owner().read("/health/ready")).contains("\"Status\":\"up\"", "\"Disk\":\"full\"");
             assertThat(node.output()).contains("The disk of the data folder is full");
         });
-        assertThat(get("/metrics")).contains("apidrive_disk_low 1");
+        assertThat(owner().read("/metrics")).contains("apidrive_disk_low 1");
         assertThat(node.output()).doesNotContain("PostgreSQL has ended");
         assertReadable(0);
     }
 
     @Test
     @Order(2)
-    void accepts_uploads_again_after_files_are_deleted() throws Exception {
+    void accepts_uploads_again_after_files_are_deleted() {
         replace(1, 2);
     }
 
@@ -97,7 +93,7 @@ class FullDiskIT {
         fillDisk();
         node.signal("CONT");
         node.awaitOutput("freed reserved space");
-        soon().until(() -> upload(ThreadLocalRandom.current().nextInt()).statusCode() == 507);
+        soon().until(() -> upload(ThreadLocalRandom.current().nextInt()).status() == 507);
 
         replace(3, 4);
     }
@@ -124,11 +120,11 @@ class FullDiskIT {
         assertThat(run("mount", "-o", "remount,size=1g", disk.toString())).isZero();
 
         soon().untilAsserted(() -> {
-            assertThat(get("/health/ready")).contains("\"Disk\":\"ok\"");
+            assertThat(owner().read("/health/ready")).contains("\"Disk\":\"ok\"");
             assertThat(disk.resolve("data/reserve-running")).isNotEmptyFile();
             assertThat(disk.resolve("data/reserve-start")).isNotEmptyFile();
         });
-        assertThat(upload(Integer.MAX_VALUE).statusCode()).isEqualTo(201);
+        assertThat(upload(Integer.MAX_VALUE).status()).isEqualTo(201);
     }
 
     private static void start() throws Exception {
@@ -138,13 +134,12 @@ class FullDiskIT {
     }
 
     /** Deletes two files, and uploads the file {@code -first} into their space. */
-    private static void replace(int first, int second) throws Exception {
+    private static void replace(int first, int second) {
         for (int file : List.of(first, second)) {
-            assertThat(HTTP.send(request(FILES + file).DELETE().build(), BodyHandlers.ofString()).statusCode())
-                    .isEqualTo(204);
+            assertThat(owner().delete(FILES + file).status()).isEqualTo(204);
         }
-        soon().untilAsserted(() -> assertThat(get("/health/ready")).contains("\"Disk\":\"low\""));
-        soon().untilAsserted(() -> assertThat(upload(-first).statusCode()).isEqualTo(201));
+        soon().untilAsserted(() -> assertThat(owner().read("/health/ready")).contains("\"Disk\":\"low\""));
+        soon().untilAsserted(() -> assertThat(upload(-first).status()).isEqualTo(201));
         assertReadable(-first);
     }
 
@@ -159,21 +154,16 @@ class FullDiskIT {
         }
     }
 
-    private static void assertReadable(int file) throws Exception {
-        assertThat(HTTP.send(request(FILES + file).build(), BodyHandlers.ofByteArray()).body()).isEqualTo(bytes(file));
+    private static void assertReadable(int file) {
+        assertThat(owner().get(FILES + file).bytes()).isEqualTo(bytes(file));
     }
 
-    private static HttpResponse<String> upload(int file) throws Exception {
-        return HTTP.send(request(FILES + file).PUT(BodyPublishers.ofByteArray(bytes(file))).build(),
-                BodyHandlers.ofString());
+    private static Reply upload(int file) {
+        return owner().put(FILES + file, bytes(file));
     }
 
-    private static String get(String path) throws Exception {
-        return HTTP.send(request(path).build(), BodyHandlers.ofString()).body();
-    }
-
-    private static HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(url.resolve(path)).header("Apidrive-Secret", SECRET);
+    private static TestClient owner() {
+        return TestClient.of(url).with("Apidrive-Secret", SECRET);
     }
 
     private static byte[] bytes(int file) {

@@ -1,17 +1,17 @@
 package apidrive.app.launch;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 import apidrive.testing.Ports;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,8 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node joins a network with only a join token. */
 @Timeout(240)
 class JoinTokenIT {
-    private final HttpClient http = HttpClient.newHttpClient();
-
     @TempDir
     private Path folder;
 
@@ -40,15 +38,13 @@ class JoinTokenIT {
                     token(first))) {
                 URI otherUrl = other.awaitUrl();
                 Awaitility.await().atMost(60, TimeUnit.SECONDS).until(() ->
-                        send(otherUrl, "PUT", "notes/hello").statusCode() == 201);
-                assertThat(send(url, "GET", "notes/hello").body()).isEqualTo("notes/hello");
-                assertThat(send(otherUrl, "GET", "").body()).isEqualTo(send(url, "GET", "").body()).contains("notes");
+                        send(otherUrl, "PUT", "notes/hello").status() == 201);
+                assertThat(send(url, "GET", "notes/hello").text()).isEqualTo("notes/hello");
+                assertThat(send(otherUrl, "GET", "").text()).isEqualTo(send(url, "GET", "").text()).contains("notes");
                 assertThat(send(otherUrl, "HEAD", "").headers().firstValue("Content-Length"))
                         .isEqualTo(send(url, "HEAD", "").headers().firstValue("Content-Length"));
-                HttpRequest part = HttpRequest.newBuilder(
-                        otherUrl.resolve("/api/drive/files/public/notes/hello?info=false"))
-                        .header("Range", "bytes=0-4").build();
-                assertThat(http.send(part, HttpResponse.BodyHandlers.ofString()).body()).isEqualTo("notes");
+                assertThat(TestClient.of(otherUrl).with("Range", "bytes=0-4")
+                        .read("/api/drive/files/public/notes/hello?info=false")).isEqualTo("notes");
             }
         }
     }
@@ -64,9 +60,8 @@ class JoinTokenIT {
         return token;
     }
 
-    private HttpResponse<String> send(URI url, String method, String path) throws Exception {
-        return http.send(HttpRequest.newBuilder(url.resolve("/api/drive/files/public/" + path))
-                .method(method, method.equals("PUT") ? HttpRequest.BodyPublishers.ofString(path)
-                        : HttpRequest.BodyPublishers.noBody()).build(), HttpResponse.BodyHandlers.ofString());
+    private Reply send(URI url, String method, String path) {
+        return TestClient.of(url).call(method, "/api/drive/files/public/" + path,
+                method.equals("PUT") ? path.getBytes(UTF_8) : null);
     }
 }

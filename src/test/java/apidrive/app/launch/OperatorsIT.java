@@ -7,11 +7,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -24,14 +19,14 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
-import apidrive.common.wire.Format;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The features of {@code serve} that operators of SOS and dtfc expect. */
 class OperatorsIT {
-    private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final Map<String, String> OWN_NETWORK = Map.of("allow-private-peers", "true", "gossip-period",
             "PT0.2S");
 
@@ -73,11 +68,11 @@ class OperatorsIT {
                      Path.of(System.getProperty("apidrive-test.war")), options(database, List.of("--port", "0")))) {
             URI url = node.awaitUrl();
             byte[] data = "text that a program is to look at".getBytes();
-            assertThat(send("PUT", url, "/dtfc/text.txt", data).statusCode()).isEqualTo(200);
-            assertThat(send("GET", url, "/" + hash("SHA-512", data), null).body()).isEqualTo(data);
-            HttpResponse<byte[]> metadata = send("GET", url, "/" + hash("SHA-512", data) + "/ffmetadata", null);
-            assertThat(new String(metadata.body())).contains("\"metadata\":{");
-            assertThat(metadata.statusCode()).isEqualTo(200);
+            assertThat(send("PUT", url, "/dtfc/text.txt", data).status()).isEqualTo(200);
+            assertThat(send("GET", url, "/" + hash("SHA-512", data), null).bytes()).isEqualTo(data);
+            Reply metadata = send("GET", url, "/" + hash("SHA-512", data) + "/ffmetadata", null);
+            assertThat(metadata.text()).contains("\"metadata\":{");
+            assertThat(metadata.status()).isEqualTo(200);
         }
     }
 
@@ -117,10 +112,10 @@ class OperatorsIT {
             URI url = node.awaitUrl();
             long before = size(data);
             long used = slots(url);
-            assertThat(send("PUT", url, "/dtfc/film.bin", file).statusCode()).isEqualTo(200);
+            assertThat(send("PUT", url, "/dtfc/film.bin", file).status()).isEqualTo(200);
             assertThat(size(data) - before).as("bytes, as df shows them").isGreaterThan(file.length);
             assertThat(slots(url) - used).as("its leaves and its root").isEqualTo(78);
-            assertThat(send("DELETE", url, "/" + hash("SHA-512", file), null).statusCode()).isEqualTo(200);
+            assertThat(send("DELETE", url, "/" + hash("SHA-512", file), null).status()).isEqualTo(200);
             await().atMost(Duration.ofSeconds(30))
                     .untilAsserted(() -> assertThat(slots(url)).isLessThanOrEqualTo(used + 1));
         }
@@ -138,20 +133,16 @@ class OperatorsIT {
         return options.toArray(String[]::new);
     }
 
-    private static long active(URI url) throws Exception {
-        return Format.JSON.readDocuments(send("GET", url, "/api/drive/servers?state=active", null).body()).size();
+    private static long active(URI url) {
+        return send("GET", url, "/api/drive/servers?state=active", null).documents().size();
     }
 
-    private static long slots(URI url) throws Exception {
-        return Format.JSON.readDocument(send("GET", url, "/api/drive/slots", null).body()).number("Used")
-                .orElseThrow();
+    private static long slots(URI url) {
+        return send("GET", url, "/api/drive/slots", null).document().number("Used").orElseThrow();
     }
 
-    private static HttpResponse<byte[]> send(String method, URI node, String path, byte[] body)
-            throws IOException, InterruptedException {
-        return HTTP.send(HttpRequest.newBuilder(URI.create(node + path)).header("Accept", "application/json")
-                .method(method, body == null
-                ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body)).build(), BodyHandlers.ofByteArray());
+    private static Reply send(String method, URI node, String path, byte[] body) {
+        return TestClient.of(URI.create(node + path)).call(method, "", body, "Accept", "application/json");
     }
 
     private static String hash(String algorithm, byte[] data) throws Exception {

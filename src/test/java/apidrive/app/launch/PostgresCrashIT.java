@@ -3,14 +3,12 @@ package apidrive.app.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
 
+import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
@@ -106,8 +104,7 @@ class PostgresCrashIT {
         return Awaitility.await().atMost(Duration.ofSeconds(60));
     }
 
-    private static int ready(URI node) throws Exception {
-        return HttpClient.newHttpClient().send(HttpRequest.newBuilder(URI.create(node + "/health/ready")).build(),
-                HttpResponse.BodyHandlers.discarding()).statusCode();
+    private static int ready(URI node) {
+        return TestClient.of(URI.create(node + "/health/ready")).get("").status();
     }
 }

@@ -10,10 +10,6 @@ import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -23,6 +19,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import apidrive.testing.Ports;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -140,10 +138,9 @@ class ServeIT {
     }
 
     /** Returns the status and the body. */
-    private static String get(String url) throws Exception {
-        HttpResponse<String> answer = HttpClient.newHttpClient()
-                .send(HttpRequest.newBuilder(URI.create(url)).build(), BodyHandlers.ofString());
-        return answer.statusCode() + " " + answer.body();
+    private static String get(String url) {
+        Reply answer = TestClient.of(URI.create(url)).get("");
+        return answer.status() + " " + answer.text();
     }
 
     /** The node and its unpacked libraries must outlast a running request. */

@@ -1,5 +1,6 @@
 package apidrive.client.login;
 
+import static apidrive.testing.TestAdmin.adminSession;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -19,8 +20,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.zip.ZipFile;
 
-import apidrive.api.admin.AdminCaller;
-import apidrive.api.objects.Web;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.client.Cli;
@@ -31,6 +30,7 @@ import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -48,8 +48,8 @@ class LoginIT {
     private static Path homes;
     private static TestNode node;
     private static TestNode peer;
-    private static AdminCaller admin;
-    private static Web web;
+    private static TestClient admin;
+    private static TestClient web;
     private static Path password;
 
     @TempDir
@@ -63,19 +63,19 @@ class LoginIT {
         node = TestNode.start(settings);
         settings.putAll(Map.of("join", node.uri("").toString(), "directory-node", node.uri("").toString()));
         peer = TestNode.start(settings);
-        admin = new AdminCaller(node).signedIn();
-        web = new Web(node);
+        admin = adminSession(node);
+        web = TestClient.of(node);
         password = Files.writeString(homes.resolve("password"), PASSWORD + "\r\n");
         for (String name : List.of("ada", "bob", "chief")) {
             Document account = new Document().with("Name", name).with("IsAdministrator", name.equals("chief"));
-            String link = Web.document(admin.send("POST", "accounts", account)).text("Url").orElseThrow();
+            String link = admin.json("POST", "accounts", account).document().text("Url").orElseThrow();
             Document body = new Document().with("Token", URI.create(link).getFragment()).with("Password", PASSWORD);
-            web.call("POST", "/api/drive/password-link", Format.JSON.write(body), "Content-Type", Format.JSON_TYPE);
+            web.post("/api/drive/password-link", Format.JSON.write(body), "Content-Type", Format.JSON_TYPE);
             ok(name, "login", node.uri(""), "--user", name, "--password-file", password);
         }
         for (String group : List.of("team", "small")) {
-            admin.send("POST", "accounts", new Document().with("Name", group).with("IsGroup", true));
-            admin.put("accounts/" + group + "/members/ada", new Document());
+            admin.json("POST", "accounts", "Name", group, "IsGroup", true);
+            admin.json("PUT", "accounts/" + group + "/members/ada", new Document());
         }
         await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(() -> assertThat(ok("ada", "servers")).contains(peer.uri("").toString()));
@@ -127,7 +127,7 @@ class LoginIT {
     @Test
     void a_revoked_token_asks_for_a_login_and_can_log_out() throws IOException {
         ok("lost", "login", node.uri(""), "--user", "ada", "--password-file", password);
-        web.call("DELETE", "/api/drive/session", null, "Authorization", "Bearer " + token("lost"));
+        web.delete("/api/drive/session", "Authorization", "Bearer " + token("lost"));
         assertThat(failure("lost", "cp", file("a"), "drive:/")).contains("log in again", "apidrive login");
         ok("lost", "logout");
     }
@@ -198,7 +198,7 @@ class LoginIT {
     void a_large_private_file_is_encrypted_and_sent_only_if_it_fits() throws IOException {
         byte[] data = Cli.bytes(LARGE, 1);
         Path film = Files.write(folder.resolve("film"), data);
-        admin.put("spaces/small", new Document().with("Quota", 2));
+        admin.json("PUT", "spaces/small", "Quota", 2);
         assertThat(failure("ada", "cp", file("short"), "drive:@small/")).contains("507");
         assertThat(failure("ada at peer", "cp", film, "drive:@small/")).contains("507");
         String uploads = "SELECT count(*) FROM apidrive.upload WHERE length = " + LARGE;
@@ -260,14 +260,14 @@ class LoginIT {
                 "--ends", "2099-01-31T18:00+01:00").strip();
         String link = URI.create(url).getPath();
         String basic = "Basic " + Base64.getEncoder().encodeToString(":open sesame".getBytes(UTF_8));
-        assertThat(web.call("GET", link, null).statusCode()).isEqualTo(401);
-        assertThat(Web.text(web.call("GET", link, null, "Authorization", basic))).isEqualTo("linked");
+        assertThat(web.get(link).status()).isEqualTo(401);
+        assertThat(web.get(link, "Authorization", basic).text()).isEqualTo("linked");
         String line = ok("ada", "shares").lines().filter(one -> one.contains(url)).findFirst().orElseThrow();
         assertThat(line).contains("drive:@ada/linked", "see,read", "ends 2099-01-31T17:00", "1 of 3", "password");
 
         ok("ada", "unshare", line.split(" ")[0]);
 
-        assertThat(web.call("GET", link, null, "Authorization", basic).statusCode()).isEqualTo(404);
+        assertThat(web.get(link, "Authorization", basic).status()).isEqualTo(404);
         assertThat(failure("ada", "share", "drive:/linked", "--password-file", file(" "))).contains("is empty");
     }
 
@@ -366,7 +366,7 @@ class LoginIT {
     }
 
     private static int status(String token) {
-        return web.call("GET", "/api/drive/account", null, "Authorization", "Bearer " + token).statusCode();
+        return web.get("/api/drive/account", "Authorization", "Bearer " + token).status();
     }
 
     /** A file that contains its name. */

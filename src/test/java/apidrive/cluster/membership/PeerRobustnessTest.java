@@ -4,11 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.net.InetAddress;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -17,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 import apidrive.app.TestNode;
@@ -28,7 +24,9 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.testing.Reply;
 import apidrive.testing.Rounds;
+import apidrive.testing.TestClient;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +40,7 @@ class PeerRobustnessTest {
         "/api/peer/find-object", "/api/peer/delete-object", "/api/peer/handoff-object", "/api/peer/directory-dumps"};
 
     @Test
-    void a_call_with_the_nodes_own_id_deletes_no_object() throws Exception {
+    void a_call_with_the_nodes_own_id_deletes_no_object() {
         try (TestNode node = TestNode.start()) {
             NodeKey own = new PeerTable(new Database(node.database().runner())).own().key();
             RequestSigner stranger = signer(NodeKey.generate(new SecureRandom()));
@@ -52,12 +50,11 @@ class PeerRobustnessTest {
                 Map<String, String> fields = sender.sign("/api/peer/delete-object", Optional.of(own.id()),
                         sender.time(), RequestSigner.digest(List.of(ByteBuffer.wrap(body))));
                 fields.put(RequestSigner.SENDER, thief.sign("", Optional.empty(), 0, "").get(RequestSigner.SENDER));
-                HttpRequest.Builder call = HttpRequest.newBuilder(node.uri("/api/peer/delete-object"))
-                        .POST(BodyPublishers.ofByteArray(body));
-                fields.forEach(call::header);
-                HttpResponse<String> answer = HttpClient.newHttpClient().send(call.build(), BodyHandlers.ofString());
-                assertThat(answer.body()).contains("peer-unknown");
-                assertThat(answer.statusCode()).isEqualTo(403);
+                String[] headers = fields.entrySet().stream()
+                        .flatMap(field -> Stream.of(field.getKey(), field.getValue())).toArray(String[]::new);
+                Reply answer = TestClient.of(node).post("/api/peer/delete-object", body, headers);
+                assertThat(answer.text()).contains("peer-unknown");
+                assertThat(answer.status()).isEqualTo(403);
             }
         }
     }

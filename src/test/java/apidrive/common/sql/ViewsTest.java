@@ -4,10 +4,6 @@ import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -17,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 import apidrive.app.TestNode;
+import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -65,11 +62,10 @@ class ViewsTest {
     private static TestNode node;
 
     @BeforeAll
-    static void start() throws Exception {
+    static void start() {
         node = TestNode.start();
         for (String text : List.of("one", "two two")) {
-            HttpClient.newHttpClient().send(HttpRequest.newBuilder(node.uri("/api/drive/chunk"))
-                    .PUT(BodyPublishers.ofString(text)).build(), BodyHandlers.discarding());
+            TestClient.of(node).put("/api/drive/chunk", text);
         }
         node.database().execute("CREATE ROLE " + READER + " LOGIN");
         node.database().execute("GRANT USAGE ON SCHEMA apidrive_view TO " + READER);

@@ -1,5 +1,6 @@
 package apidrive.directory.s3;
 
+import static apidrive.testing.TestClient.concurrently;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,7 +13,6 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-import apidrive.api.accounts.Person;
 import apidrive.chunk.Releases;
 import apidrive.chunk.postgres.PostgresReleases;
 import apidrive.common.problem.Problem;
@@ -219,7 +219,7 @@ class MultipartsTest {
     }
 
     private static void race(Runnable... changes) {
-        Person.concurrently(changes.length, index -> {
+        concurrently(changes.length, index -> {
             try {
                 changes[index].run();
             } catch (ProblemException e) {

@@ -1,6 +1,6 @@
 package apidrive.http.auth;
 
-import java.net.http.HttpResponse;
+import apidrive.testing.Reply;
 
 /** Sends requests for files and folders through one protocol. Paths are those of {@link RightsModel}. */
 interface FileClient {
@@ -14,16 +14,16 @@ interface FileClient {
         return reaches(from) && reachesNew(to);
     }
 
-    HttpResponse<byte[]> add(String path, String content);
+    Reply add(String path, String content);
 
     /** Replaces the content of a file. */
-    HttpResponse<byte[]> change(String path, String content);
+    Reply change(String path, String content);
 
     /** Downloads a file, or lists a folder. */
-    HttpResponse<byte[]> read(String path);
+    Reply read(String path);
 
-    HttpResponse<byte[]> move(String from, String to);
+    Reply move(String from, String to);
 
     /** Deletes a file, or a folder with everything in it. */
-    HttpResponse<byte[]> delete(String path);
+    Reply delete(String path);
 }

@@ -3,14 +3,14 @@ package apidrive.http.auth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URLEncoder;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.function.UnaryOperator;
 
-import apidrive.api.accounts.Person;
 import apidrive.common.wire.Document;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import com.google.common.hash.Hashing;
 
 /** A {@link FileClient} for each protocol that can reach a shared folder. Hifadhi has a space of its own. */
@@ -19,7 +19,7 @@ final class FileClients {
     }
 
     /** The native API, or a link. {@code url} gives the URL of a path. */
-    record Native(Person person, UnaryOperator<String> url) implements FileClient {
+    record Native(TestClient person, UnaryOperator<String> url) implements FileClient {
         @Override
         public boolean reaches(String path) {
             return true;
@@ -31,33 +31,33 @@ final class FileClients {
         }
 
         @Override
-        public HttpResponse<byte[]> add(String path, String content) {
-            return person.call("PUT", url.apply(path), content.getBytes(UTF_8));
+        public Reply add(String path, String content) {
+            return person.put(url.apply(path), content);
         }
 
         @Override
-        public HttpResponse<byte[]> change(String path, String content) {
-            return person.with("If-Match", "*").call("PUT", url.apply(path), content.getBytes(UTF_8));
+        public Reply change(String path, String content) {
+            return person.with("If-Match", "*").put(url.apply(path), content);
         }
 
         @Override
-        public HttpResponse<byte[]> read(String path) {
-            return person.call("GET", url.apply(path), null);
+        public Reply read(String path) {
+            return person.get(url.apply(path));
         }
 
         @Override
-        public HttpResponse<byte[]> move(String from, String to) {
-            return person.call("POST", url.apply(from) + "?space=" + to.replaceFirst("/", "&move="), null);
+        public Reply move(String from, String to) {
+            return person.post(url.apply(from) + "?space=" + to.replaceFirst("/", "&move="));
         }
 
         @Override
-        public HttpResponse<byte[]> delete(String path) {
-            return person.call("DELETE", url.apply(path) + "?recursive", null);
+        public Reply delete(String path) {
+            return person.delete(url.apply(path) + "?recursive");
         }
     }
 
     /** WebDAV. {@code person} sends an app password. */
-    record Dav(Person person, String actor, RightsModel model) implements FileClient {
+    record Dav(TestClient person, String actor, RightsModel model) implements FileClient {
         /** Every client can list the folders that lead to its shares. */
         @Override
         public boolean reaches(String path) {
@@ -71,33 +71,33 @@ final class FileClients {
         }
 
         @Override
-        public HttpResponse<byte[]> add(String path, String content) {
+        public Reply add(String path, String content) {
             return person.call(path.endsWith("/") ? "MKCOL" : "PUT", "/dav/" + path, content.getBytes(UTF_8));
         }
 
         @Override
-        public HttpResponse<byte[]> change(String path, String content) {
-            return person.with("If-Match", "*").call("PUT", "/dav/" + path, content.getBytes(UTF_8));
+        public Reply change(String path, String content) {
+            return person.with("If-Match", "*").put("/dav/" + path, content);
         }
 
         @Override
-        public HttpResponse<byte[]> read(String path) {
+        public Reply read(String path) {
             return person.with("Depth", "1").call(path.endsWith("/") ? "PROPFIND" : "GET", "/dav/" + path, null);
         }
 
         @Override
-        public HttpResponse<byte[]> move(String from, String to) {
+        public Reply move(String from, String to) {
             return person.with("Destination", "/dav/" + to).call("MOVE", "/dav/" + from, null);
         }
 
         @Override
-        public HttpResponse<byte[]> delete(String path) {
-            return person.call("DELETE", "/dav/" + path, null);
+        public Reply delete(String path) {
+            return person.delete("/dav/" + path);
         }
     }
 
     /** Cloudstrype. {@code uid} gives the uid of a path, even if the actor may not see it. */
-    record Cloudstrype(Person person, String actor, RightsModel model, UnaryOperator<String> uid)
+    record Cloudstrype(TestClient person, String actor, RightsModel model, UnaryOperator<String> uid)
             implements FileClient {
         @Override
         public boolean reaches(String path) {
@@ -116,32 +116,32 @@ final class FileClients {
         }
 
         @Override
-        public HttpResponse<byte[]> add(String path, String content) {
+        public Reply add(String path, String content) {
             String url = entry(path, "by-path:" + inSpace(path)) + (path.endsWith("/") ? "" : "data/");
-            return person.with("Content-Type", "multipart/form-data; boundary=b").call("POST",
-                    url + "?space=" + space(path), ("--b\r\nContent-Disposition: form-data; name=\"file\"; "
-                            + "filename=\"a\"\r\n\r\n" + content + "\r\n--b--\r\n").getBytes(UTF_8));
+            return person.with("Content-Type", "multipart/form-data; boundary=b")
+                    .post(url + "?space=" + space(path), "--b\r\nContent-Disposition: form-data; name=\"file\"; "
+                    + "filename=\"a\"\r\n\r\n" + content + "\r\n--b--\r\n");
         }
 
         @Override
-        public HttpResponse<byte[]> change(String path, String content) {
-            return person.call("PUT", "/api/filesystem/data/" + uid.apply(path), content.getBytes(UTF_8));
+        public Reply change(String path, String content) {
+            return person.put("/api/filesystem/data/" + uid.apply(path), content);
         }
 
         @Override
-        public HttpResponse<byte[]> read(String path) {
-            return person.call("GET", byUid(path) + (path.endsWith("/") ? "" : "data/"), null);
+        public Reply read(String path) {
+            return person.get(byUid(path) + (path.endsWith("/") ? "" : "data/"));
         }
 
         @Override
-        public HttpResponse<byte[]> move(String from, String to) {
+        public Reply move(String from, String to) {
             return person.with("Content-Type", "application/x-www-form-urlencoded")
-                    .call("POST", byUid(from) + "move/", ("path=" + inSpace(to)).getBytes(UTF_8));
+                    .post(byUid(from) + "move/", "path=" + inSpace(to));
         }
 
         @Override
-        public HttpResponse<byte[]> delete(String path) {
-            return person.call("DELETE", byUid(path), null);
+        public Reply delete(String path) {
+            return person.delete(byUid(path));
         }
 
         private String byUid(String path) {
@@ -154,7 +154,7 @@ final class FileClients {
     }
 
     /** S3, with presigned URLs of version 2. {@code person} is signed out, and {@code key} is an access key. */
-    record S3(Person person, String actor, RightsModel model, Document key) implements FileClient {
+    record S3(TestClient person, String actor, RightsModel model, Document key) implements FileClient {
         /** S3 shows the files in buckets of the own space. The same URL must show nothing to other accounts. */
         @Override
         public boolean reaches(String path) {
@@ -173,31 +173,31 @@ final class FileClients {
         }
 
         @Override
-        public HttpResponse<byte[]> add(String path, String content) {
+        public Reply add(String path, String content) {
             return call("PUT", path, content.getBytes(UTF_8));
         }
 
         @Override
-        public HttpResponse<byte[]> change(String path, String content) {
+        public Reply change(String path, String content) {
             return add(path, content);
         }
 
         @Override
-        public HttpResponse<byte[]> read(String path) {
+        public Reply read(String path) {
             return call("GET", path, null);
         }
 
         @Override
-        public HttpResponse<byte[]> move(String from, String to) {
+        public Reply move(String from, String to) {
             throw new UnsupportedOperationException("S3 cannot move");
         }
 
         @Override
-        public HttpResponse<byte[]> delete(String path) {
+        public Reply delete(String path) {
             return call("DELETE", path, null);
         }
 
-        private HttpResponse<byte[]> call(String method, String path, byte[] body) {
+        private Reply call(String method, String path, byte[] body) {
             long expires = Instant.now().plus(Duration.ofHours(1)).getEpochSecond();
             byte[] signature = Hashing.hmacSha1(key.text("Secret").orElseThrow().getBytes(UTF_8))
                     .hashString(method + "\n\n\n" + expires + "\n" + inSpace(path), UTF_8).asBytes();

@@ -1,11 +1,16 @@
 package apidrive.http.auth;
 
-import static apidrive.api.accounts.Person.FILES;
+import static apidrive.testing.TestAccounts.PASSWORD;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestFiles.FILES;
+import static apidrive.testing.TestFiles.createLink;
+import static apidrive.testing.TestFiles.share;
+import static apidrive.testing.TestFiles.storeObject;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 
-import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,8 +20,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import apidrive.api.accounts.Person;
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
 import apidrive.common.config.ProtocolName;
 import apidrive.common.config.PublicAccess;
@@ -25,6 +28,8 @@ import apidrive.directory.right.Rights;
 import apidrive.drive.Pictures;
 import apidrive.legacy.cloudstrype.CloudstrypeProtocol;
 import apidrive.testing.OpenApi;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -167,7 +172,7 @@ class RightsTableTest {
 
     private record Row(List<String> needs, String method, String path) {
         /** Sends the request for a folder, which has this URL and this path in its space. */
-        HttpResponse<byte[]> send(Person client, String url, String folder) {
+        Reply send(TestClient client, String url, String folder) {
             String[] names = path.replace("~", folder).split(">");
             return (names.length == 1 ? client : client.with("Destination", url + names[1])).with("Depth",
                     method.equals("PROPFIND") ? "1" : "infinity").call(method, url + names[0],
@@ -186,20 +191,20 @@ class RightsTableTest {
     }
 
     private static TestNode node;
-    private static Person owner;
-    private static Person guest;
-    private static Person guestsProgram;
+    private static TestClient owner;
+    private static TestClient guest;
+    private static TestClient guestsProgram;
 
     @BeforeAll
     static void start() {
         node = TestNode.start();
-        owner = Person.administrator(node).invite("owner");
-        guest = Person.administrator(node).invite("guest");
+        owner = invite(administrator(node), "owner");
+        guest = invite(administrator(node), "guest");
         guestsProgram = guest.signedOut().basic(guest.ok("POST", "/api/drive/account/credentials",
                 "Kind", "app-password", "Name", "a").text("Secret").orElseThrow());
         Stream.of("file", "folder/a", "renamed", "moved", "replaced", "consumed", "trashed", "deleted", "gone/a")
                 .forEach(name -> owner.write(FILES + "owner/template/" + name, "original"));
-        owner.call("PUT", FILES + "owner/template/picture", Pictures.of("png", 2, 2));
+        owner.put(FILES + "owner/template/picture", Pictures.of("png", 2, 2));
     }
 
     @AfterAll
@@ -217,7 +222,7 @@ class RightsTableTest {
     @Test
     void every_webdav_method_has_a_row() {
         assertThat(PROTOCOLS.get(ProtocolName.DAV).stream().map(Row::method))
-                .contains(Web.header(guest.call("OPTIONS", "/dav/", null), "Allow").split(", "));
+                .contains(guest.call("OPTIONS", "/dav/", null).header("Allow").split(", "));
     }
 
     @Test
@@ -246,10 +251,10 @@ class RightsTableTest {
     @ParameterizedTest
     @EnumSource(PublicAccess.class)
     void each_route_admits_exactly_the_clients_of_its_row(PublicAccess access) {
-        Person stranger = Person.stranger(node);
-        Map<String, Person> clients = Map.of(
+        TestClient stranger = TestClient.of(node);
+        Map<String, TestClient> clients = Map.of(
                 "nothing" + List.of("", " read", " read write").get(access.ordinal()), stranger,
-                "nothing read write sign-in", stranger.bearer(Person.administrator(node)
+                "nothing read write sign-in", stranger.bearer(administrator(node)
                         .ok("POST", "/api/admin/tokens", "Name", "a", "Kind", "writer").text("Token").orElseThrow()),
                 "nothing read write sign-in account", guestsProgram,
                 "nothing read write sign-in account session", guest);
@@ -258,7 +263,7 @@ class RightsTableTest {
         try (TestNode other = TestNode.start(node.database(), Map.of("public-access", access.text(),
                 "hifadhi-instance-name", "K", "hifadhi-shard-key", "right"))) {
             clients.forEach((has, client) -> {
-                Person there = client.at(other).with("SHARD-KEY", "wrong");
+                TestClient there = client.at(other).with("SHARD-KEY", "wrong");
                 for (Row row : rows) {
                     int status = there.status(row.method(), row.example());
 
@@ -276,13 +281,13 @@ class RightsTableTest {
                 .filter(right -> (bits >> right.ordinal() & 1) == 1).collect(Collectors.toSet())).texts())
                 .distinct().forEach(rights -> {
                     String direct = copyOfTemplate();
-                    owner.share("owner/" + direct, "With", "guest", "Rights", rights);
+                    share(owner, "owner/" + direct, "With", "guest", "Rights", rights);
                     check(BY_PATH, rights, guest, FILES + "owner/" + direct, direct);
                     String linked = copyOfTemplate();
-                    check(BY_LINK, rights, guest.signedOut(), owner.link("owner/" + linked, "Rights", rights) + "/",
-                            linked);
+                    check(BY_LINK, rights, guest.signedOut(),
+                            createLink(owner, "owner/" + linked, "Rights", rights) + "/", linked);
                     String mounted = copyOfTemplate();
-                    owner.share("owner/" + mounted, "With", "guest", "Rights", rights);
+                    share(owner, "owner/" + mounted, "With", "guest", "Rights", rights);
                     check(BY_DAV, rights, guestsProgram, "/dav/owner/" + mounted, mounted);
                 });
     }
@@ -291,11 +296,10 @@ class RightsTableTest {
     @EnumSource(value = Right.class, names = "ADD", mode = EnumSource.Mode.EXCLUDE)
     void each_request_by_uid_needs_exactly_the_right_of_its_row(Right right) {
         String folder = copyOfTemplate();
-        String uid = Web.document(owner.call("GET", "/api/filesystem/info?path=" + folder + "file", null)).text("id")
-                .orElseThrow();
+        String uid = owner.get("/api/filesystem/info?path=" + folder + "file").document().text("id").orElseThrow();
         assertThat(BY_UID).allMatch(row -> guest.status(row.method(), row.path().replace("~", uid)) == 404);
 
-        owner.share("owner/" + folder, "With", "guest", "Rights", List.of(right.text()));
+        share(owner, "owner/" + folder, "With", "guest", "Rights", List.of(right.text()));
 
         for (Row row : BY_UID) {
             assertThat(guest.status(row.method(), row.path().replace("~", uid))).as("%s", row)
@@ -310,11 +314,11 @@ class RightsTableTest {
         Supplier<List<String>> answers = () -> Stream.of(guest, guest.signedOut(), guest.with("If-Match", "\"x\""))
                 .flatMap(client -> rows.stream().map(row -> client.call(row.method(),
                         FILES + "later/a/" + row.path().replace("~", "a/"), null)))
-                .map(answer -> answer + Web.text(answer)).toList();
+                .map(answer -> answer + answer.text()).toList();
         List<String> withoutSpace = answers.get();
 
-        Person admin = Person.administrator(node);
-        admin.invite("later");
+        TestClient admin = administrator(node);
+        invite(admin, "later");
         admin.ok("POST", FILES + "owner/template/?copy=a/&space=later");
 
         assertThat(answers.get()).isEqualTo(withoutSpace);
@@ -322,9 +326,9 @@ class RightsTableTest {
 
     @Test
     void a_closed_node_refuses_disguised_paths_strangers_and_other_nodes() {
-        String root = new Web(node).store("treasure".getBytes(UTF_8));
+        String root = storeObject(TestClient.of(node), "treasure".getBytes(UTF_8));
         try (TestNode closed = TestNode.start(node.database(), Map.of("public-access", "none"))) {
-            Person stranger = Person.stranger(closed);
+            TestClient stranger = TestClient.of(closed);
             String object = "/api/drive/object/" + root;
 
             assertThat(guest.at(closed).read(object)).isEqualTo("treasure");
@@ -333,24 +337,24 @@ class RightsTableTest {
                     "/api/drive/files;/../object/" + root, "/admin/..;" + object).map(stranger::read))
                     .noneMatch(text -> text.contains("treasure"));
             assertThat(stranger.with("Apidrive-Forwarded", "true").status("GET", object)).isEqualTo(403);
-            assertThat(stranger.json("POST", "/api/drive/registration", "Name", "a", "Password", Person.PASSWORD)
-                    .statusCode()).isEqualTo(403);
+            assertThat(stranger.json("POST", "/api/drive/registration", "Name", "a", "Password", PASSWORD)
+                    .status()).isEqualTo(403);
             assertThat(guest.at(closed).read("/api/drive/network")).contains("Closed\":true");
         }
     }
 
-    private static void check(List<Row> rows, List<String> rights, Person client, String url, String folder) {
+    private static void check(List<Row> rows, List<String> rights, TestClient client, String url, String folder) {
         for (Row row : rows) {
-            HttpResponse<byte[]> answer = row.send(client, url, folder);
+            Reply answer = row.send(client, url, folder);
             List<String> missing = row.needs().stream().filter(right -> !rights.contains(right)).toList();
-            String what = row + " with " + rights + ": " + Web.text(answer);
+            String what = row + " with " + rights + ": " + answer.text();
             if (missing.isEmpty()) {
-                assertThat(answer.statusCode()).as(what).isBetween(200, 207);
+                assertThat(answer.status()).as(what).isBetween(200, 207);
             } else if (!rights.contains("see") || row.method().equals("HEAD")) {
-                assertThat(answer.statusCode()).as(what).isIn(403, 404);
+                assertThat(answer.status()).as(what).isIn(403, 404);
             } else {
-                assertThat(answer.statusCode()).as(what).isEqualTo(403);
-                assertThat(missing).as(what).anyMatch(right -> Web.text(answer).contains("'" + right + "'"));
+                assertThat(answer.status()).as(what).isEqualTo(403);
+                assertThat(missing).as(what).anyMatch(right -> answer.text().contains("'" + right + "'"));
             }
         }
         client.write(url + "file", "changed");

@@ -1,12 +1,13 @@
 package apidrive.http.auth;
 
-import static apidrive.api.accounts.Person.FILES;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestFiles.FILES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -29,13 +30,13 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import apidrive.api.accounts.Person;
-import apidrive.api.objects.Web;
 import apidrive.app.TestNetwork;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
 import apidrive.directory.secret.Secret;
+import apidrive.testing.Reply;
 import apidrive.testing.Rounds;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -58,7 +59,7 @@ class TeamworkIT {
     private final long seed = Long.getLong("apidrive-test.seed", System.nanoTime());
     private final Random random = new Random(seed);
     private final RightsModel model = new RightsModel();
-    private final Map<String, List<Person>> clients = new HashMap<>();
+    private final Map<String, List<TestClient>> clients = new HashMap<>();
     private final List<String> links = new ArrayList<>();
     private final Map<String, List<FileClient>> fileClients = new HashMap<>();
     /** Counts the allowed and the refused requests of each protocol. */
@@ -69,16 +70,16 @@ class TeamworkIT {
     void no_sequence_of_shares_moves_and_group_changes_gives_more_access(@TempDir Path folder) throws IOException {
         Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
         try (TestNetwork network = TestNetwork.startWithDirectory(2, key)) {
-            Person admin = Person.administrator(network.node(1));
+            TestClient admin = administrator(network.node(1));
             clients.put("admin", List.of(admin));
-            clients.put("outsider", List.of(Person.stranger(network.node(0)), Person.stranger(network.node(1))));
+            clients.put("outsider", List.of(TestClient.of(network.node(0)), TestClient.of(network.node(1))));
             admin.ok("POST", "/api/admin/accounts", "Name", "team", "IsGroup", true);
             for (String name : PEOPLE) {
-                Person person = admin.invite(name);
+                TestClient person = invite(admin, name);
                 clients.put(name, List.of(person, person.at(network.node(0))));
                 fileClients.put(name, connect(name));
             }
-            clients.put("clerk", List.of(admin.invite("clerk")));
+            clients.put("clerk", List.of(invite(admin, "clerk")));
             admin.ok("PUT", "/api/admin/accounts/team/members/clerk");
             Stream.of("ada/bucket/", "ada/bucket/a", "ada/bucket/b").forEach(path -> {  // S3 needs a bucket
                 model.entries.put(path, path.endsWith("/") ? "" : "first bytes of " + path);
@@ -117,9 +118,8 @@ class TeamworkIT {
     /** The clerk is always a member of the group, and does nothing else. */
     private String uid(String path) {
         String space = FileClients.space(path);
-        return Web.document(client(space.equals("team") ? "clerk" : space).call("GET",
-                "/api/filesystem/info?depth=0&space=" + space + "&path=" + FileClients.inSpace(path), null))
-                .text("id").orElseThrow();
+        return client(space.equals("team") ? "clerk" : space).get("/api/filesystem/info?depth=0&space=" + space
+                + "&path=" + FileClients.inSpace(path)).document().text("id").orElseThrow();
     }
 
     private void add() {
@@ -197,10 +197,10 @@ class TeamworkIT {
             return;
         }
         String[] parts = path.split("/", 2);
-        HttpResponse<byte[]> answer = client(actor).json("POST", "/api/drive/shares", "Space", parts[0], "Path",
+        Reply answer = client(actor).json("POST", "/api/drive/shares", "Space", parts[0], "Path",
                 parts[1], "Rights", rights, Set.of("everybody", "link").contains(with) ? "Kind" : "With", with);
         if (check(answer, actor, model.owns(actor, path))) {
-            Document share = Web.document(answer);
+            Document share = answer.document();
             Optional<String> link = share.text("Url").map(url -> URI.create(url).getPath());
             link.ifPresent(links::add);
             model.shares.removeIf(old -> old.path().equals(path) && old.subject().equals(with));
@@ -234,22 +234,22 @@ class TeamworkIT {
     /** Protocols without folders must neither find nor delete a private file, even if they store the same bytes. */
     private void useOtherProtocols() {
         file().ifPresent(path -> {
-            Person client = client(pick(List.of("ada", "ben", "cy", "outsider")));
+            TestClient client = client(pick(List.of("ada", "ben", "cy", "outsider")));
             byte[] bytes = model.entries.get(path).getBytes(UTF_8);
             String dtfc = "/" + hash("SHA-512", bytes);
             String object = "/api/drive/object/" + hash("SHA-256", bytes);
             List<String> urls = List.of(dtfc, object, "/fetch/" + hash("SHA-1", bytes),
                     "/api/drive/chunk/" + Chunk.of(bytes).id());
-            urls.forEach(url -> check(client.call("GET", url, null), "by hash", false));
+            urls.forEach(url -> check(client.get(url), "by hash", false));
 
-            Person uploader = client.with("Apidrive-Secret", Secret.random());
+            TestClient uploader = client.with("Apidrive-Secret", Secret.random());
             Stream.of("PUT /copy.txt", "POST /upload", "PUT /api/drive/object").map(text -> text.split(" "))
                     .forEach(request -> check(uploader.call(request[0], request[1], bytes), "uploader", true));
-            urls.forEach(url -> assertThat(client.call("GET", url, null).body()).as(url).isEqualTo(bytes));
-            check(client("outsider").call("DELETE", object, null), "outsider", false);
-            Stream.of(dtfc, object).forEach(url -> check(uploader.call("DELETE", url, null), "uploader", true));
+            urls.forEach(url -> assertThat(client.get(url).bytes()).as(url).isEqualTo(bytes));
+            check(client("outsider").delete(object), "outsider", false);
+            Stream.of(dtfc, object).forEach(url -> check(uploader.delete(url), "uploader", true));
 
-            assertThat(client("admin").call("GET", FILES + path, null).body()).isEqualTo(bytes);
+            assertThat(client("admin").get(FILES + path).bytes()).isEqualTo(bytes);
             model.entries.put(path, content());  // the old bytes are public now
             assertThat(client("admin").write(FILES + path, model.entries.get(path))).isBetween(200, 204);
         });
@@ -266,30 +266,30 @@ class TeamworkIT {
                 .ok("GET", FILES + space + "?recursive").get("Entries", List.class).orElseThrow().size()).sum())
                 .as("entries, seed %d", seed).isEqualTo(model.entries.size());
         PEOPLE.forEach(this::auditDav);
-        links.removeIf(link -> !check(client(link).call("GET", link + "?info", null), link, share(link).isPresent()));
+        links.removeIf(link -> !check(client(link).get(link + "?info"), link, share(link).isPresent()));
     }
 
     /** In folders that the person may not see, WebDAV lists only the way to the person's shares. */
     private void auditDav(String person) {
         FileClient dav = pick(fileClients.get(person).stream().filter(FileClients.Dav.class::isInstance).toList());
         model.entries.keySet().stream().filter(path -> path.endsWith("/") && !dav.reaches(path)).forEach(folder ->
-                assertThat(HREF.matcher(Web.text(dav.read(folder))).results().map(href -> href.group(1)))
+                assertThat(HREF.matcher(dav.read(folder).text()).results().map(href -> href.group(1)))
                         .as("seed %d, %s lists %s", seed, person, folder)
                         .allMatch(path -> model.hasRightWithin(person, path)));
     }
 
     /** Sends a request through one of the actor's clients that can send it. Returns the body, if it is allowed. */
     private Optional<String> send(String actor, Predicate<FileClient> canSend,
-            Function<FileClient, HttpResponse<byte[]>> request, boolean isAllowed) {
+            Function<FileClient, Reply> request, boolean isAllowed) {
         FileClient client = pick(fileClients.getOrDefault(actor, List.of(
                 new FileClients.Native(client(actor), path -> url(actor, path)))).stream().filter(canSend).toList());
-        HttpResponse<byte[]> answer = request.apply(client);
+        Reply answer = request.apply(client);
         outcomes.merge(client.getClass().getSimpleName() + (isAllowed ? " allowed" : " refused"), 1, Integer::sum);
-        return check(answer, actor, isAllowed) ? Optional.of(Web.text(answer)) : Optional.empty();
+        return check(answer, actor, isAllowed) ? Optional.of(answer.text()) : Optional.empty();
     }
 
-    private boolean check(HttpResponse<byte[]> answer, String actor, boolean isAllowed) {
-        assertThat(answer.statusCode()).as("seed %d, step %d, %s: %s %s", seed, step, actor, answer, Web.text(answer))
+    private boolean check(Reply answer, String actor, boolean isAllowed) {
+        assertThat(answer.status()).as("seed %d, step %d, %s: %s %s", seed, step, actor, answer, answer.text())
                 .isIn(isAllowed ? List.of(200, 201, 204, 207) : List.of(401, 403, 404, 409, 412));
         return isAllowed;
     }
@@ -308,7 +308,7 @@ class TeamworkIT {
         return share(actor).map(link -> actor + "/" + path.substring(link.path().length())).orElse(FILES + path);
     }
 
-    private Person client(String actor) {
+    private TestClient client(String actor) {
         return pick(clients.getOrDefault(actor, clients.get("outsider")));
     }
 

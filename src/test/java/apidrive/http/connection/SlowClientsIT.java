@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
 import apidrive.common.sql.Sql;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -65,12 +65,12 @@ class SlowClientsIT {
 
     @Test
     void a_download_that_pauses_too_long_frees_its_place() throws IOException {
-        Web web = new Web(impatient);
-        String path = OBJECT + "/" + Web.document(web.call("PUT", OBJECT, new byte[LARGE_BYTES])).text("Root").get();
+        TestClient web = TestClient.of(impatient);
+        String path = OBJECT + "/" + web.put(OBJECT, new byte[LARGE_BYTES]).document().text("Root").get();
         Socket paused = send(impatient, "GET " + path);
         assertThat(header(paused)).startsWith("HTTP/1.1 200");
 
-        assertThat(web.call("GET", path, null, "Range", "bytes=0-0").statusCode()).isEqualTo(206);
+        assertThat(web.get(path, "Range", "bytes=0-0").status()).isEqualTo(206);
         assertThat(paused.getInputStream().readAllBytes().length).isLessThan(LARGE_BYTES);
     }
 
@@ -82,7 +82,7 @@ class SlowClientsIT {
             socket.getOutputStream().write(new byte[9_999]);
         }
 
-        assertThat(new Web(node).call("PUT", OBJECT, new byte[1]).statusCode()).isEqualTo(201);
+        assertThat(TestClient.of(node).put(OBJECT, new byte[1]).status()).isEqualTo(201);
 
         assertThat(header(slowest)).startsWith("HTTP/1.1 408");
         for (Socket socket : paused) {
@@ -154,7 +154,7 @@ class SlowClientsIT {
 
     @Test
     void head_at_dtfc_closes_the_connection_and_announces_no_body() throws IOException {
-        String stored = Web.document(new Web(node).call("PUT", "/dtfc/a.txt", new byte[3])).text("sha512").get();
+        String stored = TestClient.of(node).put("/dtfc/a.txt", new byte[3]).document().text("sha512").get();
 
         for (String hash : List.of(stored, "0".repeat(128))) {
             Socket socket = send(node, "HEAD /" + hash);

@@ -1,5 +1,6 @@
 package apidrive.http.form;
 
+import static apidrive.testing.TestFiles.random;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,7 +11,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 
-import apidrive.api.objects.Web;
 import apidrive.common.problem.ProblemException;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +32,7 @@ class FormTest {
     void keeps_every_byte_of_a_file() throws IOException {
         for (String end : List.of("", "\r", "\n", "\r\n", "\r\n--edg", "\0")) {
             for (int size = 0; size < 9_000; size += size % 4_096 < 3_900 ? 100 : 1) {
-                String data = new String(Web.random(size), ISO_8859_1) + end;
+                String data = new String(random(size), ISO_8859_1) + end;
                 assertThat(bytes(read(MULTIPART, file("a", data) + END))).isEqualTo(data);
             }
         }

@@ -1,11 +1,8 @@
 package apidrive.http.route;
 
-import static apidrive.api.objects.Web.header;
-import static apidrive.api.objects.Web.random;
-import static apidrive.api.objects.Web.text;
+import static apidrive.testing.TestFiles.random;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.http.HttpResponse;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
@@ -16,12 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-import apidrive.api.objects.Web;
 import apidrive.app.TestNetwork;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.TreeBuilder;
 import apidrive.common.tree.TreeShape;
 import apidrive.common.wire.Chunk;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -60,7 +58,7 @@ class EveryProtocolIT {
             List<Stored> files = new ArrayList<>();
             for (UploadRoute route : UploadRoute.values()) {
                 for (int node = 0; node < NODES; node++) {
-                    files.add(store(route, new Web(network.node(node)), files.size()));
+                    files.add(store(route, TestClient.of(network.node(node)), files.size()));
                 }
             }
             assertFound(network, files, 0, 1, 2, 3, 4);
@@ -71,7 +69,7 @@ class EveryProtocolIT {
             assertFound(network, files, 2, 3, 4);
             List<Stored> meanwhile = new ArrayList<>();
             for (UploadRoute route : UploadRoute.values()) {
-                meanwhile.add(store(route, new Web(network.node(2 + route.ordinal() % 3)),
+                meanwhile.add(store(route, TestClient.of(network.node(2 + route.ordinal() % 3)),
                         files.size() + route.ordinal()));
             }
             assertFound(network, meanwhile, 2, 3, 4);
@@ -89,50 +87,47 @@ class EveryProtocolIT {
     }
 
     /** Stores a file of one leaf if {@code number} is even, else of several. */
-    private static Stored store(UploadRoute route, Web web, int number) {
+    private static Stored store(UploadRoute route, TestClient web, int number) {
         byte[] data = random(number % 2 == 0 ? 50_000 + number : 140_000 + number);
         String description = route + " " + number;
         return switch (route) {
-            case OBJECT -> stored(description, data, web.call("PUT", "/api/drive/object", data));
+            case OBJECT -> stored(description, data, web.put("/api/drive/object", data));
             case RESUMABLE -> {
-                HttpResponse<byte[]> upload = web.call("POST", "/api/drive/upload", null, TUS, "1.0.0",
-                        "Upload-Length",
+                Reply upload = web.call("POST", "/api/drive/upload", null, TUS, "1.0.0", "Upload-Length",
                         Integer.toString(data.length));
-                String url = header(upload, "Location");
+                String url = upload.header("Location");
                 int half = data.length / 2;
                 append(web, url, data, 0, half);
                 append(web, url, data, half, data.length);
                 yield Stored.of(description, data);
             }
-            case FILE -> stored(description, data, web.call("PUT", "/api/drive/files/public/file" + number, data));
-            case SOS_UPLOAD -> stored(description, data, web.call("POST", "/upload", data));
-            case BELOW_SOS -> stored(description, data, web.call("POST", "/sos/upload", data));
-            case SOS_BLOB -> stored(description, data, web.call("POST", "/blob/file" + number, data));
-            case DTFC -> stored(description, data, web.call("PUT", "/file" + number + ".bin", data));
-            case BELOW_DTFC -> stored(description, data, web.call("PUT", "/dtfc/file" + number + ".bin", data));
+            case FILE -> stored(description, data, web.put("/api/drive/files/public/file" + number, data));
+            case SOS_UPLOAD -> stored(description, data, web.post("/upload", data));
+            case BELOW_SOS -> stored(description, data, web.post("/sos/upload", data));
+            case SOS_BLOB -> stored(description, data, web.post("/blob/file" + number, data));
+            case DTFC -> stored(description, data, web.put("/file" + number + ".bin", data));
+            case BELOW_DTFC -> stored(description, data, web.put("/dtfc/file" + number + ".bin", data));
         };
     }
 
-    private static Stored stored(String description, byte[] data, HttpResponse<byte[]> answer) {
-        assertThat(answer.statusCode()).as(description + " " + text(answer)).isIn(200, 201);
+    private static Stored stored(String description, byte[] data, Reply answer) {
+        assertThat(answer.status()).as(description + " " + answer.text()).isIn(200, 201);
         return Stored.of(description, data);
     }
 
-    private static void append(Web web, String url, byte[] data, int from, int to) {
+    private static void append(TestClient web, String url, byte[] data, int from, int to) {
         assertThat(web.call("PATCH", url, Arrays.copyOfRange(data, from, to), TUS, "1.0.0", "Upload-Offset",
-                Integer.toString(from),
-                "Content-Type", "application/offset+octet-stream").statusCode()).isEqualTo(204);
+                Integer.toString(from), "Content-Type", "application/offset+octet-stream").status()).isEqualTo(204);
     }
 
     private static void assertFound(TestNetwork network, List<Stored> files, int... nodes) {
         IntStream.of(nodes).parallel().forEach(node -> {
-            Web web = new Web(network.node(node));
+            TestClient web = TestClient.of(network.node(node));
             for (Stored file : files) {
                 for (String path : file.paths()) {
-                    HttpResponse<byte[]> got = web.call("GET", path, null);
-                    assertThat(got.statusCode()).as("%s at node %d by %s", file.description(), node, path)
-                            .isEqualTo(200);
-                    assertThat(Arrays.equals(got.body(), file.data()))
+                    Reply got = web.get(path);
+                    assertThat(got.status()).as("%s at node %d by %s", file.description(), node, path).isEqualTo(200);
+                    assertThat(Arrays.equals(got.bytes(), file.data()))
                             .as("%s at node %d by %s", file.description(), node, path).isTrue();
                 }
             }

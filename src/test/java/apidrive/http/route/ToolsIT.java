@@ -1,12 +1,12 @@
 package apidrive.http.route;
 
-import static apidrive.api.objects.Web.random;
+import static apidrive.testing.TestFiles.random;
+import static apidrive.testing.TestFiles.storeObject;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
 import java.io.IOException;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,11 +44,10 @@ class ToolsIT {
     @BeforeAll
     static void start() throws Exception {
         node = TestNode.start();
-        Web web = new Web(node);
-        root = web.store(DATA);
-        for (HttpResponse<byte[]> stored
-                : List.of(web.call("POST", "/upload", DATA), web.call("PUT", "/film.bin", DATA))) {
-            assertThat(stored.statusCode()).isEqualTo(200);
+        TestClient web = TestClient.of(node);
+        root = storeObject(web, DATA);
+        for (Reply stored : List.of(web.post("/upload", DATA), web.put("/film.bin", DATA))) {
+            assertThat(stored.status()).isEqualTo(200);
         }
     }
 

@@ -1,16 +1,13 @@
 package apidrive.http.route;
 
-import static apidrive.api.objects.Web.document;
-import static apidrive.api.objects.Web.header;
-import static apidrive.api.objects.Web.problem;
-import static apidrive.api.objects.Web.random;
-import static apidrive.api.objects.Web.text;
+import static apidrive.testing.TestAdmin.adminSession;
+import static apidrive.testing.TestAdmin.createToken;
+import static apidrive.testing.TestFiles.random;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.Socket;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,12 +19,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import apidrive.DocumentedCommands;
-import apidrive.api.admin.AdminCaller;
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
 import apidrive.directory.secret.Secret;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,16 +43,16 @@ class WriteTokensTest {
     private static final String CHUNK = "/api/drive/chunk/" + Chunk.of(DATA).id();
     private static final String UNKNOWN_TOKEN = "apidrive_" + "0".repeat(32) + "_" + "a".repeat(43);
     private static TestNode node;
-    private static Web web;
-    private static AdminCaller admin;
+    private static TestClient web;
+    private static TestClient admin;
     private static String writer;
 
     @BeforeAll
     static void start() {
         node = TestNode.start(Map.of("public-access", "read", "cors-origins", "*"));
-        web = new Web(node);
-        admin = new AdminCaller(node).signedIn();
-        writer = admin.token("writer");
+        web = TestClient.of(node);
+        admin = adminSession(node);
+        writer = createToken(admin, "writer");
     }
 
     @AfterAll
@@ -76,15 +73,15 @@ class WriteTokensTest {
         "PUT,/dtfc/a.txt,401 Unauthorized.", "DELETE,/dtfc/a.txt,401 Unauthorized.",
         "PUT,/refreshpeers.html,401 Unauthorized."})
     void each_protocol_refuses_anonymous_writes_in_its_own_format(String method, String path, String expectedText) {
-        HttpResponse<byte[]> refused = web.call(method, path, DATA);
-        assertThat(refused.statusCode()).isEqualTo(401);
-        assertThat(header(refused, "WWW-Authenticate")).startsWith("Basic realm=").contains("Bearer realm=");
+        Reply refused = web.call(method, path, DATA);
+        assertThat(refused.status()).isEqualTo(401);
+        assertThat(refused.header("WWW-Authenticate")).startsWith("Basic realm=").contains("Bearer realm=");
         if (expectedText == null) {
-            assertThat(header(refused, "Content-Type")).startsWith("application/problem+json");
-            assertThat(problem(refused)).isEqualTo("unauthenticated");
+            assertThat(refused.header("Content-Type")).startsWith("application/problem+json");
+            assertThat(refused.problem()).isEqualTo("unauthenticated");
         } else {
-            assertThat(header(refused, "Content-Type")).isEqualToIgnoringWhitespace("text/plain; charset=utf-8");
-            assertThat(text(refused)).startsWith(expectedText);
+            assertThat(refused.header("Content-Type")).isEqualToIgnoringWhitespace("text/plain; charset=utf-8");
+            assertThat(refused.text()).startsWith(expectedText);
         }
     }
 
@@ -93,83 +90,73 @@ class WriteTokensTest {
     void a_writer_token_works_in_every_protocol(String scheme) {
         String[] authorization = {"Authorization", authorization(scheme, writer)};
         byte[] data = random(2_000 + scheme.hashCode() % 100);
-        assertThat(web.call("PUT", "/api/drive/chunk", data, authorization).statusCode()).isEqualTo(200);
-        assertThat(web.call("POST", "/upload", data, authorization).statusCode()).isEqualTo(200);
-        assertThat(web.call("POST", "/sos/blob/abc", data, authorization).statusCode()).isEqualTo(200);
-        assertThat(web.call("PUT", "/a.txt", data, authorization).statusCode()).isEqualTo(200);
-        HttpResponse<byte[]> file = web.call("PUT", "/api/drive/files/public/a", data, authorization);
-        assertThat(file.statusCode()).isEqualTo(201);
-        assertThat(web.call("DELETE", "/api/drive/files/public/a", null, "Authorization", authorization[1],
-                "Apidrive-Secret",
-                document(file).text("Secret").orElseThrow()).statusCode()).isEqualTo(204);
-        String hash = document(web.call("PUT", "/dtfc/b.txt", data, authorization)).text("sha512").orElseThrow();
-        assertThat(web.call("DELETE", "/" + hash, null, authorization).statusCode()).isEqualTo(200);
-        HttpResponse<byte[]> upload = web.call("POST", "/api/drive/upload", null, "Authorization", authorization[1],
-                "Tus-Resumable", "1.0.0",
-                "Upload-Length", "5");
-        assertThat(upload.statusCode()).isEqualTo(201);
-        assertThat(web.call("DELETE", header(upload, "Location"), null, "Authorization", authorization[1],
-                "Tus-Resumable", "1.0.0").statusCode())
-                .isEqualTo(204);
+        assertThat(web.put("/api/drive/chunk", data, authorization).status()).isEqualTo(200);
+        assertThat(web.post("/upload", data, authorization).status()).isEqualTo(200);
+        assertThat(web.post("/sos/blob/abc", data, authorization).status()).isEqualTo(200);
+        assertThat(web.put("/a.txt", data, authorization).status()).isEqualTo(200);
+        Reply file = web.put("/api/drive/files/public/a", data, authorization);
+        assertThat(file.status()).isEqualTo(201);
+        assertThat(web.delete("/api/drive/files/public/a", "Authorization", authorization[1], "Apidrive-Secret",
+                file.document().text("Secret").orElseThrow()).status()).isEqualTo(204);
+        String hash = web.put("/dtfc/b.txt", data, authorization).document().text("sha512").orElseThrow();
+        assertThat(web.delete("/" + hash, authorization).status()).isEqualTo(200);
+        Reply upload = web.call("POST", "/api/drive/upload", null, "Authorization", authorization[1],
+                "Tus-Resumable", "1.0.0", "Upload-Length", "5");
+        assertThat(upload.status()).isEqualTo(201);
+        assertThat(web.delete(upload.header("Location"), "Authorization", authorization[1],
+                "Tus-Resumable", "1.0.0").status()).isEqualTo(204);
     }
 
     @Test
     void reads_need_no_token() {
-        web.call("PUT", "/api/drive/chunk", DATA, "Authorization", authorization("Bearer", writer));
-        String root = document(web.call("PUT", "/api/drive/object", DATA, "Authorization",
-                authorization("Bearer", writer))).text("Root")
-                .orElseThrow();
+        web.put("/api/drive/chunk", DATA, "Authorization", authorization("Bearer", writer));
+        String root = web.put("/api/drive/object", DATA, "Authorization",
+                authorization("Bearer", writer)).document().text("Root").orElseThrow();
         String id = Chunk.of(DATA).id().toString();
-        assertThat(web.call("GET", CHUNK, null).body()).isEqualTo(DATA);
-        assertThat(web.call("GET", "/api/drive/object/" + root, null).body()).isEqualTo(DATA);
-        assertThat(web.call("HEAD", CHUNK, null).statusCode()).isEqualTo(200);
-        assertThat(web.call("POST", "/api/drive/retrieve", ("{\"Id\":\"" + id + "\"}").getBytes(UTF_8), "Content-Type",
-                "application/json")
-                .statusCode()).isEqualTo(200);
-        assertThat(web.call("POST", "/API/Drive/Retrieve/", ("{\"Id\":\"" + id + "\"}").getBytes(UTF_8),
-                "Content-Type", "application/json")
-                .statusCode()).isEqualTo(200);
+        assertThat(web.get(CHUNK).bytes()).isEqualTo(DATA);
+        assertThat(web.get("/api/drive/object/" + root).bytes()).isEqualTo(DATA);
+        assertThat(web.head(CHUNK).status()).isEqualTo(200);
+        assertThat(web.post("/api/drive/retrieve", "{\"Id\":\"" + id + "\"}", "Content-Type", "application/json")
+                .status()).isEqualTo(200);
+        assertThat(web.post("/API/Drive/Retrieve/", "{\"Id\":\"" + id + "\"}", "Content-Type", "application/json")
+                .status()).isEqualTo(200);
         for (String many : List.of("retrieve", "renew")) {
-            assertThat(web.call("POST", "/api/drive/batch/" + many, new byte[0], "Content-Type",
-                    "application/bson").statusCode())
+            assertThat(web.post("/api/drive/batch/" + many, new byte[0], "Content-Type", "application/bson").status())
                     .isEqualTo(200);
         }
-        assertThat(web.call("GET", "/blobs", null).statusCode()).isEqualTo(200);
-        assertThat(web.call("GET", "/health.html", null).statusCode()).isEqualTo(200);
-        assertThat(web.call("OPTIONS", "/api/drive/upload", null).statusCode()).isEqualTo(204);
-        assertThat(web.call("POST", "/api/peer/nothing", DATA).statusCode()).as("peers authenticate differently")
-                .isEqualTo(404);
+        assertThat(web.get("/blobs").status()).isEqualTo(200);
+        assertThat(web.get("/health.html").status()).isEqualTo(200);
+        assertThat(web.call("OPTIONS", "/api/drive/upload", null).status()).isEqualTo(204);
+        assertThat(web.post("/api/peer/nothing", DATA).status()).as("peers authenticate differently").isEqualTo(404);
     }
 
     @Test
     void admin_tokens_can_write_but_writer_tokens_cannot_administer() {
-        String token = admin.token("token");
-        assertThat(web.call("PUT", "/api/drive/chunk", DATA, "Authorization", authorization("Bearer", token))
-                .statusCode()).isEqualTo(200);
-        assertThat(web.call("GET", "/api/admin/tokens", null, "Authorization", authorization("Bearer", token))
-                .statusCode()).isEqualTo(200);
-        assertThat(web.call("GET", "/api/admin/tokens", null, "Authorization",
-                authorization("Bearer", writer)).statusCode())
+        String token = createToken(admin, "token");
+        assertThat(web.put("/api/drive/chunk", DATA, "Authorization", authorization("Bearer", token))
+                .status()).isEqualTo(200);
+        assertThat(web.get("/api/admin/tokens", "Authorization", authorization("Bearer", token))
+                .status()).isEqualTo(200);
+        assertThat(web.get("/api/admin/tokens", "Authorization", authorization("Bearer", writer)).status())
                 .isEqualTo(403);
         byte[] signIn = ("{\"Token\":\"" + writer + "\"}").getBytes(UTF_8);
-        assertThat(web.call("POST", "/api/admin/session", signIn, "Content-Type", "application/json").statusCode())
-                .isEqualTo(401);
-        admin.signedIn();
+        assertThat(web.post("/api/admin/session", signIn, "Content-Type", "application/json").status()).isEqualTo(401);
+        admin = adminSession(node);
     }
 
     @Test
     void a_revoked_token_is_refused_within_seconds() {
-        String token = admin.token("writer");
-        assertThat(web.call("PUT", "/api/drive/chunk", DATA, "Authorization", authorization("Bearer", token))
-                .statusCode()).isEqualTo(200);
+        String token = createToken(admin, "writer");
+        assertThat(web.put("/api/drive/chunk", DATA, "Authorization", authorization("Bearer", token))
+                .status()).isEqualTo(200);
         String id = UUID.fromString(token.substring(9, 41)
                 .replaceFirst("(.{8})(.{4})(.{4})(.{4})(.{12})", "$1-$2-$3-$4-$5")).toString();
-        assertThat(admin.delete("tokens/" + id).statusCode()).isEqualTo(204);
+        assertThat(admin.delete("tokens/" + id).status()).isEqualTo(204);
         Awaitility.await().atMost(Duration.ofSeconds(20)).pollInterval(Duration.ofSeconds(3))
                 .untilAsserted(() -> assertThat(
-                web.call("PUT", "/api/drive/chunk", DATA, "Authorization", authorization("Bearer", token))
-                .statusCode()).isEqualTo(401));
-        admin.signedIn();
+                web.put("/api/drive/chunk", DATA, "Authorization", authorization("Bearer", token))
+                .status()).isEqualTo(401));
+        admin = adminSession(node);
     }
 
     @Test
@@ -186,25 +173,23 @@ class WriteTokensTest {
     @Test
     void locks_out_guessing_but_not_concurrent_valid_requests() {
         try (TestNode other = TestNode.start(Map.of("public-access", "read"))) {
-            String good = new AdminCaller(other).signedIn().token("writer");
+            String good = createToken(adminSession(other), "writer");
             try (TestNode sibling = TestNode.start(other.database(), Map.of("public-access", "read"))) {
-                Web there = new Web(sibling);
+                TestClient there = TestClient.of(sibling);
                 List<CompletableFuture<Integer>> many = IntStream.range(0, 24)
                         .mapToObj(i -> CompletableFuture.supplyAsync(() ->
-                        there.call("PUT", "/api/drive/chunk", random(100 + i), "Authorization",
-                                authorization("Bearer", good)).statusCode()))
-                        .toList();
+                        there.put("/api/drive/chunk", random(100 + i), "Authorization",
+                                authorization("Bearer", good)).status())).toList();
                 assertThat(many.stream().map(CompletableFuture::join)).containsOnly(200);
                 for (int i = 0; i < 5; i++) {
-                    assertThat(there.call("PUT", "/a.txt", DATA, "Authorization",
-                            authorization("Basic", UNKNOWN_TOKEN)).statusCode()).isEqualTo(401);
+                    assertThat(there.put("/a.txt", DATA, "Authorization",
+                            authorization("Basic", UNKNOWN_TOKEN)).status()).isEqualTo(401);
                 }
-                HttpResponse<byte[]> locked = there.call("POST", "/upload", DATA, "Authorization",
-                        authorization("Bearer", UNKNOWN_TOKEN));
-                assertThat(locked.statusCode()).isEqualTo(429);
-                assertThat(header(locked, "Retry-After")).isNotNull();
-                assertThat(there.call("PUT", "/api/drive/chunk", DATA, "Authorization",
-                        authorization("Bearer", good)).statusCode())
+                Reply locked = there.post("/upload", DATA, "Authorization", authorization("Bearer", UNKNOWN_TOKEN));
+                assertThat(locked.status()).isEqualTo(429);
+                assertThat(locked.header("Retry-After")).isNotNull();
+                assertThat(there.put("/api/drive/chunk", DATA, "Authorization",
+                        authorization("Bearer", good)).status())
                         .as("a token verified earlier still works").isEqualTo(200);
             }
         }
@@ -240,27 +225,27 @@ class WriteTokensTest {
     @Test
     void accepts_a_token_imported_from_another_node() {
         try (TestNode other = TestNode.start(Map.of("public-access", "read"))) {
-            Web there = new Web(other);
-            AdminCaller itsAdmin = new AdminCaller(other).signedIn();
-            assertThat(there.call("PUT", "/api/drive/chunk", DATA, "Authorization", authorization("Bearer", writer))
-                    .statusCode()).isEqualTo(401);
+            TestClient there = TestClient.of(other);
+            TestClient itsAdmin = adminSession(other);
+            assertThat(there.put("/api/drive/chunk", DATA, "Authorization", authorization("Bearer", writer))
+                    .status()).isEqualTo(401);
             Document imported = new Document().with("Name", "from there").with("Kind", "writer").with("Token", writer);
-            assertThat(itsAdmin.send("POST", "tokens", imported).statusCode()).isEqualTo(200);
-            assertThat(there.call("PUT", "/api/drive/chunk", DATA, "Authorization", authorization("Bearer", writer))
-                    .statusCode()).isEqualTo(200);
+            assertThat(itsAdmin.json("POST", "tokens", imported).status()).isEqualTo(200);
+            assertThat(there.put("/api/drive/chunk", DATA, "Authorization", authorization("Bearer", writer))
+                    .status()).isEqualTo(200);
 
-            assertThat(itsAdmin.send("POST", "tokens", imported).statusCode()).as("twice").isEqualTo(400);
+            assertThat(itsAdmin.json("POST", "tokens", imported).status()).as("twice").isEqualTo(400);
             for (Document wrong : List.of(new Document().with("Name", "x").with("Kind", "token").with("Token", writer),
                     new Document().with("Name", "x").with("Kind", "writer").with("Token", "guess"),
                     new Document().with("Name", "x").with("Kind", "link"))) {
-                assertThat(itsAdmin.send("POST", "tokens", wrong).statusCode()).isEqualTo(400);
+                assertThat(itsAdmin.json("POST", "tokens", wrong).status()).isEqualTo(400);
             }
         }
     }
 
     @Test
     void documented_commands_write_with_a_token(@TempDir Path folder) throws Exception {
-        String out = DocumentedCommands.run(folder, "url=" + node.uri(""), "token=" + admin.token("token"),
+        String out = DocumentedCommands.run(folder, "url=" + node.uri(""), "token=" + createToken(admin, "token"),
                 DocumentedCommands.blocks("write-access.md").get(0));
 
         assertThat(out).contains("\"Root\":", "\"status\":\"OK\"", "\"filename\":\"note.txt\"").endsWith("401\n");

@@ -1,7 +1,6 @@
 package apidrive.legacy.dtfc;
 
-import static apidrive.api.objects.Web.document;
-import static apidrive.api.objects.Web.random;
+import static apidrive.testing.TestFiles.random;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,8 +12,8 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
+import apidrive.testing.TestClient;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import org.awaitility.Awaitility;
@@ -34,7 +33,7 @@ class CouchSessionsTest {
     private volatile String broken;
     private HttpServer couch;
     private TestNode node;
-    private Web web;
+    private TestClient web;
     private String hash;
 
     @BeforeEach
@@ -45,8 +44,8 @@ class CouchSessionsTest {
         node = TestNode.start(Map.of("dtfc-transfers", "1", "dtfc-couchdb",
                 "http://127.0.0.1:" + couch.getAddress().getPort()
                 + "/couch/"));
-        web = new Web(node);
-        hash = document(web.call("PUT", "/a.txt", random(10))).text("sha512").orElseThrow();
+        web = TestClient.of(node);
+        hash = web.put("/a.txt", random(10)).document().text("sha512").orElseThrow();
     }
 
     @AfterEach
@@ -100,8 +99,7 @@ class CouchSessionsTest {
     }
 
     private int get(String cookie) {
-        return (cookie == null ? web.call("GET", "/" + hash, null)
-                : web.call("GET", "/" + hash, null, "Cookie", cookie)).statusCode();
+        return (cookie == null ? web.get("/" + hash) : web.get("/" + hash, "Cookie", cookie)).status();
     }
 
     /** Sends half of a PUT, and returns once the node has started reading it. */

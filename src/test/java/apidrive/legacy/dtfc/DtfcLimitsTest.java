@@ -1,25 +1,24 @@
 package apidrive.legacy.dtfc;
 
-import static apidrive.api.objects.Web.header;
-import static apidrive.api.objects.Web.random;
-import static apidrive.api.objects.Web.text;
+import static apidrive.testing.TestFiles.random;
+import static apidrive.testing.TestFiles.storeObject;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.Socket;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
 
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.TreeBuilder;
 import apidrive.common.tree.TreeShape;
 import apidrive.common.wire.Chunk;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -35,7 +34,7 @@ class DtfcLimitsTest {
     @Test
     void redirects_to_https_except_for_health_and_peers() throws Exception {
         try (TestNode node = TestNode.start(Map.of("dtfc-https", "true", "trusted-proxies", "127.0.0.1"))) {
-            Web web = new Web(node);
+            TestClient web = TestClient.of(node);
             String hash = put(web, "/a.txt", bytes("a"));
             String get = "GET /" + hash;
             assertThat(raw(node, get + " HTTP/1.1\r\nHost: files.example:8080\r\n")).startsWith("HTTP/1.1 301 ")
@@ -52,10 +51,10 @@ class DtfcLimitsTest {
                     .startsWith("HTTP/1.1 200 ");
             assertThat(raw(node, get + " HTTP/1.1\r\nHost: [::1]:8080\r\n")).startsWith("HTTP/1.1 200 ");
             assertThat(raw(node, get + " HTTP/1.1\r\nHost: localhost\r\n")).startsWith("HTTP/1.1 200 ");
-            assertThat(web.call("GET", "/" + hash, null).statusCode()).isEqualTo(200);
+            assertThat(web.get("/" + hash).status()).isEqualTo(200);
         }
         try (TestNode node = TestNode.start()) {
-            String hash = put(new Web(node), "/a.txt", bytes("a"));
+            String hash = put(TestClient.of(node), "/a.txt", bytes("a"));
             assertThat(raw(node, "GET /" + hash + " HTTP/1.1\r\nHost: files.example\r\n")).as("off by default")
                     .startsWith("HTTP/1.1 200 ");
         }
@@ -64,38 +63,35 @@ class DtfcLimitsTest {
     @Test
     void a_setting_makes_deletions_permanent() {
         try (TestNode node = TestNode.start(Map.of("dtfc-permanent-deletes", "true"))) {
-            Web web = new Web(node);
+            TestClient web = TestClient.of(node);
             String hash = put(web, "/gone.txt", bytes("gone"));
-            web.call("DELETE", "/" + hash, null);
-            HttpResponse<byte[]> again = web.call("PUT", "/gone.txt", bytes("gone"));
+            web.delete("/" + hash);
+            Reply again = web.put("/gone.txt", bytes("gone"));
 
-            assertThat(again.statusCode()).isEqualTo(410);
-            assertThat(text(again)).isEqualTo("410 Gone.\n");
-            assertThat(web.call("GET", "/" + hash, null).statusCode()).isEqualTo(404);
+            assertThat(again.status()).isEqualTo(410);
+            assertThat(again.text()).isEqualTo("410 Gone.\n");
+            assertThat(web.get("/" + hash).status()).isEqualTo(404);
         }
     }
 
     @Test
     void limits_concurrent_requests_per_address() throws Exception {
         try (TestNode node = TestNode.start(Map.of("dtfc-transfers", "1"))) {
-            Web web = new Web(node);
+            TestClient web = TestClient.of(node);
             String hash = put(web, "/a.txt", bytes("a"));
             try (Socket slow = open(node, SLOW_PUT)) {
                 assertThat(slow.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 100");
-                Awaitility.await().untilAsserted(() ->
-                        assertThat(web.call("GET", "/" + hash, null).statusCode()).isEqualTo(429));
-                HttpResponse<byte[]> refused = web.call("GET", "/" + hash, null);
-                assertThat(text(refused)).isEqualTo("429 Too Many Requests.\n");
-                assertThat(header(refused, "Retry-After")).isNotNull();
-                assertThat(web.call("GET", "/health.html", null).statusCode()).isEqualTo(200);
+                Awaitility.await().untilAsserted(() -> assertThat(web.get("/" + hash).status()).isEqualTo(429));
+                Reply refused = web.get("/" + hash);
+                assertThat(refused.text()).isEqualTo("429 Too Many Requests.\n");
+                assertThat(refused.header("Retry-After")).isNotNull();
+                assertThat(web.get("/health.html").status()).isEqualTo(200);
             }
-            Awaitility.await()
-                    .untilAsserted(() -> assertThat(web.call("GET", "/" + hash, null).statusCode()).isEqualTo(200));
+            Awaitility.await().untilAsserted(() -> assertThat(web.get("/" + hash).status()).isEqualTo(200));
             for (int i = 0; i < 3; i++) {
-                web.call("GET", "/" + "0".repeat(128), null);
-                web.call("GET", "/" + hash, null, "Range", "bytes=9-");
-                assertThat(web.call("HEAD", "/" + hash, null).statusCode()).as("every request releases its permit")
-                        .isEqualTo(200);
+                web.get("/" + "0".repeat(128));
+                web.get("/" + hash, "Range", "bytes=9-");
+                assertThat(web.head("/" + hash).status()).as("every request releases its permit").isEqualTo(200);
             }
         }
     }
@@ -103,35 +99,35 @@ class DtfcLimitsTest {
     @Test
     void size_rate_and_capacity_limits_return_errors() {
         try (TestNode node = TestNode.start(Map.of("object-bytes", "100KiB", "rate-chunks", "10", "uploads", "1"))) {
-            Web web = new Web(node);
-            HttpResponse<byte[]> large = web.call("PUT", "/large.bin", random(102_401));
-            assertThat(large.statusCode()).isEqualTo(413);
-            assertThat(text(large)).isEqualTo("413 Too Large.\n");
+            TestClient web = TestClient.of(node);
+            Reply large = web.put("/large.bin", random(102_401));
+            assertThat(large.status()).isEqualTo(413);
+            assertThat(large.text()).isEqualTo("413 Too Large.\n");
             for (int i = 0; i < 3; i++) {
                 put(web, "/some.bin", random(70_000 + i));
             }
-            assertThat(web.call("PUT", "/more.bin", random(90_000)).statusCode()).isEqualTo(429);
+            assertThat(web.put("/more.bin", random(90_000)).status()).isEqualTo(429);
         }
         try (TestNode node = TestNode.start(Map.of("slots", "3"))) {
-            Web web = new Web(node);
-            HttpResponse<byte[]> refused = web.call("PUT", "/full.bin", random(500_000));
-            assertThat(refused.statusCode()).isEqualTo(507);
-            assertThat(text(refused)).isEqualTo("507 No Room.\n");
-            assertThat(web.call("GET", "/" + Sha512.of(random(500_000)), null).statusCode()).isEqualTo(404);
+            TestClient web = TestClient.of(node);
+            Reply refused = web.put("/full.bin", random(500_000));
+            assertThat(refused.status()).isEqualTo(507);
+            assertThat(refused.text()).isEqualTo("507 No Room.\n");
+            assertThat(web.get("/" + Sha512.of(random(500_000))).status()).isEqualTo(404);
         }
     }
 
     @Test
     void a_busy_node_answers_503_with_retry_after() throws Exception {
         try (TestNode node = TestNode.start(Map.of("uploads", "1", "transfer-wait", "PT0S"))) {
-            Web web = new Web(node);
+            TestClient web = TestClient.of(node);
             try (Socket slow = open(node, SLOW_PUT)) {
                 assertThat(slow.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 100");
                 Awaitility.await().untilAsserted(() ->
-                        assertThat(web.call("PUT", "/b.txt", bytes("b")).statusCode()).isEqualTo(503));
-                HttpResponse<byte[]> busy = web.call("PUT", "/b.txt", bytes("b"));
-                assertThat(text(busy)).isEqualTo(BUSY);
-                assertThat(header(busy, "Retry-After")).isEqualTo("120");
+                        assertThat(web.put("/b.txt", bytes("b")).status()).isEqualTo(503));
+                Reply busy = web.put("/b.txt", bytes("b"));
+                assertThat(busy.text()).isEqualTo(BUSY);
+                assertThat(busy.header("Retry-After")).isEqualTo("120");
             }
         }
     }
@@ -145,8 +141,8 @@ class DtfcLimitsTest {
                         .startsWith("HTTP/1.1 500 ")
                         .endsWith("\r\n\r\nInternal server error.\n");
             }
-            assertThat(new Web(node).call("GET", "/" + Sha512.of(bytes("12345")), null).statusCode()).isEqualTo(404);
-            assertThat(new Web(node).call("PUT", "/part.txt", bytes("x"), "Content-Range", "bytes 0-0/2").statusCode())
+            assertThat(TestClient.of(node).get("/" + Sha512.of(bytes("12345"))).status()).isEqualTo(404);
+            assertThat(TestClient.of(node).put("/part.txt", bytes("x"), "Content-Range", "bytes 0-0/2").status())
                     .isEqualTo(400);
         }
     }
@@ -154,7 +150,7 @@ class DtfcLimitsTest {
     @Test
     void the_first_matching_rule_sets_the_copies() {
         try (TestNode node = TestNode.start(Map.of("dtfc-copies", "*.log=1, video/*=5"))) {
-            Web web = new Web(node);
+            TestClient web = TestClient.of(node);
             put(web, "/a.log", bytes("a log"));
             put(web, "/a.mp4", bytes("a film"));
             put(web, "/a.txt", bytes("a text"));
@@ -167,7 +163,7 @@ class DtfcLimitsTest {
     @Test
     void bytes_that_were_tampered_with_are_not_served() throws Exception {
         try (TestNode node = TestNode.start(Map.of("cache-bytes", "0"))) {
-            Web web = new Web(node);
+            TestClient web = TestClient.of(node);
             String hash = put(web, "/small.bin", random(1_000));
             String large = put(web, "/large.bin", random(200_000));
             node.database().execute(
@@ -175,10 +171,10 @@ class DtfcLimitsTest {
                     + "'" + id(random(1_000)) + "', '" + id(Arrays.copyOfRange(random(200_000), 131_072, 196_608))
                     + "')");
 
-            assertThat(web.call("GET", "/" + hash, null).statusCode()).isEqualTo(404);
-            assertThatThrownBy(() -> web.call("GET", "/" + large, null)).as("the connection ends before the damage")
+            assertThat(web.get("/" + hash).status()).isEqualTo(404);
+            assertThatThrownBy(() -> web.get("/" + large)).as("the connection ends before the damage")
                     .isInstanceOf(RuntimeException.class);
-            assertThat(web.call("GET", "/" + large, null, "Range", "bytes=0-99").body())
+            assertThat(web.get("/" + large, "Range", "bytes=0-99").bytes())
                     .isEqualTo(Arrays.copyOf(random(200_000), 100));
         }
     }
@@ -186,7 +182,7 @@ class DtfcLimitsTest {
     @Test
     void detects_a_forged_root_before_the_last_chunk() throws Exception {
         try (TestNode node = TestNode.start()) {
-            Web web = new Web(node);
+            TestClient web = TestClient.of(node);
             byte[] wanted = random(150_000);
             String hash = put(web, "/wanted.bin", wanted);
             byte[] others = random(150_001);
@@ -195,7 +191,7 @@ class DtfcLimitsTest {
                     + " size = 150001, sha1 = decode(repeat('00', 20), 'hex'), sha256 = decode(repeat('00', 32), "
                     + "'hex')");
 
-            assertThatThrownBy(() -> web.call("GET", "/" + hash, null)).isInstanceOf(RuntimeException.class);
+            assertThatThrownBy(() -> web.get("/" + hash)).isInstanceOf(RuntimeException.class);
             String answer = raw(node, "GET /" + hash + " HTTP/1.1\r\nHost: x\r\n");
             assertThat(answer).startsWith("HTTP/1.1 200 ").contains("Content-Length: 150001");
             assertThat(answer.substring(answer.indexOf("\r\n\r\n") + 4)).as("two of three leaves").hasSize(131_072);
@@ -205,28 +201,28 @@ class DtfcLimitsTest {
     @Test
     void an_entry_pointing_to_other_bytes_is_404() throws Exception {
         try (TestNode node = TestNode.start()) {
-            Web web = new Web(node);
+            TestClient web = TestClient.of(node);
             String hash = put(web, "/wanted.bin", random(1_000));
-            web.store(random(2_000));
+            storeObject(web, random(2_000));
             node.database().execute("UPDATE apidrive.content SET root = '\\x" + Chunk.of(random(2_000)).digest()
                     + "'");
-            assertThat(web.call("GET", "/" + hash, null).statusCode()).isEqualTo(404);
+            assertThat(web.get("/" + hash).status()).isEqualTo(404);
         }
     }
 
     @Test
     void health_fails_without_a_database() throws Exception {
         try (TestNode node = TestNode.start(Map.of("pool", "5"))) {
-            Web web = new Web(node);
+            TestClient web = TestClient.of(node);
             node.database().execute("REVOKE SELECT ON apidrive.node FROM " + TestDatabase.RUNNER);
-            HttpResponse<byte[]> health = web.call("GET", "/health.html", null);
-            assertThat(health.statusCode()).isEqualTo(503);
-            assertThat(text(health)).isEqualTo(BUSY);
+            Reply health = web.get("/health.html");
+            assertThat(health.status()).isEqualTo(503);
+            assertThat(health.text()).isEqualTo(BUSY);
         }
     }
 
     /** Stores {@code data} under a root that claims another SHA-512, and returns that root. */
-    private static byte[] forgedRoot(Web web, byte[] data, String claimed) {
+    private static byte[] forgedRoot(TestClient web, byte[] data, String claimed) {
         TreeBuilder tree = new TreeBuilder(TreeShape.STANDARD, node -> { });
         for (int from = 0; from < data.length; from += Chunk.MAX_BYTES) {
             byte[] leaf = Arrays.copyOfRange(data, from, Math.min(data.length, from + Chunk.MAX_BYTES));
@@ -238,8 +234,8 @@ class DtfcLimitsTest {
         return root;
     }
 
-    private static void store(Web web, byte[] chunk) {
-        assertThat(web.call("PUT", "/api/drive/chunk", chunk).statusCode()).isEqualTo(200);
+    private static void store(TestClient web, byte[] chunk) {
+        assertThat(web.put("/api/drive/chunk", chunk).status()).isEqualTo(200);
     }
 
     private static long copies(TestNode node, byte[] data) {
@@ -250,9 +246,9 @@ class DtfcLimitsTest {
         return Chunk.of(data).id().toString();
     }
 
-    private static String put(Web web, String path, byte[] data) {
-        HttpResponse<byte[]> answer = web.call("PUT", path, data);
-        assertThat(answer.statusCode()).as(text(answer)).isEqualTo(200);
+    private static String put(TestClient web, String path, byte[] data) {
+        Reply answer = web.put(path, data);
+        assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         return Sha512.of(data);
     }
 

@@ -1,12 +1,9 @@
 package apidrive.legacy.dtfc;
 
-import static apidrive.api.objects.Web.header;
-import static apidrive.api.objects.Web.random;
-import static apidrive.api.objects.Web.text;
+import static apidrive.testing.TestFiles.random;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.http.HttpResponse;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
@@ -16,9 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-import apidrive.api.objects.Web;
 import apidrive.app.TestNetwork;
 import apidrive.common.wire.Chunk;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -50,10 +48,10 @@ class DtfcNetworkIT {
         assertThat(copies(Arrays.copyOf(data, Chunk.MAX_BYTES))).as("of the first leaf").isGreaterThanOrEqualTo(2);
 
         for (int i = 0; i < SIZE; i++) {
-            HttpResponse<byte[]> got = web(i).call("GET", "/" + hash, null);
-            assertThat(got.body()).as("node %d", i).isEqualTo(data);
-            assertThat(header(got, "Content-Disposition")).isEqualTo("attachment; filename=\"holiday-film.mp4\"");
-            assertThat(web(i).call("HEAD", "/dtfc/" + hash, null).statusCode()).isEqualTo(200);
+            Reply got = web(i).get("/" + hash);
+            assertThat(got.bytes()).as("node %d", i).isEqualTo(data);
+            assertThat(got.header("Content-Disposition")).isEqualTo("attachment; filename=\"holiday-film.mp4\"");
+            assertThat(web(i).head("/dtfc/" + hash).status()).isEqualTo(200);
         }
     }
 
@@ -83,7 +81,7 @@ class DtfcNetworkIT {
         long[] fetches = new long[replicas.length];
         for (int i = 0; i < MAX_READS && Arrays.stream(fetches).anyMatch(times -> times == 0); i++) {
             String another = put(replicas[i % 3], "/another" + i, random(2_000 + i));
-            assertThat(web(reader).call("GET", "/" + another, null).body()).isEqualTo(random(2_000 + i));
+            assertThat(web(reader).get("/" + another).bytes()).isEqualTo(random(2_000 + i));
             fetches = IntStream.range(0, 3).mapToLong(replica ->
                     network.node(replicas[replica]).requests("/api/peer/fetch") - before[replica])
                     .toArray();
@@ -96,12 +94,12 @@ class DtfcNetworkIT {
             lock.execute("LOCK TABLE apidrive.chunk IN ACCESS EXCLUSIVE MODE");
             for (int i = 0; i < 10; i++) {
                 long startNanos = System.nanoTime();
-                assertThat(web(reader).call("GET", "/" + hashes.get(i), null).body()).isEqualTo(random(1_000 + i));
+                assertThat(web(reader).get("/" + hashes.get(i)).bytes()).isEqualTo(random(1_000 + i));
                 assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isLessThan(Duration.ofSeconds(5));
             }
             hanging.rollback();
         }
-        assertThat(web(reader).call("GET", "/" + hash, null).body()).isEqualTo(data);
+        assertThat(web(reader).get("/" + hash).bytes()).isEqualTo(data);
     }
 
     @Test
@@ -120,13 +118,13 @@ class DtfcNetworkIT {
         assertThat(new OriginalPeer(1, peers).load("0f".repeat(64))).isEmpty();
     }
 
-    private static Web web(int node) {
-        return new Web(network.node(node));
+    private static TestClient web(int node) {
+        return TestClient.of(network.node(node));
     }
 
     private static String put(int node, String path, byte[] data) {
-        HttpResponse<byte[]> answer = web(node).call("PUT", path, data);
-        assertThat(answer.statusCode()).as(text(answer)).isEqualTo(200);
+        Reply answer = web(node).put(path, data);
+        assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         return Sha512.of(data);
     }
 

@@ -1,7 +1,5 @@
 package apidrive.legacy.dtfc;
 
-import static apidrive.api.objects.Web.header;
-import static apidrive.api.objects.Web.text;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,7 +11,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
-import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,9 +27,10 @@ import javax.sound.sampled.AudioFormat;
 import javax.sound.sampled.AudioInputStream;
 import javax.sound.sampled.AudioSystem;
 
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -43,12 +41,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class MediaMetadataIT {
     private static TestNode node;
-    private static Web web;
+    private static TestClient web;
 
     @BeforeAll
     static void start() {
         node = TestNode.start();
-        web = new Web(node);
+        web = TestClient.of(node);
     }
 
     @AfterAll
@@ -60,11 +58,11 @@ class MediaMetadataIT {
     void reads_the_size_of_a_picture() throws Exception {
         ByteArrayOutputStream png = new ByteArrayOutputStream();
         ImageIO.write(new BufferedImage(123, 45, BufferedImage.TYPE_INT_RGB), "png", png);
-        HttpResponse<byte[]> answer = probe(put("/A%20Picture.png", png.toByteArray()));
+        Reply answer = probe(put("/A%20Picture.png", png.toByteArray()));
 
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(header(answer, "Content-Type")).isEqualTo("application/json");
-        assertThat(text(answer)).startsWith("{\"sha512\":\"" + Sha512.of(png.toByteArray())
+        assertThat(answer.status()).isEqualTo(200);
+        assertThat(answer.header("Content-Type")).isEqualTo("application/json");
+        assertThat(answer.text()).startsWith("{\"sha512\":\"" + Sha512.of(png.toByteArray())
                 + "\",\"filename\":\"a-picture.png\",\"length\":"
                 + png.size() + ",\"content_type\":\"image/png\",\"metadata\":{");
         assertThat(metadata(answer).text("tiff:ImageWidth")).contains("123");
@@ -76,7 +74,7 @@ class MediaMetadataIT {
     void reads_the_camera_model_of_a_jpeg() throws Exception {
         ByteArrayOutputStream jpeg = new ByteArrayOutputStream();
         ImageIO.write(new BufferedImage(16, 8, BufferedImage.TYPE_INT_RGB), "jpg", jpeg);
-        HttpResponse<byte[]> answer = probe(put("/a.jpg", withExif(jpeg.toByteArray(), "Model T")));
+        Reply answer = probe(put("/a.jpg", withExif(jpeg.toByteArray(), "Model T")));
         assertThat(metadata(answer).text("tiff:Model")).contains("Model T");
     }
 
@@ -117,15 +115,15 @@ class MediaMetadataIT {
         InputStream film = new SequenceInputStream(
                 Collections.enumeration(List.of(new ByteArrayInputStream(head), new ByteArrayInputStream(mdat),
                 new ZeroStream(data), new ByteArrayInputStream(index))));
-        HttpResponse<byte[]> answer = web.stream("PUT", "/film.mp4", film);
-        assertThat(answer.statusCode()).isEqualTo(200);
-        HttpResponse<byte[]> probe = probe(Web.document(answer).text("sha512").orElseThrow());
+        Reply answer = web.stream("PUT", "/film.mp4", film);
+        assertThat(answer.status()).isEqualTo(200);
+        Reply probe = probe(answer.document().text("sha512").orElseThrow());
         assertThat(metadata(probe).text("xmpDM:duration")).contains("90.5");
     }
 
     @Test
     void reports_the_type_of_other_files() throws Exception {
-        HttpResponse<byte[]> answer = probe(put("/a.txt", "a text".getBytes(UTF_8)));
+        Reply answer = probe(put("/a.txt", "a text".getBytes(UTF_8)));
         assertThat(metadata(answer).text("Content-Type").orElseThrow()).startsWith("text/plain");
     }
 
@@ -133,11 +131,11 @@ class MediaMetadataIT {
     void a_decompression_bomb_harms_only_the_probe_process() throws Exception {
         String hash = put("/bomb.png", bomb());
         long before = tempFolders();
-        HttpResponse<byte[]> answer = probe(hash);
-        assertThat(answer.statusCode()).isIn(200, 422);
-        assertThat(answer.body().length).isLessThan(100_000);
+        Reply answer = probe(hash);
+        assertThat(answer.status()).isIn(200, 422);
+        assertThat(answer.bytes().length).isLessThan(100_000);
         assertThat(tempFolders()).isEqualTo(before);
-        assertThat(web.call("GET", "/" + hash, null).statusCode()).isEqualTo(200);
+        assertThat(web.get("/" + hash).status()).isEqualTo(200);
     }
 
     @Test
@@ -156,9 +154,9 @@ class MediaMetadataIT {
             wordy.write(chunk("tEXt", ("Comment" + i + "\0" + "word ".repeat(1_000)).getBytes(ISO_8859_1)));
         }
         wordy.write(bytes, bytes.length - 12, 12);
-        HttpResponse<byte[]> answer = probe(put("/wordy.png", wordy.toByteArray()));
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.body().length).isLessThan(100_000);
+        Reply answer = probe(put("/wordy.png", wordy.toByteArray()));
+        assertThat(answer.status()).isEqualTo(200);
+        assertThat(answer.bytes().length).isLessThan(100_000);
         assertThat(metadata(answer).members()).isNotEmpty();
     }
 
@@ -171,17 +169,17 @@ class MediaMetadataIT {
     }
 
     private static String put(String path, byte[] data) {
-        assertThat(web.call("PUT", path, data).statusCode()).isEqualTo(200);
+        assertThat(web.put(path, data).status()).isEqualTo(200);
         return Sha512.of(data);
     }
 
-    private static HttpResponse<byte[]> probe(String hash) {
-        return web.call("GET", "/" + hash + "/ffmetadata", null);
+    private static Reply probe(String hash) {
+        return web.get("/" + hash + "/ffmetadata");
     }
 
-    private static Document metadata(HttpResponse<byte[]> answer) {
-        assertThat(answer.statusCode()).as(text(answer)).isEqualTo(200);
-        return Web.document(answer).get("metadata", Document.class).orElseThrow();
+    private static Document metadata(Reply answer) {
+        assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+        return answer.document().get("metadata", Document.class).orElseThrow();
     }
 
     /** Returns a one-pixel PNG with a comment of a few MiB that decompresses to 1 GiB. */

@@ -1,18 +1,16 @@
 package apidrive.legacy.dtfc;
 
-import static apidrive.api.objects.Web.text;
+import static apidrive.testing.TestAdmin.adminSession;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 
-import apidrive.api.admin.AdminCaller;
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
-import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,15 +24,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MethodSwitchesTest {
     private static TestNode node;
     private static TestNode sibling;
-    private static AdminCaller admin;
+    private static TestClient admin;
     private static String hash;
 
     @BeforeAll
     static void start() {
         node = TestNode.start();
         sibling = TestNode.start(node.database(), Map.of());
-        admin = new AdminCaller(node).signedIn();
-        new Web(node).call("PUT", "/a.txt", "a".getBytes(UTF_8));
+        admin = adminSession(node);
+        TestClient.of(node).put("/a.txt", "a");
         hash = Sha512.of("a".getBytes(UTF_8));
     }
 
@@ -48,26 +46,26 @@ class MethodSwitchesTest {
     @CsvSource({"put,Uploading", "get,Downloading", "delete,Deletion"})
     void a_disabled_method_is_refused_on_both_wars(String method, String action) {
         assertThat(set(method, true)).isEqualTo("{\"Off\":[\"" + method + "\"]}");
-        HttpResponse<byte[]> refused = call(node, method);
-        assertThat(refused.statusCode()).isEqualTo(403);
-        assertThat(text(refused)).isEqualTo("403 Forbidden. " + action + " is disabled.\n");
-        Awaitility.await().untilAsserted(() -> assertThat(call(sibling, method).statusCode()).isEqualTo(403));
-        assertThat(new Web(node).call("HEAD", "/" + hash, null).statusCode()).as("another method").isEqualTo(200);
+        Reply refused = call(node, method);
+        assertThat(refused.status()).isEqualTo(403);
+        assertThat(refused.text()).isEqualTo("403 Forbidden. " + action + " is disabled.\n");
+        Awaitility.await().untilAsserted(() -> assertThat(call(sibling, method).status()).isEqualTo(403));
+        assertThat(TestClient.of(node).head("/" + hash).status()).as("another method").isEqualTo(200);
 
         assertThat(set(method, false)).isEqualTo("{\"Off\":[]}");
-        assertThat(call(node, method).statusCode()).isEqualTo(200);
+        assertThat(call(node, method).status()).isEqualTo(200);
     }
 
     @Test
     void head_can_be_disabled_but_health_cannot() {
         set("head", true);
-        HttpResponse<byte[]> refused = new Web(node).call("HEAD", "/dtfc/" + hash, null);
-        assertThat(refused.statusCode()).isEqualTo(403);
-        assertThat(refused.body()).isEmpty();
-        assertThat(new Web(node).call("GET", "/" + hash, null).statusCode()).isEqualTo(200);
+        Reply refused = TestClient.of(node).head("/dtfc/" + hash);
+        assertThat(refused.status()).isEqualTo(403);
+        assertThat(refused.bytes()).isEmpty();
+        assertThat(TestClient.of(node).get("/" + hash).status()).isEqualTo(200);
         set("head", false);
         set("get", true);
-        assertThat(new Web(node).call("GET", "/health.html", null).statusCode()).isEqualTo(200);
+        assertThat(TestClient.of(node).get("/health.html").status()).isEqualTo(200);
         set("get", false);
     }
 
@@ -75,7 +73,7 @@ class MethodSwitchesTest {
     void switches_and_tombstones_are_audited() {
         set("put", true);
         set("put", false);
-        admin.put("dtfc/tombstones/" + hash.toUpperCase(), new Document().with("Status", 403));
+        admin.json("PUT", "dtfc/tombstones/" + hash.toUpperCase(), "Status", 403);
         admin.delete("dtfc/tombstones/" + hash);
         List<String> subjects = List.of("put off", "put on", hash + " 403", hash);
         for (String subject : subjects) {
@@ -87,26 +85,25 @@ class MethodSwitchesTest {
 
     @Test
     void refuses_an_invalid_method_hash_or_status() {
-        assertThat(admin.put("dtfc/methods/patch", new Document().with("Off", true)).statusCode()).isEqualTo(404);
-        assertThat(admin.put("dtfc/methods/put", new Document().with("Off", "yes")).statusCode()).isEqualTo(400);
-        assertThat(admin.put("dtfc/tombstones/abc", new Document().with("Status", 403)).statusCode()).isEqualTo(400);
-        assertThat(admin.put("dtfc/tombstones/" + hash, new Document().with("Status", 500)).statusCode())
-                .isEqualTo(400);
+        assertThat(admin.json("PUT", "dtfc/methods/patch", "Off", true).status()).isEqualTo(404);
+        assertThat(admin.json("PUT", "dtfc/methods/put", "Off", "yes").status()).isEqualTo(400);
+        assertThat(admin.json("PUT", "dtfc/tombstones/abc", "Status", 403).status()).isEqualTo(400);
+        assertThat(admin.json("PUT", "dtfc/tombstones/" + hash, "Status", 500).status()).isEqualTo(400);
     }
 
     private static String set(String method, boolean isOff) {
-        HttpResponse<byte[]> answer = admin.put("dtfc/methods/" + method, new Document().with("Off", isOff));
-        assertThat(answer.statusCode()).isEqualTo(200);
-        return new String(Format.JSON.write(Web.document(answer)), UTF_8);
+        Reply answer = admin.json("PUT", "dtfc/methods/" + method, "Off", isOff);
+        assertThat(answer.status()).isEqualTo(200);
+        return new String(Format.JSON.write(answer.document()), UTF_8);
     }
 
-    private static HttpResponse<byte[]> call(TestNode node, String method) {
+    private static Reply call(TestNode node, String method) {
         boolean isPut = method.equals("put");
         if (method.equals("delete")) {
-            new Web(node).call("PUT", "/b.txt", "b".getBytes(UTF_8));
-            return new Web(node).call("DELETE", "/" + Sha512.of("b".getBytes(UTF_8)), null);
+            TestClient.of(node).put("/b.txt", "b");
+            return TestClient.of(node).delete("/" + Sha512.of("b".getBytes(UTF_8)));
         }
-        return new Web(node)
+        return TestClient.of(node)
                 .call(method.toUpperCase(), isPut ? "/b.txt" : "/" + hash, isPut ? "b".getBytes(UTF_8) : null);
     }
 }

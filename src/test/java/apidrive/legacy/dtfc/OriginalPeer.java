@@ -4,14 +4,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
+import apidrive.testing.TestClient;
 
 /**
  * Simulates an original dtfc server that loads a missing file. It tries its peers in order, appends the path to each
@@ -19,7 +18,6 @@ import java.util.regex.Pattern;
  */
 final class OriginalPeer {
     private static final Pattern NAME = Pattern.compile("filename=\"(.*)\"");
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final List<String> peers;
     private final int interruptAfter;
 
@@ -68,9 +66,8 @@ final class OriginalPeer {
         return Optional.of(new Loaded(data.toByteArray(), name.find() ? name.group(1) : null));
     }
 
-    private HttpResponse<InputStream> get(String url, int from) throws IOException, InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url)).header("User-Agent", "dtfc/0.0.5");
-        return http.send((from > 0 ? request.header("Range", "bytes=" + from + "-") : request).build(),
-                BodyHandlers.ofInputStream());
+    private HttpResponse<InputStream> get(String url, int from) {
+        TestClient client = TestClient.of(URI.create(url)).with("User-Agent", "dtfc/0.0.5");
+        return from > 0 ? client.open("", "Range", "bytes=" + from + "-") : client.open("");
     }
 }

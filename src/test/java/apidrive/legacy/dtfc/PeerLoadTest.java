@@ -1,15 +1,14 @@
 package apidrive.legacy.dtfc;
 
-import static apidrive.api.objects.Web.header;
-import static apidrive.api.objects.Web.random;
-import static apidrive.api.objects.Web.text;
+import static apidrive.testing.TestAdmin.adminSession;
+import static apidrive.testing.TestFiles.random;
+import static apidrive.testing.TestFiles.storeObject;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,12 +18,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 
-import apidrive.api.admin.AdminCaller;
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
 import apidrive.cluster.transport.PeerAddress;
-import apidrive.common.wire.Document;
 import apidrive.legacy.dtfc.OriginalServer.Behaviour;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -55,19 +53,19 @@ class PeerLoadTest {
         byte[] data = random(200_000);
         String hash = original.store(data, "two.jpg");
         try (TestNode node = node(original.url())) {
-            Web web = new Web(node);
-            HttpResponse<byte[]> got = web.call("GET", "/" + hash, null);
-            assertThat(got.statusCode()).isEqualTo(200);
-            assertThat(got.body()).isEqualTo(data);
-            assertThat(header(got, "Content-Disposition")).isEqualTo("attachment; filename=\"two.jpg\"");
-            assertThat(header(got, "Content-Type")).isEqualTo("image/jpeg");
+            TestClient web = TestClient.of(node);
+            Reply got = web.get("/" + hash);
+            assertThat(got.status()).isEqualTo(200);
+            assertThat(got.bytes()).isEqualTo(data);
+            assertThat(got.header("Content-Disposition")).isEqualTo("attachment; filename=\"two.jpg\"");
+            assertThat(got.header("Content-Type")).isEqualTo("image/jpeg");
             assertThat(original.requests()).containsExactly("GET /" + hash + "/nopeerload dtfc/0.0.5");
 
             original.close();
-            assertThat(web.call("GET", "/dtfc/" + hash, null, "Range", "bytes=5-9").body())
+            assertThat(web.get("/dtfc/" + hash, "Range", "bytes=5-9").bytes())
                     .isEqualTo(Arrays.copyOfRange(data, 5, 10));
-            assertThat(web.call("HEAD", "/" + hash, null).statusCode()).isEqualTo(200);
-            assertThat(text(web.call("GET", "/dtfc/two.jpg/sha512", null))).contains(hash);
+            assertThat(web.head("/" + hash).status()).isEqualTo(200);
+            assertThat(web.get("/dtfc/two.jpg/sha512").text()).contains(hash);
         }
     }
 
@@ -81,7 +79,7 @@ class PeerLoadTest {
             Files.writeString(list, String.join("\n", "", node.uri("/").toString(), "  ",
                     node.uri("/dtfc/").toString(), original.url(),
                     other.url() + "prefix/", ""));
-            assertThat(new Web(node).call("GET", "/" + hash, null).body()).isEqualTo(data);
+            assertThat(TestClient.of(node).get("/" + hash).bytes()).isEqualTo(data);
             assertThat(original.requests()).containsExactly("GET /" + hash + "/nopeerload dtfc/0.0.5");
             assertThat(other.requests()).containsExactly("GET /prefix/" + hash + "/nopeerload dtfc/0.0.5");
         }
@@ -91,11 +89,11 @@ class PeerLoadTest {
     void nopeerload_head_and_local_files_skip_peers() throws Exception {
         String hash = original.store(random(1_000), "a.txt");
         try (TestNode node = node(original.url())) {
-            Web web = new Web(node);
-            assertThat(web.call("GET", "/" + hash + "/nopeerload", null).statusCode()).isEqualTo(404);
-            assertThat(web.call("HEAD", "/" + hash, null).statusCode()).isEqualTo(404);
-            web.store(random(2_000));
-            assertThat(web.call("GET", "/" + Sha512.of(random(2_000)), null).body()).isEqualTo(random(2_000));
+            TestClient web = TestClient.of(node);
+            assertThat(web.get("/" + hash + "/nopeerload").status()).isEqualTo(404);
+            assertThat(web.head("/" + hash).status()).isEqualTo(404);
+            storeObject(web, random(2_000));
+            assertThat(web.get("/" + Sha512.of(random(2_000))).bytes()).isEqualTo(random(2_000));
             assertThat(original.requests()).isEmpty();
         }
     }
@@ -105,13 +103,13 @@ class PeerLoadTest {
         String deleted = original.store(random(1_000), "a.txt");
         String marked = original.store(random(1_001), "b.txt");
         try (TestNode node = node(original.url())) {
-            Web web = new Web(node);
-            assertThat(web.call("GET", "/" + deleted, null).statusCode()).isEqualTo(200);
-            assertThat(web.call("DELETE", "/" + deleted, null).statusCode()).isEqualTo(200);
-            new AdminCaller(node).signedIn().put("dtfc/tombstones/" + marked, new Document().with("Status", 404));
+            TestClient web = TestClient.of(node);
+            assertThat(web.get("/" + deleted).status()).isEqualTo(200);
+            assertThat(web.delete("/" + deleted).status()).isEqualTo(200);
+            adminSession(node).json("PUT", "dtfc/tombstones/" + marked, "Status", 404);
             int requests = original.requests().size();
-            assertThat(web.call("GET", "/" + deleted, null).statusCode()).isEqualTo(404);
-            assertThat(web.call("GET", "/" + marked, null).statusCode()).isEqualTo(404);
+            assertThat(web.get("/" + deleted).status()).isEqualTo(404);
+            assertThat(web.get("/" + marked).status()).isEqualTo(404);
             assertThat(original.requests()).hasSize(requests);
         }
     }
@@ -122,15 +120,15 @@ class PeerLoadTest {
         String hash = original.store(data, "a.txt");
         original.behave(Behaviour.OTHER_BYTES);
         try (TestNode node = node(original.url(), other.url())) {
-            Web web = new Web(node);
-            HttpResponse<byte[]> refused = web.call("GET", "/" + hash, null);
-            assertThat(refused.statusCode()).isEqualTo(404);
-            assertThat(text(refused)).isEqualTo("404 Not Found.\n");
+            TestClient web = TestClient.of(node);
+            Reply refused = web.get("/" + hash);
+            assertThat(refused.status()).isEqualTo(404);
+            assertThat(refused.text()).isEqualTo("404 Not Found.\n");
             assertThat(node.database().number("SELECT count(*) FROM apidrive.content")).isZero();
             other.store(data, "honest.txt");
-            HttpResponse<byte[]> got = web.call("GET", "/" + hash, null);
-            assertThat(got.body()).isEqualTo(data);
-            assertThat(header(got, "Content-Disposition")).contains("honest.txt");
+            Reply got = web.get("/" + hash);
+            assertThat(got.bytes()).isEqualTo(data);
+            assertThat(got.header("Content-Disposition")).contains("honest.txt");
         }
     }
 
@@ -143,12 +141,12 @@ class PeerLoadTest {
         other.store(data, "a.txt");
         original.behave(behaviour);
         try (TestNode node = node(original.url(), other.url())) {
-            Web web = new Web(node);
-            assertThat(web.call("GET", "/" + hash, null).body()).isEqualTo(data);
-            HttpResponse<byte[]> unavailable = web.call("GET", "/" + unknown, null);
-            assertThat(unavailable.statusCode()).isEqualTo(503);
-            assertThat(text(unavailable)).isEqualTo(BUSY);
-            assertThat(header(unavailable, "Retry-After")).isEqualTo("120");
+            TestClient web = TestClient.of(node);
+            assertThat(web.get("/" + hash).bytes()).isEqualTo(data);
+            Reply unavailable = web.get("/" + unknown);
+            assertThat(unavailable.status()).isEqualTo(503);
+            assertThat(unavailable.text()).isEqualTo(BUSY);
+            assertThat(unavailable.header("Retry-After")).isEqualTo("120");
             assertThat(original.requests().stream().filter(line -> line.contains(unknown)))
                     .as("during back-off").isEmpty();
         }
@@ -179,9 +177,9 @@ class PeerLoadTest {
         String hash = original.store(data, "broken.bin");
         original.behave(Behaviour.DISCONNECTS);
         try (TestNode node = node(original.url())) {
-            HttpResponse<byte[]> got = new Web(node).call("GET", "/" + hash, null);
-            assertThat(got.body()).isEqualTo(data);
-            assertThat(header(got, "Content-Disposition")).contains("broken.bin");
+            Reply got = TestClient.of(node).get("/" + hash);
+            assertThat(got.bytes()).isEqualTo(data);
+            assertThat(got.header("Content-Disposition")).contains("broken.bin");
             assertThat(original.requests()).hasSizeBetween(3, 4).last().asString().contains(" bytes=").endsWith("-");
         }
     }
@@ -193,17 +191,16 @@ class PeerLoadTest {
         CountDownLatch gate = new CountDownLatch(1);
         original.waitFor(gate);
         try (TestNode node = node(original.url())) {
-            Web web = new Web(node);
-            CompletableFuture<HttpResponse<byte[]>> first = CompletableFuture.supplyAsync(() ->
-                    web.call("GET", "/" + hash, null));
+            TestClient web = TestClient.of(node);
+            CompletableFuture<Reply> first = CompletableFuture.supplyAsync(() -> web.get("/" + hash));
             Awaitility.await().until(() -> !original.requests().isEmpty());
-            HttpResponse<byte[]> second = web.call("GET", "/" + hash, null);
-            assertThat(second.statusCode()).isEqualTo(503);
-            assertThat(text(second)).isEqualTo(BUSY);
-            assertThat(header(second, "Retry-After")).isEqualTo("120");
+            Reply second = web.get("/" + hash);
+            assertThat(second.status()).isEqualTo(503);
+            assertThat(second.text()).isEqualTo(BUSY);
+            assertThat(second.header("Retry-After")).isEqualTo("120");
             gate.countDown();
-            assertThat(first.join().body()).isEqualTo(data);
-            assertThat(web.call("GET", "/" + hash, null).body()).isEqualTo(data);
+            assertThat(first.join().bytes()).isEqualTo(data);
+            assertThat(web.get("/" + hash).bytes()).isEqualTo(data);
             assertThat(original.requests()).hasSize(1);
         }
     }
@@ -216,21 +213,20 @@ class PeerLoadTest {
         Files.writeString(list, other.url() + "\n");
         try (TestNode node =
                 TestNode.start(Map.of("allow-private-peers", "true", "dtfc-peer-file", list.toString()))) {
-            Web web = new Web(node);
-            assertThat(web.call("GET", "/" + hash, null).statusCode()).isEqualTo(404);
+            TestClient web = TestClient.of(node);
+            assertThat(web.get("/" + hash).status()).isEqualTo(404);
             Files.writeString(list, "# both\nftp://nonsense/\n" + other.url() + "\n" + original.url() + "\n");
-            assertThat(web.call("GET", "/" + hash, null).body()).isEqualTo(data);
+            assertThat(web.get("/" + hash).bytes()).isEqualTo(data);
 
             var changedAt = Files.getLastModifiedTime(list);
             String blanks = " ".repeat(original.url().length() - 19);
             Files.writeString(list, Files.readString(list).replace(original.url(), "http://127.0.0.1:1/" + blanks));
             Files.setLastModifiedTime(list, changedAt);
             String more = original.store(random(101), "b.txt");
-            assertThat(web.call("PUT", "/refreshpeers.html", null).statusCode()).isEqualTo(200);
-            assertThat(web.call("GET", "/" + more, null).statusCode()).as("the new peer is unreachable")
-                    .isEqualTo(503);
+            assertThat(web.call("PUT", "/refreshpeers.html", null).status()).isEqualTo(200);
+            assertThat(web.get("/" + more).status()).as("the new peer is unreachable").isEqualTo(503);
             Files.delete(list);
-            assertThat(web.call("GET", "/" + more, null).statusCode()).as("the last list stays in use").isEqualTo(503);
+            assertThat(web.get("/" + more).status()).as("the last list stays in use").isEqualTo(503);
         }
     }
 
@@ -240,7 +236,7 @@ class PeerLoadTest {
         original.store(random(100), "a.txt");
         original.redirect("http://127.0.0.1:" + other.port());
         try (TestNode node = node(original.url())) {
-            assertThat(new Web(node).call("GET", "/" + hash, null).statusCode()).isEqualTo(503);
+            assertThat(TestClient.of(node).get("/" + hash).status()).isEqualTo(503);
             assertThat(original.requests()).hasSize(1);
             assertThat(other.requests()).isEmpty();
         }
@@ -252,7 +248,7 @@ class PeerLoadTest {
         String hash = original.store(random(100), "a.txt");
         Path list = Files.writeString(folder.resolve("peers"), "http://" + host + ":" + original.port() + "/\n");
         try (TestNode node = TestNode.start(Map.of("dtfc-peer-file", list.toString()))) {
-            assertThat(new Web(node).call("GET", "/" + hash, null).statusCode()).isIn(404, 503);
+            assertThat(TestClient.of(node).get("/" + hash).status()).isIn(404, 503);
         }
         PeerAddress strict = new PeerAddress(false, name -> new InetAddress[] {InetAddress.getLoopbackAddress()});
         try (PeerReader reader = new PeerReader(strict, PeerReader.Timeouts.DEFAULT, 1 << 20)) {
@@ -268,7 +264,7 @@ class PeerLoadTest {
         Path list = Files.writeString(folder.resolve("peers"), original.url());
         try (TestNode node = TestNode.start(Map.of("allow-private-peers", "true", "dtfc-peer-file", list.toString(),
                 "rate-chunks", "3"))) {
-            assertThat(new Web(node).call("GET", "/" + hash, null).statusCode()).isEqualTo(429);
+            assertThat(TestClient.of(node).get("/" + hash).status()).isEqualTo(429);
         }
     }
 
@@ -278,7 +274,7 @@ class PeerLoadTest {
         Path list = Files.writeString(folder.resolve("peers"), original.url());
         try (TestNode node = TestNode.start(Map.of("allow-private-peers", "true", "dtfc-peer-file", list.toString(),
                 "object-bytes", "64KiB"))) {
-            assertThat(new Web(node).call("GET", "/" + hash, null).statusCode()).isEqualTo(503);
+            assertThat(TestClient.of(node).get("/" + hash).status()).isEqualTo(503);
             assertThat(node.database().number("SELECT count(*) FROM apidrive.chunk")).isZero();
         }
     }

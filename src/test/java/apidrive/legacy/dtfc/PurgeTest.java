@@ -1,23 +1,23 @@
 package apidrive.legacy.dtfc;
 
-import static apidrive.api.objects.Web.random;
-import static apidrive.api.objects.Web.text;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static apidrive.testing.TestAdmin.adminSession;
+import static apidrive.testing.TestAdmin.createToken;
+import static apidrive.testing.TestFiles.random;
+import static apidrive.testing.TestFiles.storeObject;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.Socket;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-import apidrive.api.admin.AdminCaller;
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
 import apidrive.testing.OpenApi;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,16 +30,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PurgeTest {
     private static final String PURGE = "/api/admin/dtfc/purge";
     private TestNode node;
-    private Web web;
-    private AdminCaller admin;
+    private TestClient web;
+    private TestClient admin;
     private String token;
 
     @BeforeEach
     void start() {
         node = TestNode.start();
-        web = new Web(node);
-        admin = new AdminCaller(node).signedIn();
-        token = admin.token("token");
+        web = TestClient.of(node);
+        admin = adminSession(node);
+        token = createToken(admin, "token");
     }
 
     @AfterEach
@@ -77,7 +77,7 @@ class PurgeTest {
         assertThat(purge("?limit=10", "").number("Untracked")).hasValue(0);
         age("P8D");
         byte[] again = random(1_001);
-        assertThat(web.call("PUT", "/file1.txt", again).statusCode()).isEqualTo(200);
+        assertThat(web.put("/file1.txt", again).status()).isEqualTo(200);
         assertThat(purge("?age=P9D", "").number("Untracked")).hasValue(0);
         assertThat(purge("?age=P7D&limit=10", "").number("Removed")).hasValue(2);
         assertThat(readable(hashes)).containsExactly(Sha512.of(again));
@@ -85,13 +85,13 @@ class PurgeTest {
 
     @Test
     void skips_other_protocols_and_files_with_a_tombstone() {
-        web.store(random(5_000));
+        storeObject(web, random(5_000));
         List<String> hashes = store(1);
-        admin.put("dtfc/tombstones/" + hashes.get(0), new Document().with("Status", 403));
+        admin.json("PUT", "dtfc/tombstones/" + hashes.get(0), "Status", 403);
         age("P30D");
         assertThat(purge("?limit=10", "").number("Untracked")).hasValue(0);
-        assertThat(web.call("GET", "/" + Sha512.of(random(5_000)), null).statusCode()).isEqualTo(200);
-        assertThat(web.call("GET", "/" + hashes.get(0), null).statusCode()).isEqualTo(403);
+        assertThat(web.get("/" + Sha512.of(random(5_000))).status()).isEqualTo(200);
+        assertThat(web.get("/" + hashes.get(0)).status()).isEqualTo(403);
     }
 
     @Test
@@ -115,9 +115,9 @@ class PurgeTest {
         age("P30D");
         String body = list.equals("UNSORTED") ? "f".repeat(128) + "\n" + hashes.get(0) + "\n"
                 : list.equals("LONG") ? "a".repeat(1_000) : list;
-        HttpResponse<byte[]> refused = call("?limit=10", body);
-        assertThat(refused.statusCode()).as(text(refused)).isEqualTo(400);
-        assertThat(text(refused)).contains(list.equals("UNSORTED") ? "not sorted"
+        Reply refused = call("?limit=10", body);
+        assertThat(refused.status()).as(refused.text()).isEqualTo(400);
+        assertThat(refused.text()).contains(list.equals("UNSORTED") ? "not sorted"
                 : list.equals("LONG") ? "more than 200 bytes" : "not a SHA-512");
         assertThat(readable(hashes)).hasSize(3);
     }
@@ -127,7 +127,7 @@ class PurgeTest {
         List<String> hashes = store(1);
         age("P30D");
 
-        assertThat(call("?limit=10", hashes.get(0) + "/data\n").statusCode()).isEqualTo(400);
+        assertThat(call("?limit=10", hashes.get(0) + "/data\n").status()).isEqualTo(400);
         assertThat(readable(hashes)).hasSize(1);
     }
 
@@ -149,10 +149,10 @@ class PurgeTest {
 
     @Test
     void requires_an_administrator_and_valid_parameters() {
-        assertThat(web.call("POST", PURGE, new byte[0]).statusCode()).isEqualTo(401);
+        assertThat(web.post(PURGE, new byte[0]).status()).isEqualTo(401);
         for (String query
                 : List.of("?limit=100001", "?limit=-1", "?limit=all", "?age=P1Y", "?age=-P1D", "?age=week&limit=1")) {
-            assertThat(call(query, "").statusCode()).as(query).isEqualTo(400);
+            assertThat(call(query, "").status()).as(query).isEqualTo(400);
         }
     }
 
@@ -161,7 +161,7 @@ class PurgeTest {
         TreeSet<String> hashes = new TreeSet<>();
         for (int i = 0; i < count; i++) {
             byte[] data = random(1_000 + i);
-            assertThat(web.call("PUT", "/file" + i + ".txt", data).statusCode()).isEqualTo(200);
+            assertThat(web.put("/file" + i + ".txt", data).status()).isEqualTo(200);
             hashes.add(Sha512.of(data));
         }
         return List.copyOf(hashes);
@@ -178,19 +178,18 @@ class PurgeTest {
 
     private List<String> readable(List<String> hashes) {
         List<String> readable = new ArrayList<>(hashes);
-        readable.removeIf(hash -> web.call("HEAD", "/" + hash, null).statusCode() != 200);
+        readable.removeIf(hash -> web.head("/" + hash).status() != 200);
         return readable;
     }
 
     private Document purge(String query, String list) {
-        HttpResponse<byte[]> answer = call(query, list);
-        assertThat(answer.statusCode()).as(text(answer)).isEqualTo(200);
+        Reply answer = call(query, list);
+        assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         OpenApi.check(answer);
-        return Web.document(answer);
+        return answer.document();
     }
 
-    private HttpResponse<byte[]> call(String query, String list) {
-        return web.call("POST", PURGE + query, list.getBytes(UTF_8), "Authorization", "Bearer " + token,
-                "Content-Type", "text/plain");
+    private Reply call(String query, String list) {
+        return web.post(PURGE + query, list, "Authorization", "Bearer " + token, "Content-Type", "text/plain");
     }
 }

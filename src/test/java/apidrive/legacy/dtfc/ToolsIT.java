@@ -1,6 +1,8 @@
 package apidrive.legacy.dtfc;
 
-import static apidrive.api.objects.Web.random;
+import static apidrive.testing.TestAdmin.adminSession;
+import static apidrive.testing.TestAdmin.createToken;
+import static apidrive.testing.TestFiles.random;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -11,7 +13,6 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 
 import apidrive.DocumentedCommands;
-import apidrive.api.admin.AdminCaller;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -85,8 +86,7 @@ class ToolsIT {
         Files.delete(gone.resolve("data"));
         Files.createFile(gone.resolve("404"));
         String administration = "admin() { curl -fsS -H 'Authorization: Bearer "
-                + new AdminCaller(node).signedIn().token("token")
-                + "' \"$@\"; }";
+                + createToken(adminSession(node), "token") + "' \"$@\"; }";
         DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, "base='base directory'", "url=" + url(""),
                 administration, DocumentedCommands.blocks("dtfc.md").get(1));
 
@@ -108,7 +108,7 @@ class ToolsIT {
 
     @Test
     void documented_admin_commands_work() throws Exception {
-        String token = new AdminCaller(node).signedIn().token("token");
+        String token = createToken(adminSession(node), "token");
         String lines = DocumentedCommands.page("dtfc.md").split("```\nadmin ")[1].split("```")[0];
         Files.writeString(folder.resolve("marked.txt"), "to be marked");
         String out = run("bash", "-euo", "pipefail", "-c",
@@ -142,7 +142,7 @@ class ToolsIT {
         String put = run("bash", "-euo", "pipefail", "-c", "dtfc=" + url("/dtfc") + "\n" + lines);
         Document doc = Format.JSON.readDocument(put.getBytes(StandardCharsets.UTF_8));
         Files.writeString(folder.resolve("all-docs.json"), put);
-        String token = new AdminCaller(node).signedIn().token("token");
+        String token = createToken(adminSession(node), "token");
         String purge = page.split("```\ngrep ")[1].split("```")[0];
         assertThat(run("bash", "-euo", "pipefail", "-c", "url=" + url("") + "; token=" + token + "\ngrep " + purge))
                 .contains("{\"Tracked\":1,\"Untracked\":0,\"Removed\":0");

@@ -1,5 +1,8 @@
 package apidrive.legacy.hifadhi;
 
+import static apidrive.testing.TestAccounts.PASSWORD;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.invite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -7,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-import apidrive.api.accounts.Person;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -42,7 +44,7 @@ class IndependentClientsIT {
 
     @Test
     void the_cloudstrype_client_passes() throws Exception {
-        run("cloudstrype_client.py", Map.of("BASE_URL", url(kalahari), "USERNAME", "ada", "PASSWORD", Person.PASSWORD,
+        run("cloudstrype_client.py", Map.of("BASE_URL", url(kalahari), "USERNAME", "ada", "PASSWORD", PASSWORD,
                 "JWT", jwtOfNewAccount("ada"), "OTHER_JWT", jwtOfNewAccount("bob")));
     }
 
@@ -61,9 +63,8 @@ class IndependentClientsIT {
     }
 
     private static String jwtOfNewAccount(String name) {
-        return Person.administrator(kalahari.node()).invite(name)
-                .ok("POST", "/api/drive/jwt", "Name", name, "Password", Person.PASSWORD)
-                .text("AccessToken").orElseThrow();
+        return invite(administrator(kalahari.node()), name)
+                .ok("POST", "/api/drive/jwt", "Name", name, "Password", PASSWORD).text("AccessToken").orElseThrow();
     }
 
     private static String url(TestInstance instance) {

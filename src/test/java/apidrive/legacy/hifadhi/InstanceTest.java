@@ -4,18 +4,21 @@ import static apidrive.legacy.hifadhi.TestInstance.API;
 import static apidrive.legacy.hifadhi.TestInstance.KEY;
 import static apidrive.legacy.hifadhi.TestInstance.eventually;
 import static apidrive.legacy.hifadhi.TestInstance.summary;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestClient.concurrently;
+import static apidrive.testing.TestFiles.FILES;
+import static apidrive.testing.TestFiles.createLink;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Stream;
 
-import apidrive.api.accounts.Person;
-import apidrive.api.objects.Web;
 import apidrive.common.config.Setting;
 import apidrive.common.config.Settings;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -82,15 +85,14 @@ class InstanceTest {
         assertThat(instance.store("new", "filename=o", "mode=private", "override=True")).isEqualTo("200 Kalahari@o");
         assertThat(instance.get("stream/" + signed)).isEqualTo("401 Access denied for file o from instance Kalahari");
         instance.store("open", "filename=o", "override=true");
-        assertThat(Person.stranger(instance.node()).read(Person.FILES + "hifadhi/Kalahari/o?version=1"))
-                .isEqualTo("open");
+        assertThat(TestClient.of(instance.node()).read(FILES + "hifadhi/Kalahari/o?version=1")).isEqualTo("open");
     }
 
     @Test
     void concurrent_overrides_neither_reveal_nor_hide_a_file() {
         instance.store("public", "filename=race");
 
-        Person.concurrently(6, client -> {
+        concurrently(6, client -> {
             for (int round = 0; round < (client < 2 ? 15 : 50); round++) {
                 if (client < 2) {
                     String mode = client == 0 ? "public" : "private";
@@ -128,7 +130,7 @@ class InstanceTest {
 
         assertThat(signed).matches("Kalahari@p\\?signature=[0-9a-f-]{144}");
         assertThat(instance.get("stream/" + signed)).isEqualTo("200 secret");
-        assertThat(Person.stranger(instance.node()).read("/s/" + signature)).isEqualTo("secret");
+        assertThat(TestClient.of(instance.node()).read("/s/" + signature)).isEqualTo("secret");
         assertThat(instance.get("stream/Kalahari@q?signature=" + signature)).startsWith("401 ");
         assertThat(instance.presign("Kalahari@r", 60)).isEqualTo("Kalahari@r");
         assertThat(instance.call("GET", "presign/Kalahari@p")).isEqualTo("400 Value duration is not defined");
@@ -165,13 +167,13 @@ class InstanceTest {
 
     @Test
     void opens_neither_other_spaces_nor_links_with_passwords() {
-        Person admin = Person.administrator(instance.node());
+        TestClient admin = administrator(instance.node());
         admin.ok("POST", "/api/admin/accounts", "Name", "ada");
-        admin.write(Person.FILES + "ada/diary", "treasure");
+        admin.write(FILES + "ada/diary", "treasure");
         instance.store("treasure", "filename=locked", "mode=private");
-        String secret = admin.link("hifadhi/Kalahari/locked", "Password", "sesame").substring("/s/".length());
+        String secret = createLink(admin, "hifadhi/Kalahari/locked", "Password", "sesame").substring("/s/".length());
 
-        assertThat(Person.stranger(instance.node()).with("SHARD-KEY", KEY).read(Person.FILES + "ada/diary"))
+        assertThat(TestClient.of(instance.node()).with("SHARD-KEY", KEY).read(FILES + "ada/diary"))
                 .doesNotContain("treasure");
         assertThat(instance.call("GET", "shard_download/ada@diary?internal")).startsWith("404 ");
         assertThat(instance.post("delete", "query_string=Kalahari@../../ada/diary")).startsWith("400 ");
@@ -235,7 +237,7 @@ class InstanceTest {
 
     @Test
     void the_landing_page_names_instance_host_and_client() {
-        assertThat(Stream.of("/", "/hifadhi/").map(Person.stranger(instance.node())::read)).allSatisfy(page ->
+        assertThat(Stream.of("/", "/hifadhi/").map(TestClient.of(instance.node())::read)).allSatisfy(page ->
                 assertThat(page).contains("<h1>Kalahari", instance.address(), "Your address is 127.0.0.1"));
     }
 
@@ -243,7 +245,7 @@ class InstanceTest {
     void administrators_see_files_and_grants_but_not_the_keys() {
         instance.store("x", "filename=managed", "mode=private");
         instance.call("GET", "ipv4access/Kalahari@managed?duration=60&ipv4=192.0.2.7");
-        Person admin = Person.administrator(instance.node());
+        TestClient admin = administrator(instance.node());
 
         assertThat(admin.read("/api/admin/files/hifadhi?path=Kalahari/")).contains("managed");
         assertThat(admin.read("/api/admin/hifadhi")).contains("Kalahari@managed", "192.0.2.7");
@@ -267,15 +269,14 @@ class InstanceTest {
 
     @Test
     void browsers_of_any_origin_may_send_the_key() {
-        HttpResponse<byte[]> preflight = instance.web()
-                .call("OPTIONS", API + "store", null, "Origin", "http://a.test",
+        Reply preflight = instance.web().call("OPTIONS", API + "store", null, "Origin", "http://a.test",
                         "Access-Control-Request-Method", "POST", "Access-Control-Request-Headers", "shard-key");
 
         assertThat(summary(preflight)).isEqualTo("200 ");
-        assertThat(Web.header(preflight, "Access-Control-Allow-Headers")).contains("shard-key");
-        assertThat(Web.header(preflight, "Access-Control-Max-Age")).isEqualTo("86400");
-        assertThat(Web.header(instance.web().call("POST", API + "store", null, "Origin", "http://a.test"),
-                "Access-Control-Allow-Origin")).isEqualTo("*");
+        assertThat(preflight.header("Access-Control-Allow-Headers")).contains("shard-key");
+        assertThat(preflight.header("Access-Control-Max-Age")).isEqualTo("86400");
+        assertThat(instance.web().call("POST", API + "store", null, "Origin", "http://a.test")
+                .header("Access-Control-Allow-Origin")).isEqualTo("*");
     }
 
     @Test
@@ -291,7 +292,7 @@ class InstanceTest {
 
     @Test
     void sizes_the_cache_and_the_transfers_like_the_original_image() {
-        assertThat(Person.administrator(instance.node()).read("/api/admin/settings"))
+        assertThat(administrator(instance.node()).read("/api/admin/settings"))
                 .contains("\"128\"", Long.toString(Runtime.getRuntime().maxMemory() / 100 * 40));
     }
 

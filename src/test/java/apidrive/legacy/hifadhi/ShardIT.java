@@ -4,6 +4,8 @@ import static apidrive.legacy.hifadhi.TestInstance.API;
 import static apidrive.legacy.hifadhi.TestInstance.KEY;
 import static apidrive.legacy.hifadhi.TestInstance.eventually;
 import static apidrive.legacy.hifadhi.TestInstance.summary;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestFiles.FILES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,7 +13,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,12 +22,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import apidrive.api.accounts.Person;
-import apidrive.api.objects.Web;
 import apidrive.client.hifadhi.HifadhiAdapter;
 import apidrive.client.hifadhi.HifadhiAdapter.Access;
 import apidrive.client.hifadhi.HifadhiAdapter.Algorithm;
 import apidrive.client.hifadhi.HifadhiAdapter.Mode;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import com.sun.net.httpserver.HttpServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -124,7 +125,7 @@ class ShardIT {
         kalahari.store("one", "filename=changed");
         sahara.get("stream/Kalahari@changed");
 
-        Person.administrator(kalahari.node()).write(Person.FILES + "hifadhi/Kalahari/changed", "two");
+        administrator(kalahari.node()).write(FILES + "hifadhi/Kalahari/changed", "two");
 
         assertThat(sahara.get("stream/Kalahari@changed")).isEqualTo("200 two");
         kalahari.store("six", "filename=changed", "override=true");
@@ -141,8 +142,7 @@ class ShardIT {
         assertThat(sahara.get("stream/Kalahari@p", "X-Forwarded-For", "10.0.0.7")).isEqualTo("200 secret");
         assertThat(sahara.get("stream/Kalahari@p?internal=true&signature=x%26internal=true",
                 "HTTP-X-FORWARDED-FOR", "10.0.0.7")).isEqualTo("401 Access denied for file p from instance Kalahari");
-        assertThat(Person.stranger(sahara.node()).status("GET", Person.FILES + "hifadhi/@cache/Kalahari@p"))
-                .isEqualTo(401);
+        assertThat(TestClient.of(sahara.node()).status("GET", FILES + "hifadhi/@cache/Kalahari@p")).isEqualTo(401);
         sahara.call("DELETE", "presign?" + signed.split("\\?")[1]);
         assertThat(sahara.get("stream/" + signed)).startsWith("401 ");
     }
@@ -193,11 +193,11 @@ class ShardIT {
             assertThat(small.store(content, "filename=x")).isEqualTo("409 Will consume the cache ");
             small.register("Kalahari", kalahari.address());
 
-            HttpResponse<byte[]> answer = small.upload("store", content, "filename=x");
+            Reply answer = small.upload("store", content, "filename=x");
 
-            assertThat(answer.statusCode()).isEqualTo(307);
-            assertThat(Web.header(answer, "Location")).isEqualTo(kalahari.node().uri(API) + "store?redirected");
-            assertThat(small.upload("store?redirected", content, "filename=x").statusCode()).isEqualTo(409);
+            assertThat(answer.status()).isEqualTo(307);
+            assertThat(answer.header("Location")).isEqualTo(kalahari.node().uri(API) + "store?redirected");
+            assertThat(small.upload("store?redirected", content, "filename=x").status()).isEqualTo(409);
         }
     }
 

@@ -1,9 +1,8 @@
 package apidrive.legacy.hifadhi;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static apidrive.testing.TestAccounts.administrator;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -13,14 +12,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import apidrive.api.accounts.Person;
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
 import apidrive.testing.Ports;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 
 /** A node with Hifadhi's environment variables, and a client that returns answers as {@code "STATUS BODY"}. */
-record TestInstance(TestNode node, Web web) implements AutoCloseable {
+record TestInstance(TestNode node, TestClient web) implements AutoCloseable {
     static final String KEY = "BasicPassword";
     static final String API = "/api/v1/";
 
@@ -32,11 +31,11 @@ record TestInstance(TestNode node, Web web) implements AutoCloseable {
             settings.put(more[i], more[i + 1]);
         }
         TestNode node = TestNode.start(settings);
-        return new TestInstance(node, new Web(node));
+        return new TestInstance(node, TestClient.of(node));
     }
 
-    static String summary(HttpResponse<byte[]> answer) {
-        return answer.statusCode() + " " + Web.text(answer);
+    static String summary(Reply answer) {
+        return answer.status() + " " + answer.text();
     }
 
     static void eventually(Runnable assertion) {
@@ -49,11 +48,11 @@ record TestInstance(TestNode node, Web web) implements AutoCloseable {
 
     /** Sends no key. */
     String get(String target, String... headers) {
-        return summary(web.call("GET", API + target, null, headers));
+        return summary(web.get(API + target, headers));
     }
 
     String header(String target, String name) {
-        return Web.header(web.call("GET", API + target, null, "SHARD-KEY", KEY), name);
+        return web.get(API + target, "SHARD-KEY", KEY).header(name);
     }
 
     String call(String method, String target) {
@@ -61,7 +60,7 @@ record TestInstance(TestNode node, Web web) implements AutoCloseable {
     }
 
     String post(String target, String form) {
-        return summary(web.call("POST", API + target, form.getBytes(UTF_8), "SHARD-KEY", KEY));
+        return summary(web.post(API + target, form, "SHARD-KEY", KEY));
     }
 
     /** Returns the signed query string. */
@@ -74,11 +73,11 @@ record TestInstance(TestNode node, Web web) implements AutoCloseable {
         return summary(upload("store", content, fields));
     }
 
-    HttpResponse<byte[]> upload(String target, String content, String... fields) {
+    Reply upload(String target, String content, String... fields) {
         String part = "--b\r\nContent-Disposition: form-data; name=\"";
         String body = part + "file\"; filename=\"x\"\r\n\r\n" + content + "\r\n" + Stream.of(fields)
                 .map(field -> part + field.replaceFirst("=", "\"\r\n\r\n") + "\r\n").collect(Collectors.joining());
-        return web.call("POST", API + target, (body + "--b--\r\n").getBytes(UTF_8), "SHARD-KEY", KEY,
+        return web.post(API + target, body + "--b--\r\n", "SHARD-KEY", KEY,
                 "Content-Type", "multipart/form-data; boundary=b");
     }
 
@@ -86,7 +85,7 @@ record TestInstance(TestNode node, Web web) implements AutoCloseable {
         String figures = """
                 {"total_memory": 2.5, "used_memory": 1.5, "stored_files_size": 3, "cached_files_size": 4,
                  "instance_name": "%s", "stored_files_count": 5, "cached_files_count": 6, "uptime": 7.5}""";
-        return summary(web.call("POST", API + "register", figures.formatted(name).getBytes(UTF_8), "SHARD-KEY", KEY,
+        return summary(web.post(API + "register", figures.formatted(name), "SHARD-KEY", KEY,
                 "X-Forwarded-For", address));
     }
 
@@ -102,10 +101,10 @@ record TestInstance(TestNode node, Web web) implements AutoCloseable {
 
     /** Runs a job, and waits until a step has ended. */
     void runJob(String name) {
-        Supplier<List<String>> steps = () -> Web.text(web.call("GET", "/metrics", null)).lines()
+        Supplier<List<String>> steps = () -> web.get("/metrics").text().lines()
                 .filter(line -> line.startsWith("apidrive_job_steps") && line.contains(name)).toList();
         List<String> before = steps.get();
-        assertThat(Person.administrator(node).status("POST", "/api/admin/jobs/" + name + "/run")).isLessThan(300);
+        assertThat(administrator(node).status("POST", "/api/admin/jobs/" + name + "/run")).isLessThan(300);
         eventually(() -> assertThat(steps.get()).isNotEqualTo(before));
     }
 

@@ -1,21 +1,18 @@
 package apidrive.legacy.original;
 
-import static apidrive.api.chunks.Caller.header;
-import static apidrive.api.chunks.Caller.problem;
-import static apidrive.api.chunks.Caller.text;
+import static apidrive.testing.TestFiles.random;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.http.HttpResponse;
 import java.util.Base64;
 import java.util.Map;
 
-import apidrive.api.chunks.Caller;
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -32,13 +29,13 @@ class ContractTest {
     private static final String UNKNOWN = "{\"Id\":\"4d3158b3-6fd2-473e-8648-1d8b3d0e3987\"}";
 
     private static TestNode node;
-    private static Caller caller;
+    private static TestClient caller;
 
     @BeforeAll
     static void start() {
         node = TestNode.start();
-        caller = new Caller(node);
-        assertThat(caller.json("/api/drive/store", STORE).statusCode()).isEqualTo(200);
+        caller = TestClient.of(node);
+        assertThat(caller.postJson("/api/drive/store", STORE).status()).isEqualTo(200);
     }
 
     @AfterAll
@@ -48,84 +45,84 @@ class ContractTest {
 
     @Test
     void the_home_page_also_answers_at_the_paths_of_the_original() {
-        Web web = new Web(node);
+        TestClient web = TestClient.of(node);
         Map.of("/Home", "./", "/home/", "./../", "/Home/Index", "./../", "/HOME/index/", "./../../")
                 .forEach((path, root) -> {
-                    HttpResponse<byte[]> page = web.call("GET", path, null);
-                    assertThat(page.statusCode()).as(path).isEqualTo(200);
-                    assertThat(text(page)).contains("API Drive</title>", "<base href=\"" + root + "\">");
-                    assertThat(header(page, "Content-Security-Policy")).contains("base-uri 'self'");
+                    Reply page = web.get(path);
+                    assertThat(page.status()).as(path).isEqualTo(200);
+                    assertThat(page.text()).contains("API Drive</title>", "<base href=\"" + root + "\">");
+                    assertThat(page.header("Content-Security-Policy")).contains("base-uri 'self'");
                 });
-        assertThat(web.call("GET", "/Home/Other", null).statusCode()).isEqualTo(404);
+        assertThat(web.get("/Home/Other").status()).isEqualTo(404);
     }
 
     @Test
     void a_conditional_put_replaces_a_damaged_chunk() {
-        Web web = new Web(node);
-        Chunk chunk = Chunk.of(Web.random(99));
+        TestClient web = TestClient.of(node);
+        Chunk chunk = Chunk.of(random(99));
         String path = "/api/drive/chunk/" + chunk.id();
-        int stored = web.call("PUT", path, chunk.data()).statusCode();
+        int stored = web.put(path, chunk.data()).status();
         node.database().execute("UPDATE apidrive.chunk SET damaged_at = now() WHERE id = '" + chunk.id() + "'");
 
-        assertThat(web.call("PUT", path, chunk.data(), "If-None-Match", "*").statusCode()).isEqualTo(stored);
-        assertThat(web.call("HEAD", path, null).statusCode()).isEqualTo(200);
+        assertThat(web.put(path, chunk.data(), "If-None-Match", "*").status()).isEqualTo(stored);
+        assertThat(web.head(path).status()).isEqualTo(200);
     }
 
     @Test
     void a_json_store_returns_id_size_digest_and_expiry() {
-        HttpResponse<byte[]> answer = caller.json("/api/drive/store", STORE);
+        Reply answer = caller.postJson("/api/drive/store", STORE);
 
-        assertThat(text(answer)).startsWith("{\"Id\":\"" + ID + "\",\"Data\":null,\"Size\":3,\"Digest\":\"" + DIGEST
+        assertThat(answer.text()).startsWith("{\"Id\":\"" + ID + "\",\"Data\":null,\"Size\":3,\"Digest\":\"" + DIGEST
                 + "\",\"ExpiresAt\":\"20");
-        assertThat(header(answer, "Content-Type").replace(" ", "")).isEqualTo("application/json;charset=utf-8");
+        assertThat(answer.header("Content-Type").replace(" ", "")).isEqualTo("application/json;charset=utf-8");
     }
 
     @Test
     void a_json_retrieve_returns_a_null_id_and_the_data() {
-        assertThat(text(caller.json("/api/drive/retrieve", RETRIEVE))).isEqualTo("{\"Id\":null,\"Data\":\"AQID\"}");
+        assertThat(caller.postJson("/api/drive/retrieve", RETRIEVE).text())
+                .isEqualTo("{\"Id\":null,\"Data\":\"AQID\"}");
     }
 
     @Test
     void stores_and_retrieves_in_bson() {
-        HttpResponse<byte[]> stored = caller.bson("/api/drive/store",
-                new Document().with("Data", new byte[] {1, 2, 3}));
-        Document reply = Format.BSON.readDocument(stored.body());
+        Reply stored = caller.postBson("/api/drive/store", new Document().with("Data", new byte[] {1, 2, 3}));
+        Document reply = Format.BSON.readDocument(stored.bytes());
         ChunkId id = reply.id("Id").orElseThrow();
 
-        assertThat(header(stored, "Content-Type").replace(" ", "")).isEqualTo("application/bson;charset=utf-8");
+        assertThat(stored.header("Content-Type").replace(" ", "")).isEqualTo("application/bson;charset=utf-8");
         assertThat(id).hasToString(ID);
         assertThat(reply.get("Digest")).contains(DIGEST);
-        HttpResponse<byte[]> found = caller.bson("/api/drive/retrieve", new Document().with("Id", id));
-        assertThat(found.body()).isEqualTo(
+        Reply found = caller.postBson("/api/drive/retrieve", new Document().with("Id", id));
+        assertThat(found.bytes()).isEqualTo(
                 Format.BSON.write(new Document().with("Id", null).with("Data", new byte[] {1, 2, 3})));
     }
 
     @Test
     void an_id_in_rfc_order_is_found_as_well() {
         ChunkId id = ChunkId.parse(ID).orElseThrow();
-        HttpResponse<byte[]> found = caller.bson("/api/drive/retrieve", new Document().with("Id", id.toRfc()));
+        Reply found = caller.postBson("/api/drive/retrieve", new Document().with("Id", id.toRfc()));
 
-        assertThat(found.statusCode()).isEqualTo(200);
+        assertThat(found.status()).isEqualTo(200);
     }
 
     @Test
     void the_store_route_also_serves_retrieve_requests() {
-        assertThat(text(caller.json("/api/drive/store", RETRIEVE))).isEqualTo("{\"Id\":null,\"Data\":\"AQID\"}");
+        assertThat(caller.postJson("/api/drive/store", RETRIEVE).text()).isEqualTo("{\"Id\":null,\"Data\":\"AQID\"}");
     }
 
     @Test
     void an_empty_chunk_comes_back_empty() {
         String id = Chunk.of(new byte[0]).id().toString();
 
-        assertThat(text(caller.json("/api/drive/store", "{\"Data\":\"\"}"))).contains(id);
-        assertThat(text(caller.json("/api/drive/retrieve", "{\"Id\":\"" + id + "\"}")))
+        assertThat(caller.postJson("/api/drive/store", "{\"Data\":\"\"}").text()).contains(id);
+        assertThat(caller.postJson("/api/drive/retrieve", "{\"Id\":\"" + id + "\"}").text())
                 .isEqualTo("{\"Id\":null,\"Data\":\"\"}");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/API/Drive/Store", "/api/drive/store/", "/Api/drive/STORE/"})
     void paths_ignore_case_and_one_trailing_slash(String path) {
-        assertThat(caller.json(path, STORE).statusCode()).isEqualTo(200);
+        assertThat(caller.postJson(path, STORE).status()).isEqualTo(200);
     }
 
     @ParameterizedTest
@@ -140,21 +137,20 @@ class ContractTest {
         "application/json | application/bson;q=0,*/* | application/json",
         "Application/JSON; charset=utf-8 | image/png | application/json"})
     void the_answer_format_follows_accept_then_content_type(String sent, String accepted, String answered) {
-        HttpResponse<byte[]> answer = caller.call("POST", "/api/drive/retrieve", RETRIEVE.getBytes(),
+        Reply answer = caller.post("/api/drive/retrieve", RETRIEVE.getBytes(),
                 "Content-Type", sent, "Accept", accepted);
 
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(header(answer, "Content-Type").replace(" ", "")).isEqualTo(answered + ";charset=utf-8");
+        assertThat(answer.status()).isEqualTo(200);
+        assertThat(answer.header("Content-Type").replace(" ", "")).isEqualTo(answered + ";charset=utf-8");
     }
 
     @Test
     void errors_for_bson_requests_default_to_bson() {
-        HttpResponse<byte[]> answer = caller.bson("/api/drive/retrieve",
-                new Document().with("Id", UNKNOWN.substring(7, 43)));
-        Document problem = Format.BSON.readDocument(answer.body());
+        Reply answer = caller.postBson("/api/drive/retrieve", new Document().with("Id", UNKNOWN.substring(7, 43)));
+        Document problem = Format.BSON.readDocument(answer.bytes());
 
-        assertThat(answer.statusCode()).isEqualTo(404);
-        assertThat(header(answer, "Content-Type").replace(" ", "")).isEqualTo("application/bson;charset=utf-8");
+        assertThat(answer.status()).isEqualTo(404);
+        assertThat(answer.header("Content-Type").replace(" ", "")).isEqualTo("application/bson;charset=utf-8");
         assertThat(problem.get("type")).contains("urn:apidrive:problem:chunk-not-found");
         assertThat(problem.text("Message")).isPresent();
     }
@@ -165,80 +161,79 @@ class ContractTest {
         "{\"Data\":\"AQID\"", "{\"Data\":\"AQID\"}{}", "nonsense"})
     void a_bad_body_is_never_acknowledged(String body) {
         for (String route : new String[] {"/api/drive/store", "/api/drive/retrieve"}) {
-            HttpResponse<byte[]> answer = caller.json(route, body);
-            assertThat(answer.statusCode()).as(route).isEqualTo(400);
-            assertThat(problem(answer)).isEqualTo("malformed");
+            Reply answer = caller.postJson(route, body);
+            assertThat(answer.status()).as(route).isEqualTo(400);
+            assertThat(answer.problem()).isEqualTo("malformed");
         }
     }
 
     @Test
     void an_unknown_chunk_is_404() {
-        assertThat(problem(caller.json("/api/drive/retrieve", UNKNOWN))).isEqualTo("chunk-not-found");
+        assertThat(caller.postJson("/api/drive/retrieve", UNKNOWN).problem()).isEqualTo("chunk-not-found");
     }
 
     @Test
     void accepts_65536_bytes_and_refuses_one_more() {
-        assertThat(caller.json("/api/drive/store", base64(65_536)).statusCode()).isEqualTo(200);
-        assertThat(problem(caller.json("/api/drive/store", base64(65_537)))).isEqualTo("too-large");
-        assertThat(problem(caller.json("/api/drive/store", base64(600_000)))).isEqualTo("too-large");
-        assertThat(caller.bson("/api/drive/store", new Document().with("Data", new byte[65_537])).statusCode())
+        assertThat(caller.postJson("/api/drive/store", base64(65_536)).status()).isEqualTo(200);
+        assertThat(caller.postJson("/api/drive/store", base64(65_537)).problem()).isEqualTo("too-large");
+        assertThat(caller.postJson("/api/drive/store", base64(600_000)).problem()).isEqualTo("too-large");
+        assertThat(caller.postBson("/api/drive/store", new Document().with("Data", new byte[65_537])).status())
                 .isEqualTo(413);
     }
 
     @Test
     void a_wrong_method_gets_405_with_the_original_text() {
-        HttpResponse<byte[]> answer = caller.call("GET", "/api/drive/store", null);
+        Reply answer = caller.get("/api/drive/store");
 
-        assertThat(problem(answer)).isEqualTo("method-not-allowed");
-        assertThat(header(answer, "Allow")).isEqualTo("POST");
-        assertThat(text(answer))
+        assertThat(answer.problem()).isEqualTo("method-not-allowed");
+        assertThat(answer.header("Allow")).isEqualTo("POST");
+        assertThat(answer.text())
                 .contains("\"Message\":\"The requested resource does not support http method 'GET'.\"");
     }
 
     @Test
     void an_unknown_route_gets_404_with_the_original_text() {
-        HttpResponse<byte[]> answer = caller.call("GET", "/api/drive/nothing", null);
+        Reply answer = caller.get("/api/drive/nothing");
 
-        assertThat(problem(answer)).isEqualTo("not-found");
-        assertThat(text(answer)).contains("\"Message\":\"No HTTP resource was found that matches the request URI '"
+        assertThat(answer.problem()).isEqualTo("not-found");
+        assertThat(answer.text()).contains("\"Message\":\"No HTTP resource was found that matches the request URI '"
                 + node.uri("/api/drive/nothing") + "'.\"");
     }
 
     @Test
     void a_wrong_media_type_gets_415_with_the_original_text() {
-        HttpResponse<byte[]> form = caller.call("POST", "/api/drive/store", "Data=1&Data=2".getBytes(),
+        Reply form = caller.post("/api/drive/store", "Data=1&Data=2".getBytes(),
                 "Content-Type", "application/x-www-form-urlencoded");
-        HttpResponse<byte[]> none = caller.call("POST", "/api/drive/store", STORE.getBytes());
+        Reply none = caller.post("/api/drive/store", STORE.getBytes());
 
-        assertThat(problem(form)).isEqualTo("unsupported-media-type");
-        assertThat(text(form)).contains("The request entity's media type 'application/x-www-form-urlencoded' is not "
+        assertThat(form.problem()).isEqualTo("unsupported-media-type");
+        assertThat(form.text()).contains("The request entity's media type 'application/x-www-form-urlencoded' is not "
                 + "supported for this resource.");
-        assertThat(problem(none)).isEqualTo("unsupported-media-type");
-        assertThat(text(none)).contains("The request contains an entity body but no Content-Type header. The inferred "
+        assertThat(none.problem()).isEqualTo("unsupported-media-type");
+        assertThat(none.text())
+                .contains("The request contains an entity body but no Content-Type header. The inferred "
                 + "media type 'application/octet-stream' is not supported for this resource.");
-        assertThat(caller.call("POST", "/api/drive/store", "<x/>".getBytes(), "Content-Type", "application/xml")
-                .statusCode()).isEqualTo(415);
+        assertThat(caller.post("/api/drive/store", "<x/>".getBytes(), "Content-Type", "application/xml")
+                .status()).isEqualTo(415);
     }
 
     @Test
     void reports_slots_load_servers_health_and_metrics() {
-        assertThat(text(caller.call("GET", "/api/drive/slots", null))).startsWith("{\"Total\":327680,\"Used\":")
+        assertThat(caller.get("/api/drive/slots").text()).startsWith("{\"Total\":327680,\"Used\":")
                 .endsWith(",\"ChunkSize\":65536,\"Lifetime\":\"P30D\"}");
-        assertThat(text(caller.call("GET", "/api/drive/load", null))).startsWith("{\"InFlight\":1,\"Queue\":0,")
+        assertThat(caller.get("/api/drive/load").text()).startsWith("{\"InFlight\":1,\"Queue\":0,")
                 .contains("\"Score\":0.0");
-        assertThat(text(caller.call("GET", "/api/drive/servers", null))).startsWith("[{\"Id\":\"").endsWith("}]");
-        assertThat(text(caller.call("GET", "/health/live", null))).isEqualTo("{\"Status\":\"up\"}");
-        assertThat(text(caller.call("GET", "/health/ready", null)))
-                .isEqualTo("{\"Status\":\"up\",\"Checks\":"
+        assertThat(caller.get("/api/drive/servers").text()).startsWith("[{\"Id\":\"").endsWith("}]");
+        assertThat(caller.get("/health/live").text()).isEqualTo("{\"Status\":\"up\"}");
+        assertThat(caller.get("/health/ready").text()).isEqualTo("{\"Status\":\"up\",\"Checks\":"
                         + "{\"Database\":\"up\",\"Partitions\":\"up\",\"Identity\":\"up\"},\"Disk\":\"unknown\"}");
-        assertThat(text(caller.call("GET", "/metrics", null)))
-                .contains("apidrive_slots_offered", "apidrive_slots_used",
+        assertThat(caller.get("/metrics").text()).contains("apidrive_slots_offered", "apidrive_slots_used",
                 "apidrive_store_seconds", "apidrive_retrieve_seconds", "apidrive_store_queue",
                 "apidrive_retrieve_queue",
                 "apidrive_renewal_queue", "apidrive_cache_hits_total", "apidrive_cache_misses_total",
                 "apidrive_chunks_damaged_total", "apidrive_http_requests_seconds", "apidrive_http_requests_active",
                 "apidrive_job_steps_total{job=\"expiry\"", "apidrive_job_failures_total{job=\"quota\"");
-        assertThat(text(caller.call("GET", "/", null))).contains("API Drive</title>");
+        assertThat(caller.get("/").text()).contains("API Drive</title>");
     }
 
     private static String base64(int bytes) {

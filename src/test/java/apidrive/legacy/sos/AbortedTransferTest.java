@@ -1,7 +1,6 @@
 package apidrive.legacy.sos;
 
-import static apidrive.api.objects.Web.random;
-import static apidrive.api.objects.Web.text;
+import static apidrive.testing.TestFiles.random;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.Socket;
@@ -15,10 +14,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
+import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,12 +28,12 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class AbortedTransferTest {
     private static TestNode node;
-    private static Web web;
+    private static TestClient web;
 
     @BeforeAll
     static void start() {
         node = TestNode.start();
-        web = new Web(node);
+        web = TestClient.of(node);
     }
 
     @AfterAll
@@ -47,7 +46,7 @@ class AbortedTransferTest {
         String answer = Raw.exchange(web.uri("/").getPort(),
                 "POST /blob/broken HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\nnonsense\r\n");
         assertThat(answer).startsWith("HTTP/1.1 500 ").endsWith("failed to read body\n");
-        assertThat(web.call("GET", "/blob/broken", null).statusCode()).isEqualTo(404);
+        assertThat(web.get("/blob/broken").status()).isEqualTo(404);
     }
 
     @Test
@@ -62,14 +61,14 @@ class AbortedTransferTest {
         ChunkId leaf = Chunk.of(Arrays.copyOf(half, Chunk.MAX_BYTES)).id();
         Awaitility.await().until(() -> node.database().number("SELECT count(*) FROM apidrive.released_pin") > 0
                 && node.database().number("SELECT count(*) FROM apidrive.chunk WHERE id = '" + leaf + "'") == 0);
-        assertThat(web.call("GET", "/blob/half", null).statusCode()).isEqualTo(404);
-        assertThat(web.call("GET", "/fetch/" + Sha1.of(half), null).statusCode()).isEqualTo(404);
+        assertThat(web.get("/blob/half").status()).isEqualTo(404);
+        assertThat(web.get("/fetch/" + Sha1.of(half)).status()).isEqualTo(404);
     }
 
     @Test
     void a_missing_chunk_aborts_the_download() throws Exception {
         byte[] data = random(20_000_000);
-        web.call("POST", "/blob/holed", data);
+        web.post("/blob/holed", data);
         byte[] lost = Arrays.copyOfRange(data, 152 * 65_536, 153 * 65_536);
         node.database().loseChunk(Chunk.of(lost).id());
         String answer = Raw.exchange(web.uri("/").getPort(), "GET /blob/holed HTTP/1.1\r\nHost: x\r\n\r\n");
@@ -81,13 +80,12 @@ class AbortedTransferTest {
     @Timeout(300)
     void lists_several_pages_of_ids_in_order() throws Exception {
         try (TestNode many = TestNode.start()) {
-            Web there = new Web(many);
+            TestClient there = TestClient.of(many);
             int count = IdList.PAGE + 1;
             ExecutorService threads = Executors.newFixedThreadPool(8);
             try {
                 List<Callable<Integer>> posts = IntStream.range(0, count).<Callable<Integer>>mapToObj(i -> () ->
-                        there.call("POST",
-                        "/blob/n" + i, new byte[] {(byte) i}).statusCode()).toList();
+                        there.post("/blob/n" + i, new byte[] {(byte) i}).status()).toList();
                 threads.invokeAll(posts, 250, TimeUnit.SECONDS)
                         .forEach(post -> assertThat(post).succeedsWithin(1, TimeUnit.SECONDS).isEqualTo(200));
             } finally {
@@ -95,7 +93,7 @@ class AbortedTransferTest {
             }
             String expected = IntStream.range(0, count).mapToObj(i -> "\"n" + i + "\"").sorted()
                     .collect(Collectors.joining(",", "[", "]"));
-            assertThat(text(there.call("GET", "/blobs", null))).isEqualTo(expected);
+            assertThat(there.get("/blobs").text()).isEqualTo(expected);
         }
     }
 }

@@ -1,17 +1,16 @@
 package apidrive.legacy.sos;
 
-import static apidrive.api.objects.Web.header;
-import static apidrive.api.objects.Web.random;
-import static apidrive.api.objects.Web.text;
+import static apidrive.testing.TestFiles.random;
+import static apidrive.testing.TestFiles.storeObject;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
-import java.net.http.HttpResponse;
 import java.util.Arrays;
 import java.util.Map;
 
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -24,12 +23,12 @@ class ApiServerTest {
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String CATCH_ALL = "Invalid method or location.";
     private static TestNode node;
-    private static Web web;
+    private static TestClient web;
 
     @BeforeAll
     static void start() {
         node = TestNode.start();
-        web = new Web(node);
+        web = TestClient.of(node);
     }
 
     @AfterAll
@@ -42,71 +41,70 @@ class ApiServerTest {
     void fetches_an_upload_by_its_sha_1(String prefix) {
         for (int size : new int[] {0, 1, 200_000}) {
             byte[] data = random(size);
-            HttpResponse<byte[]> stored = web.call("POST", prefix + "/upload", data);
-            assertThat(stored.statusCode()).isEqualTo(200);
-            assertThat(text(stored))
+            Reply stored = web.post(prefix + "/upload", data);
+            assertThat(stored.status()).isEqualTo(200);
+            assertThat(stored.text())
                     .isEqualTo("{\"id\":\"" + Sha1.of(data) + "\",\"status\":\"OK\",\"size\":" + size + "}");
-            assertThat(header(stored, "Content-Type")).isEqualToIgnoringWhitespace(TEXT);
-            HttpResponse<byte[]> got = web.call("GET", prefix + "/fetch/" + Sha1.of(data), null);
-            assertThat(got.statusCode()).isEqualTo(200);
-            assertThat(got.body()).isEqualTo(data);
+            assertThat(stored.header("Content-Type")).isEqualToIgnoringWhitespace(TEXT);
+            Reply got = web.get(prefix + "/fetch/" + Sha1.of(data));
+            assertThat(got.status()).isEqualTo(200);
+            assertThat(got.bytes()).isEqualTo(data);
         }
         byte[] streamed = random(150_000);
-        assertThat(text(web.stream("POST", prefix + "/upload", new ByteArrayInputStream(streamed))))
+        assertThat(web.stream("POST", prefix + "/upload", new ByteArrayInputStream(streamed)).text())
                 .contains(Sha1.of(streamed));
-        assertThat(text(web.call("GET", "/blobs", null))).contains(Sha1.of(streamed));
+        assertThat(web.get("/blobs").text()).contains(Sha1.of(streamed));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/sos"})
     void head_reports_whether_a_blob_exists(String prefix) {
-        web.call("POST", prefix + "/blob/head", random(321));
-        HttpResponse<byte[]> there = web.call("HEAD", prefix + "/fetch/head.jpg", null);
-        assertThat(there.statusCode()).isEqualTo(200);
-        assertThat(header(there, "Content-Length")).isEqualTo("321");
-        assertThat(header(there, "Connection")).isEqualTo("close");
-        HttpResponse<byte[]> missing = web.call("HEAD", prefix + "/fetch/unknown", null);
-        assertThat(missing.statusCode()).isEqualTo(404);
-        assertThat(header(missing, "Connection")).isEqualTo("close");
+        web.post(prefix + "/blob/head", random(321));
+        Reply there = web.head(prefix + "/fetch/head.jpg");
+        assertThat(there.status()).isEqualTo(200);
+        assertThat(there.header("Content-Length")).isEqualTo("321");
+        assertThat(there.header("Connection")).isEqualTo("close");
+        Reply missing = web.head(prefix + "/fetch/unknown");
+        assertThat(missing.status()).isEqualTo(404);
+        assertThat(missing.header("Connection")).isEqualTo("close");
     }
 
     @Test
     void drops_only_the_last_extension() {
-        web.call("POST", "/blob/abc", random(10));
+        web.post("/blob/abc", random(10));
         for (String file : new String[] {"abc", "abc.jpg", "abc.", "abc.tar%3F"}) {
-            assertThat(web.call("GET", "/fetch/" + file, null).body()).as(file).isEqualTo(random(10));
+            assertThat(web.get("/fetch/" + file).bytes()).as(file).isEqualTo(random(10));
         }
-        assertThat(web.call("GET", "/fetch/abc.tar.gz", null).statusCode()).isEqualTo(404);
+        assertThat(web.get("/fetch/abc.tar.gz").status()).isEqualTo(404);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"unknown", "unknown.txt", "ABC", "a-b", ".jpg",
             "da39a3ee5e6b4b0d3255bfef95601890afd80700"})
     void a_missing_blob_is_404_without_a_body(String file) {
-        HttpResponse<byte[]> missing = web.call("GET", "/fetch/" + file, null);
-        assertThat(missing.statusCode()).isEqualTo(404);
-        assertThat(missing.body()).isEmpty();
-        assertThat(header(missing, "Connection")).isEqualTo("close");
+        Reply missing = web.get("/fetch/" + file);
+        assertThat(missing.status()).isEqualTo(404);
+        assertThat(missing.bytes()).isEmpty();
+        assertThat(missing.header("Connection")).isEqualTo("close");
     }
 
     @Test
     void keeps_metadata_and_media_type() {
         byte[] data = random(77);
-        web.call("POST", "/upload", data, "X-Colour", "blue", "X-Mime-Type", "image/png", "X-Forwarded-For",
-                "192.0.2.1");
-        HttpResponse<byte[]> got = web.call("GET", "/fetch/" + Sha1.of(data) + ".txt", null);
-        assertThat(header(got, "X-Colour")).isEqualTo("blue");
-        assertThat(header(got, "Content-Type")).isEqualTo("image/png");
-        assertThat(header(got, "X-Forwarded-For")).isNull();
+        web.post("/upload", data, "X-Colour", "blue", "X-Mime-Type", "image/png", "X-Forwarded-For", "192.0.2.1");
+        Reply got = web.get("/fetch/" + Sha1.of(data) + ".txt");
+        assertThat(got.header("X-Colour")).isEqualTo("blue");
+        assertThat(got.header("Content-Type")).isEqualTo("image/png");
+        assertThat(got.header("X-Forwarded-For")).isNull();
     }
 
     @Test
     void a_range_of_a_fetch_is_honoured() {
         byte[] data = random(70_000);
-        web.call("POST", "/upload", data);
-        HttpResponse<byte[]> part = web.call("GET", "/fetch/" + Sha1.of(data), null, "Range", "bytes=-5");
-        assertThat(part.statusCode()).isEqualTo(206);
-        assertThat(part.body()).isEqualTo(Arrays.copyOfRange(data, 69_995, 70_000));
+        web.post("/upload", data);
+        Reply part = web.get("/fetch/" + Sha1.of(data), "Range", "bytes=-5");
+        assertThat(part.status()).isEqualTo(206);
+        assertThat(part.bytes()).isEqualTo(Arrays.copyOfRange(data, 69_995, 70_000));
     }
 
     @ParameterizedTest
@@ -115,50 +113,50 @@ class ApiServerTest {
             "GET,/fetch/", "GET,/fetch/a/b"})
     void other_requests_get_the_sos_404(String method, String path) {
         for (String prefix : new String[] {"", "/sos"}) {
-            HttpResponse<byte[]> answer = web.call(method, prefix + path, method.equals("GET") ? null : new byte[3]);
-            assertThat(answer.statusCode()).as(prefix + path).isEqualTo(404);
-            assertThat(text(answer)).as(prefix + path).isEqualTo(CATCH_ALL);
+            Reply answer = web.call(method, prefix + path, method.equals("GET") ? null : new byte[3]);
+            assertThat(answer.status()).as(prefix + path).isEqualTo(404);
+            assertThat(answer.text()).as(prefix + path).isEqualTo(CATCH_ALL);
         }
     }
 
     @Test
     void put_of_a_single_name_goes_to_dtfc() {
-        assertThat(text(web.call("PUT", "/upload", random(3)))).contains("\"sha512\"");
-        assertThat(text(web.call("PUT", "/alive", random(3)))).contains("\"sha512\"");
-        assertThat(web.call("GET", "/health/ready", null).statusCode()).isEqualTo(200);
-        assertThat(text(web.call("GET", "/", null))).contains("API Drive");
+        assertThat(web.put("/upload", random(3)).text()).contains("\"sha512\"");
+        assertThat(web.put("/alive", random(3)).text()).contains("\"sha512\"");
+        assertThat(web.get("/health/ready").status()).isEqualTo(200);
+        assertThat(web.get("/").text()).contains("API Drive");
     }
 
     @Test
     void a_full_node_refuses_with_507_and_keeps_no_name() {
         try (TestNode full = TestNode.start(Map.of("slots", "2"))) {
-            Web there = new Web(full);
+            TestClient there = TestClient.of(full);
             byte[] data = random(400_000);
-            HttpResponse<byte[]> upload = there.call("POST", "/upload", data);
-            assertThat(upload.statusCode()).isEqualTo(507);
-            assertThat(text(upload)).isEqualTo("{\"error\":\"upload failed\"}");
-            assertThat(header(upload, "Content-Type")).isEqualToIgnoringWhitespace(TEXT);
-            HttpResponse<byte[]> blob = there.call("POST", "/blob/big", data);
-            assertThat(blob.statusCode()).isEqualTo(507);
-            assertThat(text(blob)).isEqualTo("failed to write to storage\n");
-            assertThat(there.call("GET", "/fetch/" + Sha1.of(data), null).statusCode()).isEqualTo(404);
-            assertThat(text(there.call("GET", "/blobs", null))).isEqualTo("[]");
+            Reply upload = there.post("/upload", data);
+            assertThat(upload.status()).isEqualTo(507);
+            assertThat(upload.text()).isEqualTo("{\"error\":\"upload failed\"}");
+            assertThat(upload.header("Content-Type")).isEqualToIgnoringWhitespace(TEXT);
+            Reply blob = there.post("/blob/big", data);
+            assertThat(blob.status()).isEqualTo(507);
+            assertThat(blob.text()).isEqualTo("failed to write to storage\n");
+            assertThat(there.get("/fetch/" + Sha1.of(data)).status()).isEqualTo(404);
+            assertThat(there.get("/blobs").text()).isEqualTo("[]");
         }
     }
 
     @Test
     void enforces_rate_and_size_limits() {
         try (TestNode limited = TestNode.start(Map.of("rate-chunks", "4", "object-bytes", "1MiB"))) {
-            Web there = new Web(limited);
-            HttpResponse<byte[]> upload = there.call("POST", "/upload", random(300_000));
-            assertThat(upload.statusCode()).isEqualTo(429);
-            assertThat(text(upload)).isEqualTo("{\"error\":\"upload failed\"}");
-            assertThat(header(upload, "Retry-After")).isNotNull();
-            assertThat(header(upload, "RateLimit")).isNotNull();
-            HttpResponse<byte[]> blob = there.stream("POST", "/blob/x", new ByteArrayInputStream(random(300_000)));
-            assertThat(blob.statusCode()).isEqualTo(429);
-            assertThat(text(blob)).isEqualTo("failed to write to storage\n");
-            assertThat(there.call("POST", "/blob/x", random(1_048_577)).statusCode()).isEqualTo(413);
+            TestClient there = TestClient.of(limited);
+            Reply upload = there.post("/upload", random(300_000));
+            assertThat(upload.status()).isEqualTo(429);
+            assertThat(upload.text()).isEqualTo("{\"error\":\"upload failed\"}");
+            assertThat(upload.header("Retry-After")).isNotNull();
+            assertThat(upload.header("RateLimit")).isNotNull();
+            Reply blob = there.stream("POST", "/blob/x", new ByteArrayInputStream(random(300_000)));
+            assertThat(blob.status()).isEqualTo(429);
+            assertThat(blob.text()).isEqualTo("failed to write to storage\n");
+            assertThat(there.post("/blob/x", random(1_048_577)).status()).isEqualTo(413);
         }
     }
 
@@ -166,14 +164,14 @@ class ApiServerTest {
     void only_strict_mode_verifies_sha_1_ids() {
         try (TestNode tolerant = TestNode.start(Map.of("sos-strict", "false"))) {
             String sha1 = Sha1.of(random(9));
-            Web there = new Web(tolerant);
-            assertThat(there.call("POST", "/blob/" + sha1, random(5)).statusCode()).isEqualTo(200);
-            assertThat(there.call("GET", "/blob/" + sha1, null).body()).isEqualTo(random(5));
+            TestClient there = TestClient.of(tolerant);
+            assertThat(there.post("/blob/" + sha1, random(5)).status()).isEqualTo(200);
+            assertThat(there.get("/blob/" + sha1).bytes()).isEqualTo(random(5));
             try (TestNode strict = TestNode.start(tolerant.database(), Map.of())) {
-                Web here = new Web(strict);
-                assertThat(here.call("GET", "/fetch/" + sha1, null).statusCode()).isEqualTo(404);
-                here.store(random(9));
-                assertThat(here.call("GET", "/fetch/" + sha1, null).body()).isEqualTo(random(9));
+                TestClient here = TestClient.of(strict);
+                assertThat(here.get("/fetch/" + sha1).status()).isEqualTo(404);
+                storeObject(here, random(9));
+                assertThat(here.get("/fetch/" + sha1).bytes()).isEqualTo(random(9));
             }
         }
     }
@@ -181,15 +179,15 @@ class ApiServerTest {
     @Test
     void a_database_failure_gives_server_errors() {
         try (TestNode node = TestNode.start()) {
-            Web there = new Web(node);
-            there.call("POST", "/blob/kept", random(5));
+            TestClient there = TestClient.of(node);
+            there.post("/blob/kept", random(5));
             node.database().execute("ALTER TABLE apidrive.entry RENAME TO elsewhere");
-            assertThat(there.call("GET", "/blob/kept", null).statusCode()).isGreaterThanOrEqualTo(500);
-            assertThat(there.call("HEAD", "/fetch/kept", null).statusCode()).isGreaterThanOrEqualTo(500);
-            assertThat(there.call("GET", "/blobs", null).statusCode()).isGreaterThanOrEqualTo(500);
-            HttpResponse<byte[]> upload = there.call("POST", "/upload", random(7));
-            assertThat(upload.statusCode()).isGreaterThanOrEqualTo(500);
-            assertThat(text(upload)).isEqualTo("{\"error\":\"upload failed\"}");
+            assertThat(there.get("/blob/kept").status()).isGreaterThanOrEqualTo(500);
+            assertThat(there.head("/fetch/kept").status()).isGreaterThanOrEqualTo(500);
+            assertThat(there.get("/blobs").status()).isGreaterThanOrEqualTo(500);
+            Reply upload = there.post("/upload", random(7));
+            assertThat(upload.status()).isGreaterThanOrEqualTo(500);
+            assertThat(upload.text()).isEqualTo("{\"error\":\"upload failed\"}");
         }
     }
 }

@@ -1,10 +1,14 @@
 package apidrive.piece.cloud;
 
+import static apidrive.testing.TestAccounts.PASSWORD;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestAccounts.tokenOf;
+import static apidrive.testing.TestClient.concurrently;
+import static apidrive.testing.TestFiles.FILES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.net.URI;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -13,14 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import apidrive.api.accounts.Person;
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
-import apidrive.common.wire.Format;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.testing.Browser;
 import apidrive.testing.Ports;
+import apidrive.testing.Reply;
+import apidrive.testing.TestAccounts;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,9 +43,9 @@ class CloudAccountsIT {
     private static final Map<String, String> SETTINGS = new HashMap<>(TestBucket.SETTINGS);
 
     /** A browser on its way back from a provider. It has the cookie of the request, and none of a session. */
-    private record Return(Person browser, String path) {
-        HttpResponse<byte[]> complete() {
-            return browser.call("GET", path, null);
+    private record Return(TestClient browser, String path) {
+        Reply complete() {
+            return browser.get(path);
         }
     }
 
@@ -52,12 +56,12 @@ class CloudAccountsIT {
     private static TestNode node;
     private static TestNode withRegistration;
     private static String url;
-    private static Person administrator;
-    private static Person visitor;
+    private static TestClient administrator;
+    private static TestClient visitor;
     private static int people;
 
     private String name;
-    private Person person;
+    private TestClient person;
     private TestProvider.Account account;
 
     @BeforeAll
@@ -68,8 +72,8 @@ class CloudAccountsIT {
         SETTINGS.putAll(Map.of("url", url, "public-access", "none"));
         node = TestNode.start(settingsWith("port", Integer.toString(port)));
         withRegistration = TestNode.start(node.database(), settingsWith("registration", "true"));
-        administrator = Person.administrator(node);
-        visitor = Person.stranger(node);
+        administrator = TestAccounts.administrator(node);
+        visitor = TestClient.of(node);
     }
 
     @AfterAll
@@ -82,15 +86,14 @@ class CloudAccountsIT {
     @BeforeEach
     void createPerson() {
         name = "person" + ++people;
-        person = administrator.invite(name);
+        person = invite(administrator, name);
         account = TestProvider.Account.random();
         PROVIDERS.forEach(provider -> provider.user = account);
     }
 
     @Test
     void a_user_connects_each_provider_that_the_node_lists() {
-        List<Document> listed =
-                Format.JSON.readDocuments(visitor.json("GET", "/api/drive/storage/providers").body());
+        List<Document> listed = visitor.json("GET", "/api/drive/storage/providers").documents();
         assertThat(listed).extracting(one -> one.text("Url").orElseThrow()).containsExactlyElementsOf(
                 Stream.of("dropbox", "onedrive", "google", "box").map(slug -> url + login(slug)).toList());
 
@@ -105,7 +108,7 @@ class CloudAccountsIT {
     void answers_wrong_requests_as_cloudstrype_does() {
         assertThat(visitor.status("GET", login("amazon"))).isEqualTo(404);
         assertThat(visitor.read(login("box") + "complete/?code=a")).contains("Missing state");
-        assertThat(location(visitor.call("GET", "/accounts/login/", null))).isEqualTo(url + "/account/");
+        assertThat(location(visitor.get("/accounts/login/"))).isEqualTo(url + "/account/");
 
         BOX.user = null;
         assertThat(location(begin(person, BOX, "").complete())).isEqualTo(url + "/account/#provider-failed/denied");
@@ -124,8 +127,8 @@ class CloudAccountsIT {
         assertThat(mine.browser().status("GET", mine.path().replace("dropbox", "box"))).isEqualTo(400);
         assertThat(storeNames(name)).isEmpty();
 
-        assertThat(mine.complete().statusCode()).isEqualTo(302);
-        assertThat(mine.complete().statusCode()).isEqualTo(400);
+        assertThat(mine.complete().status()).isEqualTo(302);
+        assertThat(mine.complete().status()).isEqualTo(400);
     }
 
     @Test
@@ -147,14 +150,14 @@ class CloudAccountsIT {
 
         person.ok("DELETE", "/api/drive/session");
 
-        assertThat(back.complete().statusCode()).isEqualTo(401);
+        assertThat(back.complete().status()).isEqualTo(401);
         assertThat(storeNames(name)).isEmpty();
     }
 
     @Test
     void refuses_foreign_spaces_tokens_and_redirects_to_other_sites() {
-        Person token = visitor.bearer(person.ok("POST", "/api/drive/account/credentials", "Kind", "token", "Name", "a")
-                .text("Secret").orElseThrow());
+        TestClient token = visitor.bearer(person.ok("POST", "/api/drive/account/credentials", "Kind", "token", "Name",
+                "a").text("Secret").orElseThrow());
 
         assertThat(person.status("GET", login("box") + "?space=public")).isEqualTo(404);
         assertThat(person.status("GET", login("box") + "?space=%00")).isEqualTo(404);
@@ -169,7 +172,7 @@ class CloudAccountsIT {
     void adds_no_store_in_a_full_account() {
         account.capacity = 1;
 
-        assertThat(Web.text(begin(person, DROPBOX, "").complete())).contains("no room");
+        assertThat(begin(person, DROPBOX, "").complete().text()).contains("no room");
         assertThat(storeNames(name)).isEmpty();
     }
 
@@ -188,7 +191,7 @@ class CloudAccountsIT {
     void only_a_store_that_its_owner_connected_allows_a_sign_in() {
         administrator.ok("POST", "/api/admin/accounts", "Name", "team", "IsGroup", true);
         administrator.ok("PUT", "/api/admin/accounts/team/members/" + name);
-        Person boss = administrator.invite("boss");
+        TestClient boss = invite(administrator, "boss");
         administrator.ok("PUT", "/api/admin/accounts/boss", "IsAdministrator", true);
 
         connect(person, DROPBOX, "&space=team");
@@ -208,15 +211,15 @@ class CloudAccountsIT {
     @Test
     void a_new_password_locks_out_the_provider_account_of_an_intruder() {
         connect(person, DROPBOX, "");
-        Person first = session(begin(visitor, DROPBOX, "").complete());
-        person.ok("PUT", "/api/drive/account/password", "OldPassword", Person.PASSWORD, "Password", "a new password");
+        TestClient first = session(begin(visitor, DROPBOX, "").complete());
+        person.ok("PUT", "/api/drive/account/password", "OldPassword", PASSWORD, "Password", "a new password");
         assertThat(first.status("GET", "/api/drive/account")).isEqualTo(401);
         assertThat(signIn(visitor, DROPBOX)).isEmpty();
         connect(person, DROPBOX, "");
-        Person second = session(begin(visitor, DROPBOX, "").complete());
+        TestClient second = session(begin(visitor, DROPBOX, "").complete());
 
-        String link = Person.token(administrator.ok("POST", "/api/admin/accounts/" + name + "/password-link"));
-        visitor.ok("POST", "/api/drive/password-link", "Token", link, "Password", Person.PASSWORD);
+        String link = tokenOf(administrator.ok("POST", "/api/admin/accounts/" + name + "/password-link"));
+        visitor.ok("POST", "/api/drive/password-link", "Token", link, "Password", PASSWORD);
 
         assertThat(second.status("GET", "/api/drive/account")).isEqualTo(401);
         assertThat(signIn(visitor, DROPBOX)).isEmpty();
@@ -235,19 +238,19 @@ class CloudAccountsIT {
         assertThat(signIn(visitor, BOX)).contains(created);
 
         BOX.user = new TestProvider.Account("78", name + "@example.org");
-        HttpResponse<byte[]> duplicate = begin(visitor.at(withRegistration), BOX, "").complete();
-        assertThat(duplicate.statusCode()).isEqualTo(400);
-        assertThat(Web.text(duplicate)).contains("sign in first");
+        Reply duplicate = begin(visitor.at(withRegistration), BOX, "").complete();
+        assertThat(duplicate.status()).isEqualTo(400);
+        assertThat(duplicate.text()).contains("sign in first");
     }
 
     @Test
     void a_user_without_a_password_cannot_remove_the_last_way_to_sign_in() {
-        Person browser = session(begin(visitor.at(withRegistration), BOX, "").complete());
+        TestClient browser = session(begin(visitor.at(withRegistration), BOX, "").complete());
         person = browser.with("X-CSRF-Token", browser.ok("GET", "/api/drive/session").text("Csrf").orElseThrow());
         name = signIn(visitor, BOX).orElseThrow();
         String box = statusPath() + "/stores/" + store().text("Id").orElseThrow();
 
-        assertThat(Web.text(person.json("DELETE", box))).contains("only way to sign in");
+        assertThat(person.json("DELETE", box).text()).contains("only way to sign in");
 
         connect(person, DROPBOX, "");
         person.ok("DELETE", box);
@@ -259,7 +262,7 @@ class CloudAccountsIT {
 
         for (int round = 1; round <= 2; round++) {
             BOX.expireAccessTokens();
-            assertThat(Person.concurrently(6, number -> person.at(number % 2 == 0 ? node : withRegistration)
+            assertThat(concurrently(6, number -> person.at(number % 2 == 0 ? node : withRegistration)
                     .status("GET", file))).containsOnly(200);
             assertThat(account.refreshes).hasValue(round);
         }
@@ -279,7 +282,7 @@ class CloudAccountsIT {
             assertThat(store().text("Error").orElseThrow()).endsWith("connect the account again");
 
             GOOGLE.lacksDriveScope = true;
-            assertThat(Web.text(begin(person, GOOGLE, "").complete())).contains("grants no access to the drive");
+            assertThat(begin(person, GOOGLE, "").complete().text()).contains("grants no access to the drive");
             GOOGLE.lacksDriveScope = false;
             connect(person, GOOGLE, "");
 
@@ -315,7 +318,7 @@ class CloudAccountsIT {
             browser.open(URI.create(url + "/account/#security"));
             browser.await("the form", () -> text(browser).contains("Dropbox"));
             browser.find("[name=name]").sendKeys(name);
-            browser.find("[name=password]").sendKeys(Person.PASSWORD + "\n");
+            browser.find("[name=password]").sendKeys(PASSWORD + "\n");
             browser.await("the sign-in", () -> browser.find("#sign-out").isDisplayed());
             browser.find("[href='#storage']").click();
             browser.await("the Storage page", () -> browser.find("[aria-label^='Add storage']").isDisplayed());
@@ -336,7 +339,7 @@ class CloudAccountsIT {
 
     /** Connects the provider, and returns the path of a file whose only copy is there. */
     private String storeFileIn(TestProvider provider) {
-        String file = Person.FILES + name + "/a.txt";
+        String file = FILES + name + "/a.txt";
         connect(person, provider, "");
         person.write(file, TEXT);
         person.ok("PUT", statusPath() + "/policy", "Location", "clouds", "Copies", 1);
@@ -381,27 +384,27 @@ class CloudAccountsIT {
         return (String) browser.driver.executeScript("return document.body?.innerText ?? ''");
     }
 
-    private static Return begin(Person browser, TestProvider provider, String parameters) {
-        HttpResponse<byte[]> answer = browser.call("GET",
-                login(provider.provider.kind().text()) + "?next=" + CloudRequest.encode(NEXT) + parameters, null);
+    private static Return begin(TestClient browser, TestProvider provider, String parameters) {
+        Reply answer = browser.get(login(provider.provider.kind().text()) + "?next=" + CloudRequest.encode(NEXT)
+                + parameters);
         URI back = provider.consent(URI.create(location(answer)));
         assertThat(back.toString()).startsWith(url + login(provider.provider.kind().text()) + "complete/?");
-        return new Return(browser.signedOut().with("Cookie", Web.header(answer, "Set-Cookie").split(";")[0]),
+        return new Return(browser.signedOut().with("Cookie", answer.header("Set-Cookie").split(";")[0]),
                 back.getRawPath() + "?" + back.getRawQuery());
     }
 
-    private static void connect(Person user, TestProvider provider, String parameters) {
+    private static void connect(TestClient user, TestProvider provider, String parameters) {
         assertThat(location(begin(user, provider, parameters).complete())).isEqualTo(NEXT);
     }
 
     /** Returns the name of the account that is then signed in; empty if the node refuses. */
-    private static Optional<String> signIn(Person browser, TestProvider provider) {
-        HttpResponse<byte[]> answer = begin(browser, provider, "").complete();
-        return answer.statusCode() == 403 ? Optional.empty()
+    private static Optional<String> signIn(TestClient browser, TestProvider provider) {
+        Reply answer = begin(browser, provider, "").complete();
+        return answer.status() == 403 ? Optional.empty()
                 : Optional.of(session(answer).ok("GET", "/api/drive/account").text("Name").orElseThrow());
     }
 
-    private static Person session(HttpResponse<byte[]> answer) {
+    private static TestClient session(Reply answer) {
         assertThat(location(answer)).isEqualTo(NEXT);
         return visitor.with("Cookie", answer.headers().allValues("Set-Cookie").stream()
                 .filter(cookie -> cookie.startsWith(AuthHeaders.SESSION + "=")).findFirst().orElseThrow()
@@ -413,9 +416,9 @@ class CloudAccountsIT {
                 + "WHERE space.name = '" + space + "' ORDER BY 1");
     }
 
-    private static String location(HttpResponse<byte[]> answer) {
-        assertThat(answer.statusCode()).as(Web.text(answer)).isEqualTo(302);
-        return Web.header(answer, "Location");
+    private static String location(Reply answer) {
+        assertThat(answer.status()).as(answer.text()).isEqualTo(302);
+        return answer.header("Location");
     }
 
     private static String login(String slug) {

@@ -1,11 +1,12 @@
 package apidrive.piece.cloud;
 
 import static apidrive.common.problem.Problem.STORE_FULL;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.invite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.InetAddress;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -16,8 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 import apidrive.DocumentedCommands;
-import apidrive.api.accounts.Person;
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Document;
@@ -27,6 +26,8 @@ import apidrive.directory.store.StoreUsage;
 import apidrive.piece.ByteStore;
 import apidrive.piece.ByteStoreContract;
 import apidrive.testing.Ports;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
@@ -41,14 +42,14 @@ class CloudStoresIT {
 
     private static TestNode node;
     private static TestBucket bucket;
-    private static Person ada;
+    private static TestClient ada;
     private static CloudHttp http;
 
     @BeforeAll
     static void start() {
         node = TestNode.start(TestBucket.SETTINGS);
         bucket = new TestBucket(node);
-        ada = Person.administrator(node).invite("ada");
+        ada = invite(administrator(node), "ada");
         http = new CloudHttp(true, InetAddress::getAllByName, Duration.ofMinutes(1));
     }
 
@@ -135,13 +136,12 @@ class CloudStoresIT {
         assertThat(node.database().texts("SELECT s::text FROM apidrive.store s WHERE store = '" + id + "'"))
                 .singleElement().asString().contains(bucket.name()).doesNotContain(secret(bucket));
         assertThat(bucket.objects()).noneMatch(key -> key.contains(id.toString()));
-        assertThat(ada.json("POST", CLOUDS, bucket.request("Space", "ada", "Name", "first")).statusCode())
-                .isEqualTo(409);
+        assertThat(ada.json("POST", CLOUDS, bucket.request("Space", "ada", "Name", "first")).status()).isEqualTo(409);
     }
 
     @Test
     void an_administrator_adds_a_shared_webdav_server() {
-        Document store = Person.administrator(node).ok("POST", CLOUDS, "IsShared", true, "Kind", "webdav", "Name",
+        Document store = administrator(node).ok("POST", CLOUDS, "IsShared", true, "Kind", "webdav", "Name",
                 "nas", "Url", node.uri("/dav/" + bucket.account() + "/").toString(), "User", "any", "Password",
                 secret(bucket));
 
@@ -152,7 +152,7 @@ class CloudStoresIT {
     @Test
     void calls_no_cloud_for_a_caller_without_the_right() {
         try (TestServer server = new TestServer(call -> call.answer(500))) {
-            Function<Object[], Integer> status = request -> ada.json("POST", CLOUDS, request).statusCode();
+            Function<Object[], Integer> status = request -> ada.json("POST", CLOUDS, request).status();
 
             assertThat(status.apply(bucket.request("Space", bucket.account(), "Name", "a", "Url", server.url())))
                     .isEqualTo(404);
@@ -177,11 +177,10 @@ class CloudStoresIT {
             Kind      | dropbox                   | 400 | s3 and webdav
             """)
     void says_what_is_wrong_and_adds_nothing(String member, String value, int status, String detail) {
-        HttpResponse<byte[]> answer =
-                ada.json("POST", CLOUDS, bucket.request("Space", "ada", "Name", "broken", member, value));
+        Reply answer = ada.json("POST", CLOUDS, bucket.request("Space", "ada", "Name", "broken", member, value));
 
-        assertThat(Web.text(answer)).contains(detail).doesNotContain("me:pw");
-        assertThat(answer.statusCode()).isEqualTo(status);
+        assertThat(answer.text()).contains(detail).doesNotContain("me:pw");
+        assertThat(answer.status()).isEqualTo(status);
         assertThat(node.database().number("SELECT count(*) FROM apidrive.store WHERE name = 'broken'")).isZero();
     }
 
@@ -195,10 +194,10 @@ class CloudStoresIT {
             String key = own.s3().key().accessKeyId();
             setQuota(own, 1);
 
-            assertThat(ada.json("PUT", path, "Space", "ada", "AccessKey", key, "SecretKey", "wrong").statusCode())
+            assertThat(ada.json("PUT", path, "Space", "ada", "AccessKey", key, "SecretKey", "wrong").status())
                     .isEqualTo(422);
             assertThat(own.s3().person().json("PUT", path, "Space", own.account(), "AccessKey", key, "SecretKey",
-                    secret(own)).statusCode()).isEqualTo(404);
+                    secret(own)).status()).isEqualTo(404);
             assertThat(node.database().texts(secrets)).isEqualTo(before);
 
             ada.ok("PUT", path, "Space", "ada", "AccessKey", key, "SecretKey", secret(own));
@@ -222,11 +221,11 @@ class CloudStoresIT {
         CompletableFuture<Integer> second = new CompletableFuture<>();
         Object[] request = bucket.request("Space", "ada", "Name", "second");
         try (TestServer slow = new TestServer(call -> {
-            second.complete(ada.json("POST", CLOUDS, request).statusCode());
+            second.complete(ada.json("POST", CLOUDS, request).status());
             call.answer(403);
         })) {
             assertThat(ada.json("POST", CLOUDS, "Space", "ada", "Kind", "webdav", "Name", "slow", "Url", slow.url(),
-                    "User", "a", "Password", "b").statusCode()).isEqualTo(422);
+                    "User", "a", "Password", "b").status()).isEqualTo(422);
         }
 
         assertThat(second).isCompletedWithValue(503);
@@ -251,6 +250,6 @@ class CloudStoresIT {
     }
 
     private static void setQuota(TestBucket of, long bytes) {
-        Person.administrator(node).ok("PUT", "/api/admin/spaces/" + of.account(), "Quota", bytes);
+        administrator(node).ok("PUT", "/api/admin/spaces/" + of.account(), "Quota", bytes);
     }
 }

@@ -2,6 +2,7 @@ package apidrive.piece.cloud;
 
 import static apidrive.common.problem.Problem.STORE_FULL;
 import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
+import static apidrive.testing.TestClient.concurrently;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,7 +19,6 @@ import java.util.Properties;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-import apidrive.api.accounts.Person;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.Settings;
 import apidrive.common.problem.ProblemException;
@@ -128,7 +128,7 @@ abstract class ProviderContract<P extends TestProvider> extends ByteStoreContrac
         for (int round = 1; round <= 2; round++) {
             provider.expireAccessTokens();
 
-            Person.concurrently(8, any -> (int) store.usage().used());
+            concurrently(8, any -> (int) store.usage().used());
 
             assertThat(account.refreshes).hasValue(round);
         }

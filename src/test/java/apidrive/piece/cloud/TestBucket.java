@@ -1,14 +1,16 @@
 package apidrive.piece.cloud;
 
+import static apidrive.testing.TestAccounts.administrator;
+
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-import apidrive.api.accounts.Person;
 import apidrive.api.s3.TestS3;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
+import apidrive.testing.TestClient;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** A real S3 bucket for tests of stores. It belongs to a new account, on the node under test or on another one. */
@@ -27,7 +29,7 @@ public final class TestBucket implements AutoCloseable {
     }
 
     /** Adds the bucket as a store of a space that {@code owner} manages; returns the id of the store. */
-    public UUID addTo(Person owner, String space, String storeName) {
+    public UUID addTo(TestClient owner, String space, String storeName) {
         Document store = owner.ok("POST", "/api/drive/storage/clouds", request("Space", space, "Name", storeName));
         return UUID.fromString(store.text("Id").orElseThrow());
     }
@@ -46,7 +48,7 @@ public final class TestBucket implements AutoCloseable {
 
     /** Makes the bucket refuse all requests, or accept them again. */
     public void setDisabled(boolean isDisabled) {
-        Person.administrator(s3.node()).ok("PUT", "/api/admin/accounts/" + account, "IsDisabled", isDisabled);
+        administrator(s3.node()).ok("PUT", "/api/admin/accounts/" + account, "IsDisabled", isDisabled);
     }
 
     public String url() {

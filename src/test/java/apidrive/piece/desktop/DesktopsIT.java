@@ -1,6 +1,9 @@
 package apidrive.piece.desktop;
 
 import static apidrive.piece.desktop.Wire.STAT;
+import static apidrive.testing.TestAccounts.PASSWORD;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestFiles.FILES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,12 +26,12 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
 import apidrive.DocumentedCommands;
-import apidrive.api.accounts.Person;
-import apidrive.api.objects.Web;
 import apidrive.app.TestNode;
 import apidrive.client.Cli;
 import apidrive.common.wire.Document;
 import apidrive.testing.Ports;
+import apidrive.testing.TestAccounts;
+import apidrive.testing.TestClient;
 import apidrive.testing.TestDesktop;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -52,8 +55,8 @@ class DesktopsIT {
     @TempDir
     private static Path keys;
     private static TestNode node;
-    private static Person administrator;
-    private static Person ada;
+    private static TestClient administrator;
+    private static TestClient ada;
     private static String token;
 
     @TempDir
@@ -66,8 +69,8 @@ class DesktopsIT {
         node = TestNode.start(Map.of("member-host", "127.0.0.1", "member-port", "" + PLAIN_PORT,
                 "member-tls-port", "" + TLS_PORT, "member-certificate-file", keys.resolve("chain.pem").toString(),
                 "member-key-file", keys.resolve("key.pem").toString()));
-        administrator = Person.administrator(node);
-        ada = administrator.invite("ada");
+        administrator = TestAccounts.administrator(node);
+        ada = invite(administrator, "ada");
         token = ada.ok("POST", "/api/drive/account/credentials", "Kind", "token", "Name", "a").text("Secret")
                 .orElseThrow();
     }
@@ -158,11 +161,11 @@ class DesktopsIT {
 
     @Test
     void an_administrator_shares_a_member_and_every_space_stores_files_on_it() {
-        assertThat(ada.json("POST", ROUTE, "Name", "for all", "IsShared", true).statusCode()).isEqualTo(403);
+        assertThat(ada.json("POST", ROUTE, "Name", "for all", "IsShared", true).status()).isEqualTo(403);
         String adminToken = administrator.ok("POST", "/api/admin/tokens", "Name", "a", "Kind", "token").text("Token")
                 .orElseThrow();
         Path disk = folder.resolve("shared");
-        Map<String, Person> people = Map.of("cy", administrator.invite("cy"), "di", administrator.invite("di"));
+        Map<String, TestClient> people = Map.of("cy", invite(administrator, "cy"), "di", invite(administrator, "di"));
 
         try (TestDesktop member = TestDesktop.register(node, adminToken, disk, "--shared")) {
             people.forEach((name, person) -> storeOnMembers(name, person));
@@ -171,7 +174,7 @@ class DesktopsIT {
             assertThat(TestDesktop.pieces(disk)).as(member.output()).hasSize(4);
         }
 
-        assertThat(people.get("cy").status("GET", Person.FILES + "cy/file")).isEqualTo(503);
+        assertThat(people.get("cy").status("GET", FILES + "cy/file")).isEqualTo(503);
     }
 
     @Test
@@ -192,23 +195,23 @@ class DesktopsIT {
 
     @Test
     void refuses_invalid_registrations() {
-        administrator.invite("bob");
+        invite(administrator, "bob");
         ada.ok("POST", ROUTE, "Name", "twice");
 
-        assertThat(ada.json("POST", ROUTE, "Name", "twice").statusCode()).isEqualTo(409);
-        assertThat(ada.json("POST", ROUTE, "Name", "a", "Space", "bob").statusCode()).isEqualTo(404);
-        assertThat(ada.json("POST", ROUTE, "Name", "a", "Space", "public").statusCode()).isEqualTo(404);
+        assertThat(ada.json("POST", ROUTE, "Name", "twice").status()).isEqualTo(409);
+        assertThat(ada.json("POST", ROUTE, "Name", "a", "Space", "bob").status()).isEqualTo(404);
+        assertThat(ada.json("POST", ROUTE, "Name", "a", "Space", "public").status()).isEqualTo(404);
         assertThat(List.of(ada.json("POST", ROUTE, "Zone", "a"), ada.json("POST", ROUTE, "Name", "../a"),
                 ada.json("POST", ROUTE, "Name", "a", "Client", "other"),
                 ada.json("POST", ROUTE, "Name", "a", "Guid", Wire.GUID),
                 administrator.json("POST", ROUTE, "Name", "a", "Space", "ada", "IsShared", true)))
-                .allMatch(answer -> answer.statusCode() == 400);
+                .allMatch(answer -> answer.status() == 400);
     }
 
     @Test
     void registers_with_the_saved_login_and_restarts_without_it() throws IOException {
         Path disk = folder.resolve("disk");
-        Path password = Files.writeString(folder.resolve("password"), Person.PASSWORD);
+        Path password = Files.writeString(folder.resolve("password"), PASSWORD);
         System.setProperty(CONFIG, folder.toString());
         assertThat(Cli.run("member", "--server", node.uri(""), "--size", "1GB", "--path", disk).err())
                 .contains("run apidrive login");
@@ -256,7 +259,7 @@ class DesktopsIT {
     void a_node_without_a_port_names_the_setting_and_one_with_a_taken_port_does_not_start() throws IOException {
         try (TestNode closed = TestNode.start(node.database(), Map.of());
                 ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            assertThat(Web.text(ada.at(closed).json("POST", ROUTE, "Name", "a")))
+            assertThat(ada.at(closed).json("POST", ROUTE, "Name", "a").text())
                     .contains("no-member-port", "APIDRIVE_MEMBER_TLS_PORT");
             assertThatThrownBy(() -> TestNode.start(node.database(),
                     TestDesktop.nodeSettings(Map.of("member-port", "" + taken.getLocalPort()))))
@@ -275,16 +278,16 @@ class DesktopsIT {
     }
 
     /** Makes the space keep one copy on a member, and uploads a file of two pieces. */
-    private static void storeOnMembers(String space, Person owner) {
+    private static void storeOnMembers(String space, TestClient owner) {
         owner.ok("PUT", "/api/drive/storage/spaces/" + space + "/policy", "Location", "members", "Copies", 1);
-        assertThat(owner.call("PUT", Person.FILES + space + "/file", CONTENT).statusCode()).isEqualTo(201);
+        assertThat(owner.put(FILES + space + "/file", CONTENT).status()).isEqualTo(201);
     }
 
-    private static void awaitReadFromMembers(String space, Person owner) {
+    private static void awaitReadFromMembers(String space, TestClient owner) {
         Awaitility.await().atMost(PATIENCE).until(() -> node.database().number(
                 "SELECT count(*) FROM apidrive.piece_set JOIN apidrive.space USING (space) WHERE state = 'active' "
                 + "AND name = '" + space + "'") == 1);
-        assertThat(owner.call("GET", Person.FILES + space + "/file", null).body()).isEqualTo(CONTENT);
+        assertThat(owner.get(FILES + space + "/file").bytes()).isEqualTo(CONTENT);
     }
 
     /** Connects as Cloudstrype's client does, on a computer that trusts the configured certificate. */

@@ -1,5 +1,11 @@
 package apidrive.legacy.cloudstrype.oauth;
 
+import static apidrive.legacy.cloudstrype.CloudstrypeRequests.createUser;
+import static apidrive.legacy.cloudstrype.CloudstrypeRequests.expect;
+import static apidrive.legacy.cloudstrype.CloudstrypeRequests.sendForm;
+import static apidrive.testing.TestAccounts.PASSWORD;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestClient.concurrently;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,15 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import apidrive.api.accounts.Person;
-import apidrive.api.objects.Web;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.common.config.JoinToken;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.wire.Document;
-import apidrive.common.wire.Format;
-import apidrive.legacy.cloudstrype.auth.FormClient;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,13 +43,13 @@ class OAuthTest {
 
     private static TestNode directory;
     private static TestNode node;
-    private static FormClient stranger;
-    private static FormClient admin;
-    private static FormClient maker;
-    private static FormClient ada;
+    private static TestClient stranger;
+    private static TestClient admin;
+    private static TestClient maker;
+    private static TestClient ada;
 
     private String clientId;
-    private FormClient app;
+    private TestClient app;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
@@ -54,11 +57,11 @@ class OAuthTest {
         directory = TestNode.start(TestNetwork.closed(key));
         node = TestNode.start(Map.of("allow-private-peers", "true", "join", new JoinToken(directory.uri(""),
                 directory.uri(""), new NodeConfig.Key(Files.readAllBytes(key))).text()));
-        stranger = new FormClient(Person.stranger(node));
-        admin = new FormClient(Person.administrator(node));
-        maker = admin.createUser("maker");
-        ada = admin.createUser("ada");
-        admin.expect(200, "PATCH /api/auth/user/ada", "is_admin", "true");
+        stranger = TestClient.of(node);
+        admin = administrator(node);
+        maker = createUser(admin, "maker");
+        ada = createUser(admin, "ada");
+        expect(admin, 200, "PATCH /api/auth/user/ada", "is_admin", "true");
     }
 
     @AfterAll
@@ -69,7 +72,7 @@ class OAuthTest {
 
     @BeforeEach
     void registerApplication() {
-        Map<String, String> made = maker.expect(201, REGISTER, "name", "Photos", "redirect_uris", REDIRECT);
+        Map<String, String> made = expect(maker, 201, REGISTER, "name", "Photos", "redirect_uris", REDIRECT);
         clientId = made.get("client_id");
         String pair = (clientId + ":" + made.get("client_secret")).replace("-", "%2D");  // as strict clients do
         app = stranger.with("Authorization", "Basic " + Base64.getEncoder().encodeToString(pair.getBytes(UTF_8)));
@@ -80,11 +83,11 @@ class OAuthTest {
         String location = consent("state", "a&b c");
         assertThat(location).startsWith(REDIRECT + "?code=").endsWith("&state=a%26b+c");
 
-        FormClient client = client(redeem(200, location));
+        TestClient client = client(redeem(200, location));
 
-        assertThat(client.expect(200, ME)).containsEntry("username", "ada");
+        assertThat(expect(client, 200, ME)).containsEntry("username", "ada");
         assertThat(redeem(400, location)).containsEntry("error", "invalid_grant");
-        client.expect(401, ME);
+        expect(client, 401, ME);
     }
 
     @Test
@@ -94,9 +97,9 @@ class OAuthTest {
         redeem(400, consent("code_challenge", ""));
         redeem(200, consent("code_challenge", ""), "code_verifier", "");
         redeem(400, consent(), "redirect_uri", REDIRECT + "/other");
-        app.expect(400, TOKEN, "grant_type", "refresh_token", "refresh_token", code(consent()));
-        assertThat(stranger.expect(401, TOKEN, "client_id", clientId)).containsEntry("error", "invalid_client");
-        assertThat(app.expect(400, TOKEN, "grant_type", "password")).containsEntry("error", "unsupported_grant_type");
+        expect(app, 400, TOKEN, "grant_type", "refresh_token", "refresh_token", code(consent()));
+        assertThat(expect(stranger, 401, TOKEN, "client_id", clientId)).containsEntry("error", "invalid_client");
+        assertThat(expect(app, 400, TOKEN, "grant_type", "password")).containsEntry("error", "unsupported_grant_type");
         String late = consent();
         directory.database().texts("UPDATE apidrive.credential SET ends_at = ends_at - interval '1 min' RETURNING id");
         redeem(400, late);
@@ -107,49 +110,47 @@ class OAuthTest {
 
     @Test
     void one_concurrent_refresh_succeeds_and_the_others_revoke_the_grant() {
-        Map<String, String> tokens = app.expect(200, TOKEN, "grant_type", "refresh_token",
+        Map<String, String> tokens = expect(app, 200, TOKEN, "grant_type", "refresh_token",
                 "refresh_token", redeem(200, consent()).get("refresh_token"));
-        client(tokens).expect(200, ME);
+        expect(client(tokens), 200, ME);
 
-        assertThat(Person.concurrently(4, i -> app.send("POST", "/oauth2/token/", "grant_type", "refresh_token",
-                "refresh_token", tokens.get("refresh_token")).statusCode()))
-                .containsExactlyInAnyOrder(200, 400, 400, 400);
-        client(tokens).expect(401, ME);
+        assertThat(concurrently(4, i -> sendForm(app, "POST", "/oauth2/token/", "grant_type", "refresh_token",
+                "refresh_token", tokens.get("refresh_token")).status())).containsExactlyInAnyOrder(200, 400, 400, 400);
+        expect(client(tokens), 401, ME);
     }
 
     @Test
     void an_administrators_application_neither_administers_nor_creates_credentials() {
         Map<String, String> tokens = redeem(200, consent("scope", "read write groups"));
-        admin.expect(201, "PUT /api/auth/group", "name", "others");
+        expect(admin, 201, "PUT /api/auth/group", "name", "others");
 
-        client(tokens).expect(404, "GET /api/auth/group/others");
+        expect(client(tokens), 404, "GET /api/auth/group/others");
         Stream.of("GET /api/auth/user/", "PUT /api/auth/user/", "PATCH /api/auth/user/me", "DELETE /api/auth/user/me",
                 "PUT /api/auth/group/", "POST /api/rest-auth/password/change/", "POST /oauth2/authorize/", REGISTER)
-                .forEach(request -> client(tokens).expect(403, request));
+                .forEach(request -> expect(client(tokens), 403, request));
         Stream.of("admin/tokens", "drive/account/credentials", "drive/shares").forEach(route ->
-                assertThat(client(tokens).person().status("POST", "/api/" + route)).as(route).isEqualTo(401));
-        stranger.bearer(tokens.get("refresh_token")).expect(401, ME);
-        stranger.expect(401, "POST /api/auth/refresh", "refresh_token", tokens.get("refresh_token"));
+                assertThat(client(tokens).status("POST", "/api/" + route)).as(route).isEqualTo(401));
+        expect(stranger.bearer(tokens.get("refresh_token")), 401, ME);
+        expect(stranger, 401, "POST /api/auth/refresh", "refresh_token", tokens.get("refresh_token"));
     }
 
     @Test
     void a_token_has_only_its_scopes() {
-        FormClient reader = client(redeem(200, consent("scope", "read")));
-        FormClient writer = client(redeem(200, consent("scope", "write")));
+        TestClient reader = client(redeem(200, consent("scope", "read")));
+        TestClient writer = client(redeem(200, consent("scope", "write")));
 
-        reader.expect(200, "GET /api/v1/me/");
-        writer.expect(403, "GET /api/v1/me/");
-        reader.expect(403, "GET /api/auth/group/");
-        reader.expect(403, "POST /api/v1/me/dirs/by-path:/a:");
-        writer.expect(200, "POST /api/v1/me/dirs/by-path:/a:");
-        reader.expect(200, "GET /api/filesystem/info?path=/a");
-        writer.expect(403, "POST /api/v1/me/dirs/by-path:/a:/share/");
-        reader.expect(403, "GET /api/v1/me/shares/");
-        reader.expect(404, "GET /api/filesystem/info?path=/&space=maker");
-        String chunk = "/api/chunk/" + Web.document(writer.person().call("PUT", "/api/chunk/", "text".getBytes(UTF_8)))
-                .text("chunk_id").orElseThrow();
-        assertThat(reader.person().read(chunk)).isEqualTo("text");
-        writer.expect(403, "GET " + chunk);
+        expect(reader, 200, "GET /api/v1/me/");
+        expect(writer, 403, "GET /api/v1/me/");
+        expect(reader, 403, "GET /api/auth/group/");
+        expect(reader, 403, "POST /api/v1/me/dirs/by-path:/a:");
+        expect(writer, 200, "POST /api/v1/me/dirs/by-path:/a:");
+        expect(reader, 200, "GET /api/filesystem/info?path=/a");
+        expect(writer, 403, "POST /api/v1/me/dirs/by-path:/a:/share/");
+        expect(reader, 403, "GET /api/v1/me/shares/");
+        expect(reader, 404, "GET /api/filesystem/info?path=/&space=maker");
+        String chunk = "/api/chunk/" + writer.put("/api/chunk/", "text").document().text("chunk_id").orElseThrow();
+        assertThat(reader.read(chunk)).isEqualTo("text");
+        expect(writer, 403, "GET " + chunk);
     }
 
     @Test
@@ -159,19 +160,18 @@ class OAuthTest {
         assertThat(consent("response_type", "token")).endsWith("?error=unsupported_response_type");
         assertThat(consent("code_challenge_method", "plain")).endsWith("?error=invalid_request");
         String query = "response_type=code&allow=true&client_id=" + clientId;
-        assertThat(Web.header(ada.person().call("POST", "/oauth2/authorize/?" + query, null), "Location"))
+        assertThat(ada.post("/oauth2/authorize/?" + query).header("Location"))
                 .isEqualTo(REDIRECT + "?error=access_denied");
-        assertThat(Web.header(ada.person().call("GET", "/oauth2/authorize/?" + query, null), "Location"))
+        assertThat(ada.get("/oauth2/authorize/?" + query).header("Location"))
                 .isEqualTo("/account/#authorize/" + query);
-        ada.expect(400, "POST /oauth2/authorize/?" + query + "&redirect_uri=" + REDIRECT + "/x", "allow", "true");
+        expect(ada, 400, "POST /oauth2/authorize/?" + query + "&redirect_uri=" + REDIRECT + "/x", "allow", "true");
         Stream.of("javascript:alert(1)", "http://app.example/", "http://localhost.evil.example/", REDIRECT + "#a",
-                "/a")
-                .forEach(uri -> maker.expect(400, REGISTER, "name", "Bad", "redirect_uris", uri));
+                "/a").forEach(uri -> expect(maker, 400, REGISTER, "name", "Bad", "redirect_uris", uri));
     }
 
     @Test
     void a_public_client_needs_pkce_and_may_choose_its_loopback_port() {
-        clientId = maker.expect(201, REGISTER, "name", "Desktop", "client_type", "public",
+        clientId = expect(maker, 201, REGISTER, "name", "Desktop", "client_type", "public",
                 "redirect_uris", "http://127.0.0.1/back").get("client_id");
         app = stranger;
         String uri = "http://127.0.0.1:49152/back";
@@ -184,58 +184,58 @@ class OAuthTest {
     void an_application_introspects_and_revokes_only_its_own_tokens() {
         Map<String, String> tokens = redeem(200, consent());
         String[] token = {"token", tokens.get("access_token")};
-        FormClient own = app;
+        TestClient own = app;
         registerApplication();
 
-        assertThat(app.expect(200, "POST /oauth2/introspect/", token)).isEqualTo(Map.of("active", "false"));
-        app.expect(200, "POST /oauth2/revoke_token/", token);
-        assertThat(own.expect(200, "POST /oauth2/introspect/", token)).containsEntry("scope", "read write");
-        own.expect(200, "POST /oauth2/revoke_token/", "token", tokens.get("refresh_token"));
-        client(tokens).expect(401, ME);
+        assertThat(expect(app, 200, "POST /oauth2/introspect/", token)).isEqualTo(Map.of("active", "false"));
+        expect(app, 200, "POST /oauth2/revoke_token/", token);
+        assertThat(expect(own, 200, "POST /oauth2/introspect/", token)).containsEntry("scope", "read write");
+        expect(own, 200, "POST /oauth2/revoke_token/", "token", tokens.get("refresh_token"));
+        expect(client(tokens), 401, ME);
     }
 
     @Test
     void access_ends_with_the_grant_and_with_the_application() {
-        FormClient first = client(redeem(200, consent()));
-        FormClient second = client(redeem(200, consent()));
-        List<Document> grants = Format.JSON.readDocuments(ada.send("GET", "/oauth2/authorized_tokens/").body());
+        TestClient first = client(redeem(200, consent()));
+        TestClient second = client(redeem(200, consent()));
+        List<Document> grants = sendForm(ada, "GET", "/oauth2/authorized_tokens/").documents();
         String newest = "POST /oauth2/authorized_tokens/" + grants.get(grants.size() - 1).text("id").orElseThrow();
         String application = "POST /oauth2/applications/" + clientId;
 
-        assertThat(Web.text(ada.person().json("GET", "/api/drive/account/credentials"))).contains("grant");
-        maker.expect(404, newest + "/delete/");
-        ada.expect(204, newest + "/delete/");
-        second.expect(401, ME);
-        ada.expect(404, application + "/update/", "redirect_uris", "https://evil.example/");
-        maker.expect(200, application + "/update/", "name", "Pictures");
-        assertThat(maker.person().read("/oauth2/applications/")).contains("Pictures").doesNotContain("secret");
-        first.expect(200, ME);
-        maker.expect(204, application + "/delete/");
-        first.expect(401, ME);
+        assertThat(ada.json("GET", "/api/drive/account/credentials").text()).contains("grant");
+        expect(maker, 404, newest + "/delete/");
+        expect(ada, 204, newest + "/delete/");
+        expect(second, 401, ME);
+        expect(ada, 404, application + "/update/", "redirect_uris", "https://evil.example/");
+        expect(maker, 200, application + "/update/", "name", "Pictures");
+        assertThat(maker.read("/oauth2/applications/")).contains("Pictures").doesNotContain("secret");
+        expect(first, 200, ME);
+        expect(maker, 204, application + "/delete/");
+        expect(first, 401, ME);
     }
 
     @Test
     void registration_and_mail_are_off_by_default() {
-        stranger.expect(403, "PUT /api/auth/user/", "username", "new", "password", Person.PASSWORD);
-        stranger.expect(503, "POST /api/rest-auth/password/reset/", "email", "ada@example.org");
+        expect(stranger, 403, "PUT /api/auth/user/", "username", "new", "password", PASSWORD);
+        expect(stranger, 503, "POST /api/rest-auth/password/reset/", "email", "ada@example.org");
     }
 
     @Test
     void both_cookies_of_a_login_are_forwarded() {
-        assertThat(stranger.send("POST", "/api/rest-auth/login/", "username", "ada", "password", Person.PASSWORD)
+        assertThat(sendForm(stranger, "POST", "/api/rest-auth/login/", "username", "ada", "password", PASSWORD)
                 .headers().allValues("Set-Cookie")).hasSize(2);
     }
 
     /** Submits Ada's consent form for a valid request, with these changes applied. Returns the redirect target. */
     private String consent(String... changes) {
-        return ada.expect(200, "POST /oauth2/authorize/",
+        return expect(ada, 200, "POST /oauth2/authorize/",
                 changed(Map.of("client_id", clientId, "response_type", "code",
                 "code_challenge", CHALLENGE, "code_challenge_method", "S256", "allow", "true"), changes))
                 .get("location");
     }
 
     private Map<String, String> redeem(int status, String location, String... changes) {
-        return app.expect(status, TOKEN, changed(Map.of("grant_type", "authorization_code", "code", code(location),
+        return expect(app, status, TOKEN, changed(Map.of("grant_type", "authorization_code", "code", code(location),
                 "redirect_uri", REDIRECT, "code_verifier", VERIFIER), changes));
     }
 
@@ -243,7 +243,7 @@ class OAuthTest {
         return location.split("code=")[1].split("&")[0];
     }
 
-    private static FormClient client(Map<String, String> tokens) {
+    private static TestClient client(Map<String, String> tokens) {
         return stranger.bearer(tokens.get("access_token"));
     }
 

@@ -1,0 +1,52 @@
+package apidrive.testing;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.util.Random;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+
+import apidrive.common.wire.Document;
+
+/** Makes bytes, stores them and shares them through the native API. */
+public final class TestFiles {
+    public static final String FILES = "/api/drive/files/";
+    /** The header with which a client stores an object that it deletes later. */
+    public static final String[] UPLOADER = {"Apidrive-Secret", "a-secret-that-is-long-enough-for-this-test-0"};
+
+    private TestFiles() {
+    }
+
+    /** Stores an object, and returns its root. */
+    public static String storeObject(TestClient client, byte[] body, String... headers) {
+        return client.put("/api/drive/object", body, headers).is(201).document().text("Root").orElseThrow();
+    }
+
+    /** Shares {@code space/path}; {@code members} are further names and values of the request. */
+    public static Document share(TestClient owner, String spaceAndPath, Object... members) {
+        String[] parts = spaceAndPath.split("/", 2);
+        return owner.ok("POST", "/api/drive/shares",
+                Stream.concat(Stream.of("Space", parts[0], "Path", parts[1]), Stream.of(members)).toArray());
+    }
+
+    /** Creates a link like {@link #share}; returns its path, {@code /s/SECRET}. */
+    public static String createLink(TestClient owner, String spaceAndPath, Object... members) {
+        return URI.create(share(owner, spaceAndPath, members).text("Url").orElseThrow()).getPath();
+    }
+
+    /** Returns random bytes, which are the same for the same size. */
+    public static byte[] random(int size) {
+        byte[] bytes = new byte[size];
+        new Random(size).nextBytes(bytes);
+        return bytes;
+    }
+
+    public static byte[] gzip(byte[] bytes) throws IOException {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+            out.write(bytes);
+        }
+        return packed.toByteArray();
+    }
+}
