@@ -8,9 +8,12 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
+import apidrive.common.tree.Label;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
@@ -80,7 +83,7 @@ public final class Change {
     }
 
     public void addContent(int space, VersionDraft draft) throws SQLException {
-        encryption.requireContent(draft);
+        requireContent(draft.object().label(), draft.metadata());
         FileRows.insertContent(connection, space, draft, now);
         addedBytes += draft.object().size();
     }
@@ -108,10 +111,23 @@ public final class Change {
         }
     }
 
-    /** Adds a row to the log of changes. Throws SPACE_ENCRYPTED for an action that an encrypted space lacks. */
-    public void log(int space, String action, String path) throws SQLException {
+    /** Adds a row to the log of changes. */
+    public void log(int space, Action action, String path) throws SQLException {
+        ChangeTable.add(connection, space, caller, now, action.name().toLowerCase(Locale.ROOT), path);
+    }
+
+    public boolean allows(Action action) {
+        return encryption.allows(action);
+    }
+
+    /** Throws SPACE_ENCRYPTED unless the space allows the action. A change calls this for a second action. */
+    public void require(Action action) {
         encryption.requireAction(action);
-        ChangeTable.add(connection, space, caller, now, action, path);
+    }
+
+    /** Throws SPACE_ENCRYPTED unless the space allows a file with this label and metadata. */
+    public void requireContent(Label label, Map<String, String> metadata) {
+        encryption.requireContent(label, metadata);
     }
 
     /** Throws FILE_LOCKED if a WebDAV lock keeps the caller from writing this file, or adding to this folder. */

@@ -43,6 +43,12 @@ public final class Directory {
         T on(Change change) throws SQLException;
     }
 
+    /** What a transaction without a result does. */
+    @FunctionalInterface
+    public interface Step {
+        void on(Change change) throws SQLException;
+    }
+
     /**
      * @param restoreWindow how long nodes keep the bytes of deleted files, in case a backup is restored
      * @param beforeChange  throws if this node may not change files
@@ -101,7 +107,7 @@ public final class Directory {
         if (path.isPublic() == draft.encrypted().isPresent()) {
             throw new IllegalArgumentException("contents have a key in private spaces, and only there");
         }
-        return change(path, false, caller, change -> put(change, path, condition, draft));
+        return change(Action.WRITE, path, caller, change -> put(change, path, condition, draft));
     }
 
     /** Writes a file as a part of a change. */
@@ -110,13 +116,13 @@ public final class Directory {
         Found folder = change.folder(path.parent());
         change.addContent(folder.space(), draft);
         WrittenVersion written = change.write(folder, path.key(), draft, condition);
-        change.log(folder.space(), "write", path.toString());
+        change.log(folder.space(), Action.WRITE, path.toString());
         return written;
     }
 
     /** Creates a folder, and the missing folders above it; returns false if it exists and the caller may see it. */
     public boolean createFolder(FilePath path, Caller caller) {
-        return change(path, false, caller, change -> {
+        return change(Action.CREATE, path, caller, change -> {
             Found found = PathLookup.find(change.connection(), path, caller);
             if (found.isVisible()) {
                 return false;
@@ -124,7 +130,7 @@ public final class Directory {
             found.require(Right.ADD);
             Found created = change.folder(path);
             EntryRows.setExplicit(change.connection(), created.space(), created.last(), true);
-            change.log(created.space(), "create", path.toString());
+            change.log(created.space(), Action.CREATE, path.toString());
             return true;
         });
     }
@@ -134,7 +140,7 @@ public final class Directory {
      * {@code isRecursive} is false.
      */
     public void delete(FilePath path, Caller caller, Precondition condition, boolean isRecursive) {
-        change(path, path.isFolder(), caller, change -> {
+        run(Action.DELETE, path, caller, change -> {
             Change.Target target = change.target(path);
             condition.require(target.current());
             target.require(Right.DELETE);
@@ -148,8 +154,7 @@ public final class Directory {
             } else {
                 throw FOLDER_NOT_EMPTY.because("to delete everything in it, add the parameter recursive");
             }
-            change.log(target.space(), "delete", path.toString());
-            return null;
+            change.log(target.space(), Action.DELETE, path.toString());
         });
     }
 
@@ -163,8 +168,7 @@ public final class Directory {
      */
     public FilePath move(FilePath from, FilePath to, Caller caller, Precondition condition, boolean isOverwrite) {
         FilePath newPath = destination(from, to);
-        return change(from, from.isFolder(), caller,
-                change -> move(change, from, newPath, condition, isOverwrite));
+        return change(Action.MOVE, from, caller, change -> move(change, from, newPath, condition, isOverwrite));
     }
 
     /** Moves a file or folder as a part of a change. */
@@ -199,7 +203,7 @@ public final class Directory {
                     Precondition.NONE);
             change.delete(source.space(), source.entry());
         }
-        change.log(folder.space(), "move", from + " → " + newPath);
+        change.log(folder.space(), Action.MOVE, from + " → " + newPath);
         return newPath;
     }
 
@@ -215,7 +219,7 @@ public final class Directory {
     public FilePath copy(FilePath from, Optional<Integer> version, FilePath to, Caller caller, Precondition condition,
             boolean isOverwrite) {
         FilePath newPath = destination(from, to);
-        return change(from, false, caller,
+        return change(Action.COPY, from, caller,
                 change -> copy(change, from, version, newPath, condition, isOverwrite));
     }
 
@@ -236,7 +240,7 @@ public final class Directory {
                 }
             });
         }
-        change.log(folder.space(), "copy", from + " → " + newPath);
+        change.log(folder.space(), Action.COPY, from + " → " + newPath);
         return newPath;
     }
 
@@ -245,20 +249,28 @@ public final class Directory {
     }
 
     /**
-     * Runs {@code work} in a transaction that locks the space. Moving or deleting a folder needs the exclusive lock:
-     * otherwise another transaction could add a file to the deleted folder, or two folders could be moved into each
-     * other.
+     * Runs {@code work} in a transaction that locks the space. Checks the action last, so that only a caller with the
+     * necessary rights learns that the space is encrypted.
      */
-    public <T> T change(FilePath path, boolean isExclusive, Caller caller, Work<T> work) {
+    public <T> T change(Action action, FilePath path, Caller caller, Work<T> work) {
         beforeChange.run();
         return database.inTransaction(connection -> {
-            Spaces.lock(connection, path.space(), isExclusive);
+            Spaces.lock(connection, path.space(), action.isExclusive(path));
             Instant now = clock.instant();
             Change change = new Change(connection, caller, now, now.plus(restoreWindow),
                     EncryptionRule.check(connection, path, caller));
             T result = work.on(change);
+            change.require(action);
             Spaces.addUsed(connection, path.space(), change.addedBytes());
             return result;
+        });
+    }
+
+    /** Runs a {@link #change} that has no result. */
+    public void run(Action action, FilePath path, Caller caller, Step step) {
+        change(action, path, caller, change -> {
+            step.on(change);
+            return null;
         });
     }
 

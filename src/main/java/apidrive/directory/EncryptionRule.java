@@ -5,8 +5,8 @@ import static apidrive.common.problem.Problem.SPACE_ENCRYPTED;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 import apidrive.common.sql.Sql;
@@ -25,8 +25,6 @@ import apidrive.directory.right.Right;
  */
 record EncryptionRule(Optional<String> suffix) {
     private static final String KEY_ID = "SELECT key_id FROM apidrive.space WHERE name = ? AND key_id IS NOT NULL";
-    /** The actions of the change log that store nothing but names and contents. */
-    private static final Set<String> ACTIONS = Set.of("write", "create", "move", "copy", "trash", "restore", "delete");
 
     /** Returns the rule of the path's space, after applying it to the path. Throws FORBIDDEN for a stranger. */
     static EncryptionRule check(Connection connection, FilePath path, Caller caller) throws SQLException {
@@ -55,16 +53,19 @@ record EncryptionRule(Optional<String> suffix) {
     }
 
     /** Requires the media type of encrypted files, and neither headers nor metadata. */
-    void requireContent(VersionDraft draft) {
-        Label label = draft.object().label();
+    void requireContent(Label label, Map<String, String> metadata) {
         if (isEncrypted() && !(label.mediaType().equals(EncryptedForm.MEDIA_TYPE) && label.headers().isEmpty()
-                && draft.metadata().isEmpty())) {
+                && metadata.isEmpty())) {
             throw plainText();
         }
     }
 
-    void requireAction(String action) {
-        if (isEncrypted() && !ACTIONS.contains(action)) {
+    boolean allows(Action action) {
+        return !isEncrypted() || action.isAllowedIfEncrypted();
+    }
+
+    void requireAction(Action action) {
+        if (!allows(action)) {
             throw SPACE_ENCRYPTED.because("an encrypted space has no links, shares, tags or properties; to work "
                     + "together, use the encrypted space of a group");
         }

@@ -65,9 +65,8 @@ public final class Trash {
      * precondition throws.
      */
     public void add(FilePath path, Caller caller, Precondition condition) {
-        directory.change(path, path.isFolder(), caller, change -> {
+        directory.run(Action.TRASH, path, caller, change -> {
             add(change, path, condition);
-            return null;
         });
     }
 
@@ -80,7 +79,7 @@ public final class Trash {
             FolderRows.requireRights(change.connection(), target, change.caller());
         }
         add(change, target, change.now().plus(RETENTION));
-        change.log(target.space(), "trash", path.toString());
+        change.log(target.space(), Action.TRASH, path.toString());
     }
 
     /**
@@ -98,7 +97,7 @@ public final class Trash {
     /** Moves an item back to its old path. Throws FILE_NOT_FOUND, and FILE_EXISTS if the path is in use again. */
     public FilePath restore(String space, long number, Caller caller) {
         Item item = item(space, number, caller);
-        return directory.change(item.path(), true, caller, change -> {
+        return directory.change(Action.RESTORE, item.path(), caller, change -> {
             // Another folder, with other rights, may have the old path by now.
             PathLookup.find(change.connection(), FilePath.parse(space, ""), caller).require(Right.READ);
             restore(change, number, item.path());
@@ -109,13 +108,12 @@ public final class Trash {
     /** Deletes an item at once, instead of after 30 days. */
     public void delete(String space, long number, Caller caller) {
         Item item = item(space, number, caller);
-        directory.change(item.path(), true, caller, change -> {
+        directory.run(Action.PURGE, item.path(), caller, change -> {
             int id = PathLookup.find(change.connection(), FilePath.parse(space, ""), caller).space();
             if (Sql.run(change.connection(), SET_END, change.now(), id, number, change.now()) == 0) {
                 throw missing(number);  // restored or deleted meanwhile
             }
-            change.log(id, "delete", item.path().toString());
-            return null;
+            change.log(id, Action.DELETE, item.path().toString());
         });
     }
 
@@ -143,7 +141,7 @@ public final class Trash {
         if (path.key().isEmpty()) {
             EntryRows.setExplicit(change.connection(), folder.space(), folder.last(), false);
         }
-        change.log(folder.space(), "restore", path.toString());
+        change.log(folder.space(), Action.RESTORE, path.toString());
     }
 
     private static Item item(String space, ResultSet row) throws SQLException {

@@ -209,7 +209,7 @@ class DirectoryTest {
     void deleting_all_copies_concurrently_deletes_their_content() throws Exception {
         put("one", "x");
         directory.copy(file("one"), Optional.empty(), file("two"), CALLER, Precondition.NONE, false);
-        CompletableFuture<Void> other = directory.change(file("one"), false, CALLER, change -> {
+        CompletableFuture<Void> other = directory.change(Action.WRITE, file("one"), CALLER, change -> {
             Change.Target one = change.target(file("one"));
             FileRows.deleteAll(change.connection(), one.space(), List.of(one.entry()), NOON);
             EntryRows.delete(change.connection(), one.space(), List.of(one.entry()));

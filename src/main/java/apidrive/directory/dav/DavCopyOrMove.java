@@ -8,6 +8,7 @@ import java.util.Optional;
 
 import apidrive.common.sql.Sql;
 import apidrive.common.tree.Label;
+import apidrive.directory.Action;
 import apidrive.directory.Change;
 import apidrive.directory.Directory;
 import apidrive.directory.EntryRows;
@@ -77,7 +78,7 @@ public record DavCopyOrMove(Directory directory, Caller caller, FilePath from, F
             change.requireFree(change.destinationFolder(to), to);
             Found created = change.folder(to);
             EntryRows.setExplicit(change.connection(), created.space(), created.last(), true);
-            change.log(created.space(), "create", to.toString());
+            change.log(created.space(), Action.CREATE, to.toString());
             copyProperties(change);
         });
     }
@@ -99,25 +100,23 @@ public record DavCopyOrMove(Directory directory, Caller caller, FilePath from, F
 
     /** Copies the properties, after the bytes have been copied to another space. */
     public void finishOtherSpace() {
-        directory.change(to, false, caller, change -> {
+        directory.run(Action.COPY, to, caller, change -> {
             // By now the path may belong to another client's file.
             if (PathLookup.require(change.connection(), to, caller).rights().has(Right.CHANGE)) {
                 copyProperties(change);
             }
-            return null;
         });
     }
 
-    private void replace(Step step) {
-        directory.change(to, from.isFolder() || replaced.isPresent(), caller, change -> {
+    private void replace(Directory.Step step) {
+        directory.run(replaced.isPresent() ? Action.REPLACE : Action.TRANSFER, to, caller, change -> {
             if (isNewVersion()) {
                 Connection connection = change.connection();
                 toCondition.require(Resources.version(connection, PathLookup.require(connection, to, caller)));
             } else if (replaced.isPresent()) {
                 Trash.add(change, replaced.get(), toCondition);
             }
-            step.run(change);
-            return null;
+            step.on(change);
         });
     }
 
@@ -132,14 +131,11 @@ public record DavCopyOrMove(Directory directory, Caller caller, FilePath from, F
     }
 
     private void copyProperties(Change change) throws SQLException {
+        if (!change.allows(Action.ANNOTATE)) {
+            return;  // an encrypted space gets the files without their properties, which are plain text
+        }
         Connection connection = change.connection();
         DeadProperties.copy(connection, FileLookup.requireRead(connection, from, caller),
                 PathLookup.require(connection, to, caller));
-    }
-
-    /** The part of a transaction that runs once the destination is ready. */
-    @FunctionalInterface
-    private interface Step {
-        void run(Change change) throws SQLException;
     }
 }

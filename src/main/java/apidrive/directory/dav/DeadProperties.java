@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 
 import apidrive.common.sql.Sql;
+import apidrive.directory.Action;
 import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileRows;
@@ -56,7 +57,7 @@ public final class DeadProperties {
      */
     public void patch(FilePath path, Caller caller, Precondition condition, Set<String> removed,
             Map<String, String> set) {
-        directory.change(path, false, caller, change -> {
+        directory.run(Action.ANNOTATE, path, caller, change -> {
             Connection connection = change.connection();
             Found found = PathLookup.require(connection, path, caller);
             found.require(Right.CHANGE);
@@ -68,8 +69,7 @@ public final class DeadProperties {
             if (bytes > MAX_BYTES) {
                 throw TOO_LARGE.because("the properties of a file or folder have at most " + MAX_BYTES + " bytes");
             }
-            change.log(found.space(), "annotate", path.toString());
-            return null;
+            change.log(found.space(), Action.ANNOTATE, path.toString());
         });
     }
 

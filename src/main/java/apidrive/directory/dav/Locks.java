@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.Sql;
+import apidrive.directory.Action;
 import apidrive.directory.Change;
 import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
@@ -50,17 +51,16 @@ public final class Locks {
 
     /** Locks a file or folder. Throws FILE_LOCKED, and what the condition throws. */
     public void create(Lock lock, Caller caller, Precondition condition) {
-        directory.change(lock.path(), true, caller, change -> {
+        directory.run(Action.LOCK, lock.path(), caller, change -> {
             Found found = requireChange(change, lock.path(), caller);
             condition.require(Resources.version(change.connection(), found));
             insert(change.connection(), found.space(), lock);
-            return null;
         });
     }
 
     /** Creates a file and locks it. Throws FILE_LOCKED, also if another client has just created the file. */
     public WrittenVersion createWithFile(Lock lock, Caller caller, VersionDraft draft) {
-        return directory.change(lock.path(), true, caller, change -> {
+        return directory.change(Action.LOCK, lock.path(), caller, change -> {
             WrittenVersion written = Directory.put(change, lock.path(), Precondition.NONE, draft);
             if (!written.isNew()) {
                 throw FILE_LOCKED.because("another client has just created the file; try again");
@@ -72,7 +72,7 @@ public final class Locks {
 
     /** Restarts the timeout of the caller's lock that covers a path. Throws PRECONDITION_FAILED if there is none. */
     public Lock refresh(FilePath path, Caller caller, Duration timeout) {
-        return directory.change(path, false, caller, change -> {
+        return directory.change(Action.CHANGE_LOCK, path, caller, change -> {
             int space = PathLookup.require(change.connection(), path, caller).space();
             Lock lock = LockRows.covering(change.connection(), space, path).stream()
                     .filter(one -> one.isHeldBy(caller)).findFirst()
@@ -90,7 +90,7 @@ public final class Locks {
      * @return false if no lock with this token covers the path
      */
     public boolean release(FilePath path, Caller caller, UUID token) {
-        return directory.change(path, false, caller, change -> {
+        return directory.change(Action.CHANGE_LOCK, path, caller, change -> {
             Connection connection = change.connection();
             int space = PathLookup.require(connection, path, caller).space();
             List<Lock> locks = LockRows.covering(connection, space, path).stream()

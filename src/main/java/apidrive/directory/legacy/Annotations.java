@@ -16,6 +16,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.directory.Action;
 import apidrive.directory.Change;
 import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
@@ -66,7 +67,7 @@ public final class Annotations {
 
     /** Changes a file or folder, and adds new tags to the list of its space. Concurrent edits run one at a time. */
     public void edit(FilePath path, Caller caller, Edit edit) {
-        directory.change(path, false, caller, change -> {
+        directory.run(Action.ANNOTATE, path, caller, change -> {
             Connection connection = change.connection();
             PathLookup.Found found = PathLookup.require(connection, path, caller);
             found.require(Right.CHANGE);
@@ -83,8 +84,7 @@ public final class Annotations {
             create(connection, found.space(), tags);
             Sql.run(connection, ATTACH, found.space(), found.last(), connection.createArrayOf("text", tags.toArray()));
             Sql.run(connection, SET_ATTRIBUTES, json(attributes), found.space(), found.last());
-            change.log(found.space(), "annotate", path.toString());
-            return null;
+            change.log(found.space(), Action.ANNOTATE, path.toString());
         });
     }
 
@@ -96,35 +96,32 @@ public final class Annotations {
 
     /** Adds a tag to a space's list, unless it is already there. */
     public void createTag(String space, String tag, Caller caller) {
-        directory.change(FilePath.parse(space, ""), false, caller, change -> {
+        directory.run(Action.TAG, FilePath.parse(space, ""), caller, change -> {
             int spaceId = requireChange(change, space, caller);
             create(change.connection(), spaceId, Set.of(tag));
-            change.log(spaceId, "tag", "→ " + tag);
-            return null;
+            change.log(spaceId, Action.TAG, "→ " + tag);
         });
     }
 
     /** Renames a tag in the space's list and on all entries that have it. */
     public void renameTag(String space, String from, String to, Caller caller) {
         requireName(to);
-        directory.change(FilePath.parse(space, ""), true, caller, change -> {
+        directory.run(Action.RETAG, FilePath.parse(space, ""), caller, change -> {
             int spaceId = requireChange(change, space, caller);
             if (!from.equals(to) && tags(change.connection(), spaceId).contains(to)) {
                 throw MALFORMED.because("the tag '" + to + "' exists already");
             }
             Sql.run(change.connection(), RENAME, to, spaceId, from);
-            change.log(spaceId, "tag", from + " → " + to);
-            return null;
+            change.log(spaceId, Action.TAG, from + " → " + to);
         });
     }
 
     /** Removes a tag from the space's list and from all entries that have it. */
     public void deleteTag(String space, String tag, Caller caller) {
-        directory.change(FilePath.parse(space, ""), true, caller, change -> {
+        directory.run(Action.RETAG, FilePath.parse(space, ""), caller, change -> {
             int spaceId = requireChange(change, space, caller);
             Sql.run(change.connection(), DELETE, spaceId, tag);
-            change.log(spaceId, "tag", tag + " →");
-            return null;
+            change.log(spaceId, Action.TAG, tag + " →");
         });
     }
 

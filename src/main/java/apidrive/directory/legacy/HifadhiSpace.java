@@ -18,6 +18,7 @@ import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.StoredObject;
+import apidrive.directory.Action;
 import apidrive.directory.Change;
 import apidrive.directory.Directory;
 import apidrive.directory.EntryRows;
@@ -142,7 +143,7 @@ public final class HifadhiSpace {
         FilePath path = target.path();
         StoredObject bytes = draft.object();
         StoredObject labelled = new StoredObject(bytes.root(), bytes.size(), bytes.digests(), target.label());
-        return directory.change(path, false, caller, change -> {
+        return directory.change(Action.WRITE, path, caller, change -> {
             PathLookup.Found folder = change.folder(path.parent());
             folder.rights().require(path, Right.ADD, Right.DELETE);
             change.addContent(folder.space(), draft);
@@ -154,8 +155,9 @@ public final class HifadhiSpace {
                 deleteExisting(change, folder, target);
                 isNew = false;
             }
-            change.log(folder.space(), "write", path.toString());
+            change.log(folder.space(), Action.WRITE, path.toString());
             if (target.isPublic()) {
+                change.require(Action.SHARE);
                 Shares.insert(change, new Shares.Grant(path, READ, Optional.empty()), Subjects.EVERYBODY,
                         Optional.empty(), caller);
             }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
+import apidrive.directory.Action;
 import apidrive.directory.Bucket;
 import apidrive.directory.Directory;
 import apidrive.directory.Entry;
@@ -56,26 +57,24 @@ public final class Buckets {
     public void setVersioning(String space, String name, Caller caller, boolean isEnabled) {
         FilePath path = Bucket.path(space, name);
         Bucket.Versioning versioning = isEnabled ? Bucket.Versioning.ENABLED : Bucket.Versioning.SUSPENDED;
-        directory.change(path, true, caller, change -> {
+        directory.run(Action.CONFIGURE, path, caller, change -> {
             Bucket bucket = Bucket.require(change.connection(), space, name, caller, Right.CHANGE);
             Sql.run(change.connection(), SET_VERSIONING, versioning.name(), bucket.space(), bucket.entry());
-            change.log(bucket.space(), "configure", path.toString());
-            return null;
+            change.log(bucket.space(), Action.CONFIGURE, path.toString());
         });
     }
 
     /** Deletes a bucket. Throws FOLDER_NOT_EMPTY if it has an object, a version or a delete marker. */
     public void delete(String space, String name, Caller caller) {
         FilePath path = Bucket.path(space, name);
-        directory.change(path, true, caller, change -> {
+        directory.run(Action.DELETE, path, caller, change -> {
             Bucket bucket = Bucket.require(change.connection(), space, name, caller, Right.DELETE);
             if (!new KeyWalk(change.connection(), bucket, new KeyQuery("", "", "", 1)).withDeleted().isEmpty()) {
                 throw FOLDER_NOT_EMPTY.because("the bucket still has objects, versions or delete markers");
             }
             Trash.add(change, change.target(path), change.now());  // TrashCleanupJob also deletes empty subfolders
             MultipartRows.expire(change, bucket.space(), name);
-            change.log(bucket.space(), "delete", path.toString());
-            return null;
+            change.log(bucket.space(), Action.DELETE, path.toString());
         });
     }
 }

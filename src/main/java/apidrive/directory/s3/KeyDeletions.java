@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 import apidrive.common.sql.Sql;
+import apidrive.directory.Action;
 import apidrive.directory.Bucket;
 import apidrive.directory.Change;
 import apidrive.directory.Directory;
@@ -67,7 +68,7 @@ public final class KeyDeletions {
      * @return for each deletion, the id of the delete marker that it added or removed
      */
     public List<Optional<String>> delete(List<Deletion> deletions, Caller caller) {
-        return directory.change(deletions.get(0).key().path(), true, caller, change -> {
+        return directory.change(Action.PURGE, deletions.get(0).key().path(), caller, change -> {
             List<Optional<String>> markers = new ArrayList<>();
             for (Deletion deletion : deletions) {
                 markers.add(delete(change, deletion));
@@ -95,7 +96,7 @@ public final class KeyDeletions {
             deleteVersion(change, key, history, item.get());
         }
         deleteUnusedFolders(change.connection(), found);
-        change.log(found.space(), "delete", found.path().toString());
+        change.log(found.space(), Action.DELETE, found.path().toString());
         return marker;
     }
 

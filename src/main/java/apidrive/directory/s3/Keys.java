@@ -11,6 +11,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.StoredObject;
+import apidrive.directory.Action;
 import apidrive.directory.Bucket;
 import apidrive.directory.Change;
 import apidrive.directory.Directory;
@@ -88,7 +89,7 @@ public final class Keys {
     /** Writes an object, and creates the folders that are missing below the bucket. */
     public KeyVersion put(ObjectKey key, Caller caller, VersionDraft draft, KeyAttributes attributes,
             Precondition condition) {
-        return directory.change(key.path(), false, caller, change -> {
+        return directory.change(Action.WRITE, key.path(), caller, change -> {
             Found folder = folder(change, key);
             change.addContent(folder.space(), draft);
             return write(change, folder, key, draft, attributes, condition);
@@ -97,7 +98,7 @@ public final class Keys {
 
     /** Copies a version within its space. The copy shares the stored bytes. {@code condition} is on the target. */
     public Copied copy(Copy copy, ObjectKey to, Caller caller, Precondition condition) {
-        return directory.change(to.path(), false, caller, change -> {
+        return directory.change(Action.COPY, to.path(), caller, change -> {
             Optional<KeyHistory.Item> found =
                     KeyHistory.of(change.connection(), copy.source(), caller, Right.READ).find(copy.versionId());
             copy.check().accept(found.map(KeyHistory.Item::version));
@@ -115,14 +116,13 @@ public final class Keys {
 
     /** Replaces the tags of a version. */
     public void setTags(ObjectKey key, String versionId, Caller caller, Map<String, String> tags) {
-        directory.change(key.path(), false, caller, change -> {
+        directory.run(Action.ANNOTATE, key.path(), caller, change -> {
             KeyHistory history = KeyHistory.of(change.connection(), key, caller, Right.CHANGE);
             Optional<KeyHistory.Item> found = history.find(Optional.of(versionId));
             int number = requireFile(key, found).number();
             int space = history.bucket().space();
             Sql.run(change.connection(), SET_TAGS, FileRows.json(tags), space, found.orElseThrow().entry(), number);
-            change.log(space, "annotate", key.path().toString());
-            return null;
+            change.log(space, Action.ANNOTATE, key.path().toString());
         });
     }
 
@@ -138,6 +138,9 @@ public final class Keys {
         FilePath path = key.path();
         Bucket bucket = Bucket.require(connection, folder, Right.SEE);
         WrittenVersion written = change.write(folder, path.key(), draft, condition);
+        if (!attributes.tags().isEmpty()) {
+            change.require(Action.ANNOTATE);
+        }
         long entry = EntryRows.find(connection, folder.space(), folder.last(), path.key()).orElseThrow();
         UUID id = bucket.newVersionId();
         if (id == null && (!written.isNew() || bucket.versioning() == Bucket.Versioning.SUSPENDED)) {
@@ -148,7 +151,7 @@ public final class Keys {
         }
         Sql.run(connection, SET_ATTRIBUTES, id, FileRows.json(attributes.tags()), FileRows.json(attributes.checksum()),
                 folder.space(), entry, written.version().number());
-        change.log(folder.space(), "write", path.toString());
+        change.log(folder.space(), Action.WRITE, path.toString());
         return new KeyVersion(bucket, KeyVersion.id(id), true, false, change.now(), Optional.of(written.version()),
                 attributes);
     }

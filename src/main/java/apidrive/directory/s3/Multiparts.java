@@ -11,6 +11,7 @@ import java.util.UUID;
 
 import apidrive.chunk.postgres.PostgresReleases;
 import apidrive.common.sql.Database;
+import apidrive.directory.Action;
 import apidrive.directory.Bucket;
 import apidrive.directory.Change;
 import apidrive.directory.Directory;
@@ -49,9 +50,13 @@ public final class Multiparts {
     /** Starts an upload. Throws QUOTA_EXCEEDED if the space has too many unfinished ones. */
     public Multipart start(ObjectKey key, Caller caller, Multipart.Settings settings) {
         key.requireLength();
-        return directory.change(key.path(), false, caller, change -> {
+        return directory.change(Action.UPLOAD, key.path(), caller, change -> {
             Bucket.require(change.connection(), key.space(), key.bucket(), caller, Right.ADD);
             int space = requireSpace(change.connection(), key.space(), caller);
+            change.requireContent(settings.label(), settings.metadata());
+            if (!settings.tags().isEmpty()) {
+                change.require(Action.ANNOTATE);
+            }
             if (MultipartRows.countUnfinished(change.connection(), space) >= MAX_UNFINISHED) {
                 throw QUOTA_EXCEEDED.because("a space has at most " + MAX_UNFINISHED + " unfinished uploads");
             }
@@ -103,7 +108,7 @@ public final class Multiparts {
             Map<String, String> checksum) {
         PrivateContent content = bytes.encrypted().orElseThrow();
         PartList.Part object = new PartList.Part(bytes.object().root(), bytes.object().size(), content.encoding());
-        return directory.change(upload.key().path(), false, caller, change -> {
+        return directory.change(Action.UPLOAD, upload.key().path(), caller, change -> {
             Multipart.Part part =
                     new Multipart.Part(number, bytes.content(), object, content.md5(), checksum, change.now());
             PartRows.put(change, lock(change, upload.key().space(), upload.id()).requireUnfinished(), part);
@@ -120,7 +125,7 @@ public final class Multiparts {
     public Optional<Multipart.Result> complete(WithParts chosen, Caller caller, VersionDraft list,
             Map<String, String> checksum, Precondition condition) {
         ObjectKey key = chosen.upload().key();
-        return directory.change(key.path(), false, caller, change -> {
+        return directory.change(Action.WRITE, key.path(), caller, change -> {
             Connection connection = change.connection();
             Multipart upload = lock(change, key.space(), chosen.upload().id());
             if (!PartRows.pins(PartRows.ofUpload(connection, upload)).containsAll(PartRows.pins(chosen.parts()))) {
@@ -140,10 +145,9 @@ public final class Multiparts {
 
     /** Deletes an unfinished upload with its parts. */
     public void abort(String space, UUID id, Caller caller) {
-        directory.change(FilePath.parse(space, ""), false, caller, change -> {
+        directory.run(Action.UPLOAD, FilePath.parse(space, ""), caller, change -> {
             Multipart upload = lock(change, space, id).requireUnfinished();
             change.addBytes(-MultipartRows.delete(change.connection(), upload.space(), id, change.releaseAt()));
-            return null;
         });
     }
 

@@ -13,6 +13,7 @@ import java.util.UUID;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.directory.Action;
 import apidrive.directory.Change;
 import apidrive.directory.ChangeTable;
 import apidrive.directory.Directory;
@@ -175,7 +176,8 @@ public final class Shares {
         if (rights.has(Right.ADD) && !grant.path().isFolder()) {
             throw MALFORMED.because("only a folder can have the right 'add'");
         }
-        return directory.change(grant.path(), false, caller, change -> insert(change, grant, subject, link, caller));
+        return directory.change(Action.SHARE, grant.path(), caller,
+                change -> insert(change, grant, subject, link, caller));
     }
 
     /** Creates a share as a part of a change. */
@@ -200,7 +202,7 @@ public final class Shares {
                 link.flatMap(Share.Link::passwordHash).orElse(null),
                 link.flatMap(Share.Link::maxDownloads).orElse(null));
         Share share = Sql.first(connection, BY_ID, Share::of, id).orElseThrow();
-        change.log(found.space(), "share", describe(share));
+        change.log(found.space(), Action.SHARE, describe(share));
         return share;
     }
 

@@ -1,0 +1,49 @@
+package apidrive.directory;
+
+/**
+ * What a transaction of {@link Directory#change} does. The action decides how the space is locked, and whether an
+ * encrypted space allows the change. The log of changes has the names in lower case.
+ */
+public enum Action {
+    WRITE, CREATE, COPY, MOVE, TRASH, RESTORE, DELETE,
+    /** Deletes an item of the trash, or S3 keys with the folders that existed only for them. */
+    PURGE,
+    /** A COPY or MOVE of WebDAV to a free name. */
+    TRANSFER,
+    /** A COPY or MOVE of WebDAV onto an existing file or folder. */
+    REPLACE,
+    /** Starts or aborts a multipart upload, or adds a part to it. */
+    UPLOAD,
+    LOCK,
+    /** Refreshes or releases a WebDAV lock. */
+    CHANGE_LOCK,
+    SHARE, ANNOTATE, TAG,
+    /** Renames or deletes a tag on all entries that have it. */
+    RETAG,
+    /** Sets the versioning of a bucket. */
+    CONFIGURE;
+
+    /**
+     * Whether the action waits for all other changes of the space. Moving or deleting a folder must: otherwise another
+     * transaction could add a file to the deleted folder, or two folders could be moved into each other.
+     */
+    boolean isExclusive(FilePath path) {
+        return switch (this) {
+            case WRITE, CREATE, COPY, UPLOAD, CHANGE_LOCK, SHARE, ANNOTATE, TAG -> false;
+            case MOVE, TRASH, DELETE, TRANSFER -> path.isFolder();
+            case RESTORE, PURGE, REPLACE, LOCK, RETAG, CONFIGURE -> true;
+        };
+    }
+
+    /**
+     * Whether an encrypted space allows the action. Locks are allowed although their owner is plain text: it describes
+     * the client and not the file, and many WebDAV clients cannot write without a lock.
+     */
+    boolean isAllowedIfEncrypted() {
+        return switch (this) {
+            case WRITE, CREATE, COPY, MOVE, TRASH, RESTORE, DELETE, PURGE, TRANSFER, REPLACE, UPLOAD, LOCK,
+                    CHANGE_LOCK -> true;
+            case SHARE, ANNOTATE, TAG, RETAG, CONFIGURE -> false;
+        };
+    }
+}
