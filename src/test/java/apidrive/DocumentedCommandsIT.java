@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +22,9 @@ import apidrive.common.wire.Document;
 import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the documented commands that no feature test covers. */
-@Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DocumentedCommandsIT {
     @TempDir
     private Path folder;
@@ -179,7 +176,7 @@ class DocumentedCommandsIT {
             assertThat(out).contains("\"Name\":\"expiry\"", "data:", "192.0.2.7", "\"Part\":\"files\"", "/admin/#");
             assertThat(web.get("/blob/note").status()).isEqualTo(404);
             // its chunks are deleted soon afterwards
-            Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(() ->
+            Awaitility.await().untilAsserted(() ->
                     assertThat(web.get("/api/drive/object/" + root).status()).isEqualTo(404));
             assertThat(node.database()
                     .number("SELECT count(*) FROM apidrive_view.blocks WHERE chunk = '" + id + "'")).isOne();
@@ -203,7 +200,7 @@ class DocumentedCommandsIT {
     /** The id of the one server that is dead by now. */
     private static String dead(TestClient web) {
         List<String> dead = new ArrayList<>();
-        Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+        Awaitility.await().untilAsserted(() -> {
             dead.clear();
             for (Document server : web.get("/api/drive/servers?state=dead").documents()) {
                 server.text("Id").ifPresent(dead::add);

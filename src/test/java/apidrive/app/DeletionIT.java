@@ -20,13 +20,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The chunks of deleted files and objects are deleted on all nodes, unless they are still in use. */
-@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DeletionIT {
-    private static final Duration SOON = Duration.ofSeconds(20);
     private static final int NODES = 3;
     private static final String FILES = "/api/drive/files/public/";
     private static final String OBJECT = "/api/drive/object";
@@ -65,7 +62,7 @@ class DeletionIT {
         assertThat(web(1).delete(OBJECT + "/" + root, SECRET).status()).isEqualTo(204);
         awaitChunks(0);
         assertThat(sum("SELECT sum(used) - (SELECT count(*) FROM apidrive.chunk) FROM apidrive.slot_shard")).isZero();
-        Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(
+        Awaitility.await().untilAsserted(() -> assertThat(
                 sum("SELECT count(*) - (SELECT count(*) FROM apidrive.chunk) FROM apidrive.chunk_data")).isZero());
         assertThat(web(2).get(OBJECT + "/" + root).status()).isEqualTo(404);
     }
@@ -111,7 +108,7 @@ class DeletionIT {
         assertThat(web(0).put(OBJECT + "?lifetime=1", kept).status()).isEqualTo(201);
         assertThat(web(0).put(OBJECT + "?lifetime=1", random(3_000)).status()).isEqualTo(201);
         awaitChunks(2);
-        Awaitility.await().atMost(SOON).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+        Awaitility.await().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
             admin(0).post("jobs/objects/run");
             assertThat(chunks(0)).isEqualTo(before + 1);
         });
@@ -131,12 +128,12 @@ class DeletionIT {
         for (String root : new String[] {deleted, stored}) {
             assertThat(web(0).delete(OBJECT + "/" + root, SECRET).status()).isEqualTo(204);
         }
-        Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(chunks(0)).isEqualTo(before));
+        Awaitility.await().untilAsserted(() -> assertThat(chunks(0)).isEqualTo(before));
         assertThat(store(1, again)).isEqualTo(stored);
         network.restart(2);
         network.awaitAllActive();
 
-        Awaitility.await().atMost(SOON.multipliedBy(3)).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+        Awaitility.await().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
             admin(2).post("network/sync");
             assertThat(chunks(2)).isEqualTo(before + 4);
             assertThat(network.node(2).database().number("SELECT count(DISTINCT pin) FROM apidrive.pin")).isOne();
@@ -149,7 +146,7 @@ class DeletionIT {
     @Test
     void an_aborted_or_refused_upload_leaves_no_chunks() throws Exception {
         try (Socket socket = beginUpload(random(700_000))) {
-            Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(chunks(0)).isGreaterThan(before));
+            Awaitility.await().untilAsserted(() -> assertThat(chunks(0)).isGreaterThan(before));
         }
         awaitChunks(0);
         assertThat(web(1).put(OBJECT, random(200_000), "Content-Digest",
@@ -196,7 +193,7 @@ class DeletionIT {
 
     /** Waits until the chunk count of every node exceeds its count at the start of the test by {@code more}. */
     private void awaitChunks(int more) {
-        Awaitility.await().atMost(SOON).pollInterval(Duration.ofMillis(100)).untilAsserted(() -> {
+        Awaitility.await().pollInterval(Duration.ofMillis(100)).untilAsserted(() -> {
             for (int node = 0; node < NODES; node++) {
                 assertThat(chunks(node)).as("chunks on node %d", node).isEqualTo(before + more);
             }

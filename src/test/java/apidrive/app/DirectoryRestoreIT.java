@@ -25,11 +25,9 @@ import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The server that has all folders and files is lost, and a new one continues from its last dump. */
-@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DirectoryRestoreIT {
     private static final String FILES = "/api/drive/files/public/";
     private static final String[] SECRET = {"Apidrive-Secret", "a-secret-that-is-long-enough-for-this-test-0"};
@@ -70,7 +68,7 @@ class DirectoryRestoreIT {
                     assertThat(web.delete(FILES + "a/kept", SECRET).status()).isEqualTo(204);
 
                     try (TestNode old = TestNode.start(lost, others)) {
-                        Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() ->
+                        Awaitility.await().untilAsserted(() ->
                                 assertThat(TestClient.of(old).get("/health/ready").text())
                                 .contains("\"Identity\":\"down\""));
                         assertThat(TestClient.of(restored).get("/health/ready").text()).doesNotContain("down");
@@ -129,7 +127,7 @@ class DirectoryRestoreIT {
         List<CompletableFuture<Void>> clients = Stream.generate(() ->
                 CompletableFuture.runAsync(client, task -> new Thread(task).start())).limit(4).toList();
         try {
-            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> written.get() > 20);
+            Awaitility.await().until(() -> written.get() > 20);
             dump(node, other, 1);
         } finally {
             limit.set(written.get() + 20);

@@ -19,12 +19,10 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Two nodes with the same identity, because one runs on a copy of the other's database. A third node observes them.
  */
-@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DuplicatesIT {
     private final TestDatabase database = TestDatabase.withPartitions();
     private final TestDatabase thirdDatabase = TestDatabase.withPartitions();
@@ -87,7 +85,7 @@ class DuplicatesIT {
         soon().untilAsserted(() -> assertThat(ready(duplicate)).isEqualTo(503));
         assertThat(adminSession(duplicate).get("network").document().text("Mismatch").orElseThrow())
                 .startsWith("Another database has the key");
-        await().during(Duration.ofSeconds(4)).atMost(Duration.ofSeconds(20))
+        await().during(Duration.ofSeconds(4))
                 .untilAsserted(() -> assertThat(ready(original)).isEqualTo(200));
     }
 
@@ -124,6 +122,6 @@ class DuplicatesIT {
     }
 
     private static ConditionFactory soon() {
-        return await().atMost(Duration.ofSeconds(40)).pollInterval(Duration.ofMillis(100));
+        return await().pollInterval(Duration.ofMillis(100));
     }
 }

@@ -5,16 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 import apidrive.testing.LogRecorder;
 import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What a node logs when its database fails. */
-@Timeout(60)
 class LoggedDataTest {
     @Test
     void logs_no_values_of_a_statement_that_was_interrupted() throws Exception {
@@ -29,7 +26,7 @@ class LoggedDataTest {
                     .until(() -> node.database().number("SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity"
                     + " WHERE wait_event_type = 'Lock' AND query LIKE 'INSERT INTO apidrive.chunk_data%'") > 0);
 
-            assertThat(store.get(20, TimeUnit.SECONDS)).isEqualTo(503);
+            assertThat(store.get()).isEqualTo(503);
         }
         assertThat(log.lines()).anyMatch(line -> line.contains("terminating connection"))
                 .noneMatch(line -> line.contains("INSERT"));

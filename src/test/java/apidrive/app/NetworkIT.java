@@ -21,11 +21,9 @@ import apidrive.testing.TestDatabase;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Joining and failure detection, on real nodes that each have their own database. */
-@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class NetworkIT {
     @TempDir
     private Path folder;
@@ -128,7 +126,7 @@ class NetworkIT {
                 TestNode.start(Map.of("zone", "h", "gossip-period", "PT0.2S", "join", one.uri("").toString()));
         nodes.add(hidden);
 
-        await().during(Duration.ofSeconds(2)).atMost(Duration.ofSeconds(10)).untilAsserted(() -> {
+        await().during(Duration.ofSeconds(2)).untilAsserted(() -> {
             assertThat(states(one)).containsOnlyKeys("a");
             assertThat(states(hidden)).containsOnlyKeys("h");
         });
@@ -187,7 +185,7 @@ class NetworkIT {
     }
 
     private static ConditionFactory soon() {
-        return await().atMost(Duration.ofSeconds(40)).pollInterval(Duration.ofMillis(100));
+        return await().pollInterval(Duration.ofMillis(100));
     }
 
     /** State by zone: here each server has a zone of its own. */

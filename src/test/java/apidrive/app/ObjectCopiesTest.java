@@ -3,7 +3,6 @@ package apidrive.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
@@ -12,10 +11,8 @@ import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Objects in a real network of nodes, each with a database of its own. */
-@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ObjectCopiesTest {
     @Test
     void every_node_serves_an_object_even_after_one_dies() {
@@ -50,6 +47,6 @@ class ObjectCopiesTest {
     }
 
     private Reply get(TestNetwork network, int node, String path, String range) {
-        return TestClient.of(network.node(node)).timeout(Duration.ofMinutes(1)).get(path, "Range", range);
+        return TestClient.of(network.node(node)).get(path, "Range", range);
     }
 }

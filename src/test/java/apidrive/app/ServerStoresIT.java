@@ -3,6 +3,7 @@ package apidrive.app;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.STORE_FULL;
 import static apidrive.common.problem.Problem.TOO_LARGE;
+import static apidrive.testing.HangGuard.MAX_WAIT;
 import static apidrive.testing.TestAdmin.adminSession;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -15,7 +16,6 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +51,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes share a key, but have a directory each. The first stores pieces on the second; the third is off. */
 class ServerStoresIT extends ByteStoreContract {
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final List<MembershipModule> OPENED = new ArrayList<>();
 
     private static Path keyFile;
@@ -62,7 +61,7 @@ class ServerStoresIT extends ByteStoreContract {
     static void start(@TempDir Path folder) throws IOException {
         keyFile = Files.writeString(folder.resolve("network.key"), "0123456789abcdef".repeat(4));
         network = TestNetwork.start(3, TestNetwork.closed(keyFile));
-        await().atMost(TIMEOUT).until(() -> database(0).number("SELECT count(*) FROM apidrive.peer") == 3);
+        await().until(() -> database(0).number("SELECT count(*) FROM apidrive.peer") == 3);
         ofFirst = storesOf(0, true);
         network.stop(2);
     }
@@ -109,7 +108,7 @@ class ServerStoresIT extends ByteStoreContract {
         keys(store()).forEach(store()::delete);
         admin.json("PUT", "network/state", "State", "draining");
         try {
-            await().atMost(TIMEOUT).until(() -> drain(admin).get("Done", Boolean.class).orElseThrow());
+            await().until(() -> drain(admin).get("Done", Boolean.class).orElseThrow());
             assertThatThrownBy(() -> store().put(UUID.randomUUID(), bytes(7))).isInstanceOfSatisfying(
                     ProblemException.class, refused -> assertThat(refused.problem()).isEqualTo(STORE_FULL));
             assertThat(storesOf(1, true).servers().get(0)).returns(true, ServerInfo::isLeaving)
@@ -121,7 +120,7 @@ class ServerStoresIT extends ByteStoreContract {
             assertThat(drain(admin).number("PiecesLeft")).hasValue(1);
 
             storesOf(1, true).open(address(1)).delete(key);
-            await().atMost(TIMEOUT).until(() -> drain(admin).get("Done", Boolean.class).orElseThrow());
+            await().until(() -> drain(admin).get("Done", Boolean.class).orElseThrow());
         } finally {
             admin.json("PUT", "network/state", "State", "active");
         }
@@ -148,7 +147,7 @@ class ServerStoresIT extends ByteStoreContract {
     private static Problem refusal(String route, int bytes) {
         return catchThrowableOfType(ProblemException.class, () -> OPENED.get(0).client().call(
                 new NodeId(address(1).id()), network.node(1).uri(""), "/api/peer/" + route,
-                List.of(ByteBuffer.allocate(bytes)), TIMEOUT, 0)).problem();
+                List.of(ByteBuffer.allocate(bytes)), MAX_WAIT, 0)).problem();
     }
 
     private static int post(URI url) {

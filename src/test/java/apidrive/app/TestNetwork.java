@@ -20,8 +20,6 @@ import org.awaitility.Awaitility;
 
 /** A network of real nodes in this JVM, each with its own database and zone. */
 public final class TestNetwork implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
-
     private final List<TestDatabase> databases = new ArrayList<>();
     private final List<Map<String, String>> settings = new ArrayList<>();
     private final List<TestNode> nodes = new ArrayList<>();
@@ -77,7 +75,7 @@ public final class TestNetwork implements AutoCloseable {
     /** Returns when every node lists every other as active. */
     public void awaitAllActive() {
         for (TestNode node : nodes) {
-            Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(50))
+            Awaitility.await().pollInterval(Duration.ofMillis(50))
                     .untilAsserted(() -> assertThat(active(node)).as("servers that %s knows", node.uri(""))
                             .isEqualTo(nodes.size()));
         }

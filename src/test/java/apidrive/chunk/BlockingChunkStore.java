@@ -7,14 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 
 import apidrive.common.wire.ChunkId;
 
 /** Wraps a store, so that a test can count its calls, block them, and let them through one by one. */
 public final class BlockingChunkStore implements ChunkStore {
     private static final int ALL = 1_000_000;
-    private static final long TIMEOUT_SECONDS = 20;
 
     private final ChunkStore store;
     private final List<Integer> puts = new CopyOnWriteArrayList<>();
@@ -139,9 +137,7 @@ public final class BlockingChunkStore implements ChunkStore {
 
     private static void acquire(Semaphore semaphore) {
         try {
-            if (!semaphore.tryAcquire(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                throw new IllegalStateException("timed out after " + TIMEOUT_SECONDS + " s");
-            }
+            semaphore.acquire();
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }

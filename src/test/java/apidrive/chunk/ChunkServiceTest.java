@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -79,10 +78,10 @@ class ChunkServiceTest {
                 .map(service::store).toList();
         store.letAllThrough();
 
-        assertThat(user.get(20, TimeUnit.SECONDS).leasedUntil()).isEqualTo(END);
-        assertThat(kept.get(0).get(20, TimeUnit.SECONDS)).isEqualTo(PutResult.stored(END.minusSeconds(9)));
-        assertThat(kept.get(1).get(20, TimeUnit.SECONDS).refusal()).contains(CHUNK_BLOCKED);
-        assertThat(kept.get(2).get(20, TimeUnit.SECONDS).refusal()).contains(CHUNK_NOT_FOUND);
+        assertThat(user.get().leasedUntil()).isEqualTo(END);
+        assertThat(kept.get(0).get()).isEqualTo(PutResult.stored(END.minusSeconds(9)));
+        assertThat(kept.get(1).get().refusal()).contains(CHUNK_BLOCKED);
+        assertThat(kept.get(2).get().refusal()).contains(CHUNK_NOT_FOUND);
         assertThat(store.puts()).containsExactly(1, 2);
     }
 
@@ -98,7 +97,7 @@ class ChunkServiceTest {
                 .isInstanceOfSatisfying(ProblemException.class, busy -> assertThat(busy.problem()).isEqualTo(BUSY)));
         store.letAllThrough();
         for (CompletableFuture<PutResult> one : kept.subList(0, 64)) {
-            assertThat(one.get(20, TimeUnit.SECONDS).refusal()).isEmpty();
+            assertThat(one.get().refusal()).isEmpty();
         }
     }
 

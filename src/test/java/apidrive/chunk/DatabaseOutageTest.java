@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 import apidrive.chunk.postgres.PostgresChunkStore;
@@ -25,10 +24,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Writes and reads during and after an outage of PostgreSQL. */
-@Timeout(60)
 class DatabaseOutageTest {
     private TestDatabase database;
     private HikariDataSource pool;
@@ -57,7 +54,7 @@ class DatabaseOutageTest {
     @Test
     void concurrent_stores_share_transactions() throws Exception {
         List<CompletableFuture<PutResult>> stored = submit("shared", 1_000);
-        CompletableFuture.allOf(stored.toArray(CompletableFuture[]::new)).get(40, TimeUnit.SECONDS);
+        CompletableFuture.allOf(stored.toArray(CompletableFuture[]::new)).get();
 
         assertThat(store.puts()).hasSizeLessThan(250);
         assertThat(chunks.slots().used()).isEqualTo(1_000);
@@ -68,7 +65,7 @@ class DatabaseOutageTest {
         store("before").join();
         startOutage();
         for (CompletableFuture<PutResult> waiting : submit("during", 100)) {
-            assertThatThrownBy(() -> waiting.get(20, TimeUnit.SECONDS)).cause().isInstanceOfSatisfying(
+            assertThatThrownBy(() -> waiting.get()).cause().isInstanceOfSatisfying(
                     SqlFailure.class, failure -> assertThat(failure.isOutage()).isTrue());
         }
         assertThatThrownBy(() -> chunks.retrieve(chunk("before").id())).isInstanceOfSatisfying(
@@ -91,7 +88,7 @@ class DatabaseOutageTest {
         startOutage();
         store.letAllThrough();
         for (CompletableFuture<PutResult> waiting : stored) {
-            assertThatThrownBy(() -> waiting.get(20, TimeUnit.SECONDS)).cause().isInstanceOf(SqlFailure.class);
+            assertThatThrownBy(() -> waiting.get()).cause().isInstanceOf(SqlFailure.class);
         }
         endOutage();
 

@@ -1,11 +1,11 @@
 package apidrive.chunk;
 
+import static apidrive.testing.HangGuard.MAX_WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -24,7 +24,7 @@ class OffHeapBudgetTest {
         assertThat(sent.isReadOnly()).isTrue();
 
         sent = null;
-        await().atMost(Duration.ofSeconds(20)).until(() -> {
+        await().until(() -> {
             System.gc();
             return budget.allocate(600).isPresent();
         });
@@ -35,7 +35,7 @@ class OffHeapBudgetTest {
         Process java = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:MaxDirectMemorySize=1m", "-cp", System.getProperty("java.class.path"), Small.class.getName())
                 .inheritIO().start();
-        assertThat(java.waitFor(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(java.waitFor(MAX_WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         assertThat(java.exitValue()).isZero();
     }
 

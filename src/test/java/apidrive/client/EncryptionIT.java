@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -44,11 +43,9 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Encrypted spaces on the command line, in a network of two nodes. */
-@Timeout(240)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class EncryptionIT {
     private static final String PASSWORD = "what the server never sees";
@@ -103,7 +100,7 @@ class EncryptionIT {
             use("drive:/", "ordinary");
             use("drive:@public/", "published");
             String recoveryKey = find("RK-\\S+", adasSetup);
-            await().atMost(Duration.ofMinutes(1)).until(() -> has(rows(network.node(1).database()), "published-text"));
+            await().until(() -> has(rows(network.node(1).database()), "published-text"));
             Map<String, String> places = Map.of("directory", rows(network.node(0).database()),
                     "peer", rows(network.node(1).database()), "dump", PlainDump.of(network.node(0).database()),
                     "log", String.join("\n", log.lines()), "traffic", String.join("\n", proxy.traffic),

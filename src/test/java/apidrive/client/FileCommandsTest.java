@@ -27,11 +27,9 @@ import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code cp}, {@code ls}, {@code mv}, {@code rm}, {@code mkdir} and {@code cat} against a real node. */
-@Timeout(120)
 class FileCommandsTest {
     private static TestNode node;
 

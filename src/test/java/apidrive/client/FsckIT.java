@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,7 +14,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 
 import apidrive.app.TestNetwork;
 import apidrive.client.cli.ExitCode;
@@ -35,14 +33,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Damages the databases of a real network and repairs them with {@code apidrive fsck}. Node 0 has the files. */
-@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class FsckIT {
     private static final int NODES = 3;
-    private static final Duration SOON = Duration.ofSeconds(30);
     private static final String FILES = "/api/drive/files/public/";
     private static final String WITHOUT_PINS =
             "UPDATE apidrive.chunk SET is_pinned = false, pins = 0, leased_until = now() + interval '1 day'";
@@ -89,7 +84,7 @@ class FsckIT {
         for (int node : new int[] {0, 2}) {
             lose(node, root);
             assertRepairs("copies-missing " + root);
-            Awaitility.await().atMost(SOON).untilAsserted(FsckIT::assertNoFaults);
+            Awaitility.await().untilAsserted(FsckIT::assertNoFaults);
             assertThat(database(node).number("SELECT count(*) FROM apidrive.chunk WHERE id = '" + root + "'")).isOne();
         }
     }
@@ -102,7 +97,7 @@ class FsckIT {
         lose(0, leaf);
         lose(1, leaf);
         network.stop(2);
-        Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(fsck()).satisfies(run -> {
+        Awaitility.await().untilAsserted(() -> assertThat(fsck()).satisfies(run -> {
             assertThat(run.code()).isEqualTo(ExitCode.INCOMPLETE);
             assertThat(run.out()).contains("found: 0, repaired: 0, unknown: 1; no answer from: ")
                     .doesNotContain("missing");
@@ -222,7 +217,7 @@ class FsckIT {
         database(0).execute(WITHOUT_PINS);
         Callable<Cli.Run> repair = () -> fsck("--repair");
         for (Future<Cli.Run> run : executor.invokeAll(List.of(repair, repair, repair))) {
-            assertThat(run.get(60, TimeUnit.SECONDS).code()).as(run.get().out() + run.get().err()).isZero();
+            assertThat(run.get().code()).as(run.get().out() + run.get().err()).isZero();
         }
         executor.shutdown();
         assertNoFaults();

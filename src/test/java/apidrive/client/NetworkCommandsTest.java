@@ -18,11 +18,9 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code servers}, {@code join}, {@code state} and {@code drain} on two real nodes. */
-@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class NetworkCommandsTest {
     private static final Map<String, String> SETTINGS = Map.of("allow-private-peers", "true", "gossip-period",
             "PT0.2S", "pool", "6");
@@ -115,6 +113,6 @@ class NetworkCommandsTest {
     }
 
     private static ConditionFactory soon() {
-        return await().atMost(Duration.ofSeconds(30)).pollInterval(Duration.ofMillis(200));
+        return await().pollInterval(Duration.ofMillis(200));
     }
 }

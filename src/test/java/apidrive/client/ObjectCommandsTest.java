@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
@@ -21,11 +20,9 @@ import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code put --object} and {@code get ROOT} through a real node. */
-@Timeout(180)
 class ObjectCommandsTest {
     private static final byte[] DATA = Cli.bytes(3_000_000, 12);
     private static TestNode node;
@@ -200,7 +197,7 @@ class ObjectCommandsTest {
         Path file = Files.write(folder.resolve("film.bin"), data);
         Path journal = folder.resolve("film.bin.object.part");
         Process process = Cli.process(folder.resolve("log"), "put", "--object", file, "--server", node.uri(""));
-        await().atMost(60, TimeUnit.SECONDS).pollInterval(Duration.ofMillis(20))
+        await().pollInterval(Duration.ofMillis(20))
                 .until(() -> node.database()
                         .number("SELECT COALESCE(max(received), 0) FROM apidrive.upload WHERE length = 83886080") > 0);
         process.destroyForcibly().waitFor();

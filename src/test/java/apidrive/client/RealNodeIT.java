@@ -11,11 +11,9 @@ import java.util.concurrent.TimeUnit;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** End-to-end tests with real nodes on a real PostgreSQL. */
-@Timeout(120)
 class RealNodeIT {
     private static final int CHUNKS = 1_200;
     private static final byte[] DATA = Cli.bytes((CHUNKS - 1) * Chunk.MAX_BYTES + 77, 4);
@@ -55,7 +53,7 @@ class RealNodeIT {
         try (TestNode node = TestNode.start()) {
             Process process = Cli.process(folder.resolve("log"), "put", file, "--server", node.uri(""),
                     "--connections", 1);
-            await().atMost(30, TimeUnit.SECONDS).pollInterval(5, TimeUnit.MILLISECONDS)
+            await().pollInterval(5, TimeUnit.MILLISECONDS)
                     .until(() -> Files.exists(journal) && Files.size(journal) > 1_000);
             process.destroyForcibly().waitFor();
             long kept = node.database().number("SELECT count(*) FROM apidrive.chunk");

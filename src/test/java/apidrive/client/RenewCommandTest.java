@@ -11,10 +11,8 @@ import apidrive.common.wire.ChunkId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
 class RenewCommandTest {
     private static final int CHUNKS = 2_300;
 

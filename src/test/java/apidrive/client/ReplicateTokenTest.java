@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,11 +16,9 @@ import apidrive.common.wire.Chunk;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code replicate} on two real nodes that require a token for writes. */
-@Timeout(120)
 class ReplicateTokenTest {
     private static final int CHUNKS = 20;
     private static final String COUNT = "SELECT count(*) FROM apidrive.chunk";
@@ -42,7 +39,7 @@ class ReplicateTokenTest {
         joining.put("join", one.uri("").toString());
         two = TestNode.start(joining);
         List<TestNode> nodes = List.of(one, two);
-        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(nodes).allSatisfy(node ->
+        await().untilAsserted(() -> assertThat(nodes).allSatisfy(node ->
                 assertThat(Cli.run("servers", "--server", node.uri(""), "--json").out()
                         .split("\"State\":\"active\"", -1)).hasSize(3)));
         String token = createToken(adminSession(one), "writer");

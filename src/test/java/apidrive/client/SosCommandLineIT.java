@@ -1,12 +1,12 @@
 package apidrive.client;
 
+import static apidrive.testing.HangGuard.MAX_WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -14,11 +14,9 @@ import java.util.concurrent.TimeUnit;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that SOS operators know. The real nodes here form no network, like the blob servers of SOS. */
-@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SosCommandLineIT {
     private static final int CHUNKS = 5;
     private static final String COUNT = "SELECT count(*) FROM apidrive.chunk";
@@ -73,23 +71,19 @@ class SosCommandLineIT {
             try {
                 for (int times = 0; times < 2; times++) {
                     lose(two);
-                    await().atMost(Duration.ofSeconds(60))
-                            .untilAsserted(() -> assertThat(two.database().number(COUNT)).isEqualTo(CHUNKS));
+                    await().untilAsserted(() -> assertThat(two.database().number(COUNT)).isEqualTo(CHUNKS));
                     int before = idleRounds(log);
-                    await().atMost(Duration.ofSeconds(60))
-                            .untilAsserted(() -> assertThat(idleRounds(log)).isGreaterThan(before));
+                    await().untilAsserted(() -> assertThat(idleRounds(log)).isGreaterThan(before));
                 }
                 Path aside = Files.move(manifest, folder.resolve("aside"));
-                await().atMost(Duration.ofSeconds(60))
-                        .untilAsserted(() -> assertThat(log).content().contains("there is no file"));
+                await().untilAsserted(() -> assertThat(log).content().contains("there is no file"));
                 Files.move(aside, manifest);
                 lose(two);
-                await().atMost(Duration.ofSeconds(60))
-                        .untilAsserted(() -> assertThat(two.database().number(COUNT)).isEqualTo(CHUNKS));
+                await().untilAsserted(() -> assertThat(two.database().number(COUNT)).isEqualTo(CHUNKS));
                 assertThat(daemon.isAlive()).isTrue();
             } finally {
                 daemon.destroy();
-                assertThat(daemon.waitFor(20, TimeUnit.SECONDS)).as("SIGTERM ends it").isTrue();
+                assertThat(daemon.waitFor(MAX_WAIT.toSeconds(), TimeUnit.SECONDS)).as("SIGTERM ends it").isTrue();
             }
             assertThat(Cli.run("replicate", "--min-copies", 2, "--daemon", 0, manifest).code()).isEqualTo(2);
         }

@@ -32,13 +32,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code sync} against a real node, through a proxy that lets a test act between two requests. */
-@Timeout(120)
 class SyncCommandIT {
     private static final Pattern NOT_FORWARDED =
             Pattern.compile("(?i)host|connection|content-length|transfer-encoding|expect|upgrade|http2-settings");

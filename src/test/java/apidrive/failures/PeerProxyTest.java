@@ -2,6 +2,7 @@ package apidrive.failures;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,18 +12,16 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.Random;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import apidrive.failures.PeerLinks.State;
+import com.sun.net.httpserver.HttpServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-
-import com.sun.net.httpserver.HttpServer;
-
-import apidrive.failures.PeerLinks.State;
 
 class PeerProxyTest {
     private static final byte[] BODY = new byte[100_000];
@@ -75,7 +74,7 @@ class PeerProxyTest {
         call(CALLER);
         links.set(State.CUT, (from, to) -> true);
 
-        assertThatThrownBy(() -> call(CALLER)).isInstanceOf(HttpTimeoutException.class);
+        assertUnanswered();
         assertThat(arrived).hasValue(1);
         links.openAll();
         assertThat(call(CALLER)).isEqualTo(BODY);
@@ -85,8 +84,8 @@ class PeerProxyTest {
     void an_unanswered_call_still_reaches_the_node() throws Exception {
         links.set(State.UNANSWERED, (from, to) -> true);
 
-        assertThatThrownBy(() -> call(CALLER)).isInstanceOf(HttpTimeoutException.class);
-        assertThat(arrived).hasValue(1);
+        assertUnanswered();
+        await().until(() -> arrived.get() == 1);
     }
 
     @Test
@@ -115,6 +114,11 @@ class PeerProxyTest {
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(500));
     }
 
+    private void assertUnanswered() {
+        assertThat(http.sendAsync(request(CALLER), HttpResponse.BodyHandlers.discarding()))
+                .failsWithin(Duration.ofSeconds(1)).withThrowableOfType(TimeoutException.class);
+    }
+
     private byte[] call(int caller) throws Exception {
         return http.send(request(caller), HttpResponse.BodyHandlers.ofByteArray()).body();
     }
@@ -122,6 +126,6 @@ class PeerProxyTest {
     private HttpRequest request(int caller) {
         return HttpRequest.newBuilder(URI.create(proxy.url() + "/call"))
                 .header("Apidrive-Node", Integer.toString(caller))
-                .timeout(Duration.ofSeconds(2)).POST(HttpRequest.BodyPublishers.ofString("question")).build();
+                .POST(HttpRequest.BodyPublishers.ofString("question")).build();
     }
 }

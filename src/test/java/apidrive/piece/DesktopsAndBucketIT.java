@@ -1,6 +1,5 @@
 package apidrive.piece;
 
-import static apidrive.piece.StoredFiles.TIMEOUT;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestFiles.random;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
@@ -149,7 +148,7 @@ class DesktopsAndBucketIT {
         assertThat(ada.get(files.url("copy")).bytes()).isEqualTo(data);
         ada.status("DELETE", files.url("copy"));
 
-        await().atMost(TIMEOUT).until(() -> bucket.objects().stream().noneMatch(object -> object.endsWith(key)));
+        await().until(() -> bucket.objects().stream().noneMatch(object -> object.endsWith(key)));
     }
 
     private static void uploadInParts(byte[] data) {

@@ -4,7 +4,6 @@ import static apidrive.testing.TestFiles.FILES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -14,7 +13,6 @@ import apidrive.testing.TestClient;
 
 /** The files that a test has stored in one space of a running node. */
 final class StoredFiles {
-    static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String PINS = """
             SELECT content FROM apidrive.content JOIN apidrive.space USING (space) WHERE name = '%1$s'
              UNION ALL SELECT pin FROM apidrive.part JOIN apidrive.space USING (space) WHERE name = '%1$s'""";
@@ -45,7 +43,7 @@ final class StoredFiles {
     /** Waits until none of the nodes has a chunk of the space. The first node has the directory. */
     void awaitNoChunks(TestNode... nodes) {
         String pins = "'" + String.join("', '", nodes[0].database().texts(PINS.formatted(space))) + "'";
-        await().atMost(TIMEOUT).until(() -> Arrays.stream(nodes).allMatch(node ->
+        await().until(() -> Arrays.stream(nodes).allMatch(node ->
                 node.database().number("SELECT count(*) FROM apidrive.pin WHERE pin IN (" + pins + ")") == 0));
     }
 

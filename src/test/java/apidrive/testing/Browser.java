@@ -1,5 +1,6 @@
 package apidrive.testing;
 
+import static apidrive.testing.HangGuard.MAX_WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -35,7 +36,6 @@ public class Browser implements AutoCloseable {
     /** Not the script in /usr/bin: the driver would end only that script, and the browser would keep running. */
     private static final File CHROMIUM = new File("/usr/lib/chromium/chromium-headless-shell");
     private static final File DRIVER = new File("/usr/bin/chromedriver");
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);  // each poll costs milliseconds of CPU time
     private static final Path SCREENSHOTS = Path.of("target", "screenshots");
     /** Prevents the native save dialog, which a test cannot operate. */
@@ -89,7 +89,7 @@ public class Browser implements AutoCloseable {
     }
 
     public void await(Supplier<String> what, BooleanSupplier condition) {
-        new WebDriverWait(driver, TIMEOUT, POLL_INTERVAL).withMessage(what)
+        new WebDriverWait(driver, MAX_WAIT, POLL_INTERVAL).withMessage(what)
                 .ignoring(StaleElementReferenceException.class)  // the page was redrawn between finding and reading
                 .until(any -> condition.getAsBoolean());
     }

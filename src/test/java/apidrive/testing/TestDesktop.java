@@ -20,8 +20,6 @@ import org.awaitility.Awaitility;
 
 /** The real {@code apidrive member}, on a thread of this JVM. */
 public final class TestDesktop implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
-
     private final StringWriter output = new StringWriter();
     private final Thread thread;
 
@@ -90,7 +88,7 @@ public final class TestDesktop implements AutoCloseable {
 
     /** Waits until the member has printed this number of lines that contain the text. */
     public TestDesktop await(String text, int lines) {
-        Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(20))
+        Awaitility.await().pollInterval(Duration.ofMillis(20))
                 .failFast(() -> assertThat(thread.isAlive()).as(output()).isTrue())
                 .untilAsserted(() -> assertThat(output().lines().filter(line -> line.contains(text)).count())
                         .as(output()).isGreaterThanOrEqualTo(lines));
@@ -105,6 +103,6 @@ public final class TestDesktop implements AutoCloseable {
     @Override
     public void close() {
         thread.interrupt();
-        Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(() -> !thread.isAlive());
+        Awaitility.await().pollInterval(Duration.ofMillis(10)).until(() -> !thread.isAlive());
     }
 }

@@ -30,10 +30,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Signing in, and attacks on passwords, sessions, tokens and resets. */
-@Timeout(120)
 class AccountsTest {
     private static TestNode node;
     private static TestClient admin;

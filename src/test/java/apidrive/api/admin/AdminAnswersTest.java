@@ -47,11 +47,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.util.DefaultLocale;
 
 /** The responses of {@code /api/admin} match the OpenAPI document; {@link AdminCaller} validates each. */
-@Timeout(120)
 class AdminAnswersTest {
     private static final int MAX_STREAMS = 16;
     private static TestNode node;

@@ -4,7 +4,6 @@ import static apidrive.testing.TestAdmin.linkToken;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 
 import apidrive.app.TestNode;
@@ -55,7 +54,7 @@ final class AdminBrowser extends Browser {
 
     /** Waits long, because a busy server caches its counts for longer. */
     void awaitText(String words) {
-        Awaitility.await().atMost(Duration.ofSeconds(90)).untilAsserted(() -> assertThat(text()).contains(words));
+        Awaitility.await().untilAsserted(() -> assertThat(text()).contains(words));
     }
 
     String notice() {

@@ -15,10 +15,8 @@ import apidrive.common.wire.Document;
 import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Compares the reported missing copies with the databases of all nodes while a server is lost and replaced. */
-@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MissingCopiesIT {
     private static final int CHUNKS = 60;
     private static final Map<String, String> SETTINGS = Map.of("allow-private-peers", "true", "gossip-period",
@@ -54,7 +52,7 @@ class MissingCopiesIT {
     }
 
     private static Document await(TestClient admin, Predicate<Document> isReached) {
-        return Awaitility.await().atMost(Duration.ofSeconds(120)).pollInterval(Duration.ofMillis(200))
+        return Awaitility.await().pollInterval(Duration.ofMillis(200))
                 .until(() -> admin.get("network/repair").document().get("Copies", Document.class).orElseThrow(),
                         isReached);
     }

@@ -12,13 +12,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
 /** The network view of the admin page. Tests may add chunks, but otherwise leave the three servers unchanged. */
-@Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class NetworkPageIT extends NetworkPageFixture {
     @BeforeAll
     static void start() {
@@ -70,7 +68,7 @@ class NetworkPageIT extends NetworkPageFixture {
         browser.click("Sync now");
         browser.awaitNotice("comparing its chunks");
         TestClient admin = adminSession(firstNode);
-        await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+        await().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
             admin.post("network/sync");
             browser.show("partitions");
             assertThat(browser.text()).contains("1,024 of 1,024 stored here");

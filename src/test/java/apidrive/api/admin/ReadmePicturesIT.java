@@ -16,7 +16,6 @@ import apidrive.app.TestNode;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
@@ -25,7 +24,6 @@ import org.openqa.selenium.OutputType;
  * Takes the two pictures of the README. When a page has changed, copy them from target/screenshots to
  * src/site/resources/images.
  */
-@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ReadmePicturesIT {
     private static final Map<String, Integer> FILES = Map.of("mara/Holiday in Lisbon.mp4", 6_300_000,
             "mara/Invoice December.pdf", 184_000, "mara/Slides for Monday.pptx", 2_120_000, "mara/Budget.xlsx", 48_000,

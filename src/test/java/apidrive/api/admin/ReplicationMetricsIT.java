@@ -28,10 +28,8 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.Timeout;
 
 /** The replication status in views and metrics, while a real network loses its servers. */
-@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReplicationMetricsIT {
     private static final int CHUNKS = 30;
@@ -144,7 +142,7 @@ class ReplicationMetricsIT {
     }
 
     private static void soon(ThrowingRunnable assertion) {
-        await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(300)).untilAsserted(assertion);
+        await().pollInterval(Duration.ofMillis(300)).untilAsserted(assertion);
     }
 
     /** Waits for the value, because a series disappears briefly during an update. */

@@ -12,12 +12,10 @@ import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
 /** The admin page while other servers join, leave and die. Each test has its own network. */
-@Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ServersComeAndGoIT extends NetworkPageFixture {
     @BeforeEach
     void start() {

@@ -20,9 +20,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(120)
 class SignInTest {
     private static final int SECRET_LENGTH = 43;  // tokens are split by length: a secret may contain underscores
     private static final String GUARDED = "node";

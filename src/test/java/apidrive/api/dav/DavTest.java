@@ -37,11 +37,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import software.amazon.awssdk.core.sync.RequestBody;
 
 /** WebDAV at one node. Each test has a folder in Ada's space, which contains {@code a.txt}. */
-@Timeout(120)
 class DavTest {
     private static TestNode node;
     private static TestClient admin;

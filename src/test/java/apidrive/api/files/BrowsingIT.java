@@ -38,11 +38,9 @@ import com.google.zxing.qrcode.decoder.Decoder;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Search, zip files, thumbnails, details and QR codes. All requests pass through a forwarding node. */
-@Timeout(120)
 class BrowsingIT {
     @TempDir
     private static Path folder;

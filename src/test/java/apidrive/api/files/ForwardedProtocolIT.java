@@ -24,11 +24,9 @@ import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Protocols at a node that joined by a token: it forwards their requests to the node that has the directory. */
-@Timeout(120)
 class ForwardedProtocolIT {
     private static final byte[] DATA = random(3_000_000);
     private static final List<String> FIELDS = List.of("Content-Type", "Content-Length", "Content-Range",

@@ -1,5 +1,6 @@
 package apidrive.api.files;
 
+import static apidrive.testing.HangGuard.MAX_WAIT;
 import static apidrive.testing.TestFiles.random;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,11 +26,9 @@ import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that is killed with kill -9 while clients write and delete files, and started again on the same folder. */
-@Timeout(300)
 class KilledFilesIT {
     private static final int CLIENTS = 8;
     private static final int ENOUGH = 150;
@@ -56,7 +55,7 @@ class KilledFilesIT {
             assertThat(counts.number("""
                     SELECT count(*) FROM apidrive.content LEFT JOIN apidrive.version USING (space, content)
                      WHERE version IS NULL""")).as("contents without a file").isZero();
-            Awaitility.await().atMost(60, TimeUnit.SECONDS).untilAsserted(() -> assertThat(counts.number("""
+            Awaitility.await().untilAsserted(() -> assertThat(counts.number("""
                     SELECT count(*) FROM (SELECT pin FROM apidrive.pin EXCEPT SELECT content FROM apidrive.content
                                           EXCEPT SELECT pin FROM apidrive.pending_release
                                           EXCEPT SELECT pin FROM apidrive.unknown_pin) AS forgotten"""))
@@ -82,11 +81,11 @@ class KilledFilesIT {
                     return null;
                 });
             }
-            Awaitility.await().atMost(120, TimeUnit.SECONDS).until(() -> answered.size() >= ENOUGH);
+            Awaitility.await().until(() -> answered.size() >= ENOUGH);
             node.kill();
         } finally {
             clients.shutdown();
-            assertThat(clients.awaitTermination(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(clients.awaitTermination(MAX_WAIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         }
     }
 
@@ -110,7 +109,7 @@ class KilledFilesIT {
                 Sql.run(blocker, "LOCK TABLE apidrive.change");  // each transaction writes to it before its commit
                 clients.submit(() -> send(url, "PUT", "writing", content("writing")));
                 clients.submit(() -> send(url, "DELETE", "deleting", null));
-                Awaitility.await().atMost(50, TimeUnit.SECONDS).until(() -> counts.number(PINS) == pins + 2
+                Awaitility.await().until(() -> counts.number(PINS) == pins + 2
                         && counts.number("SELECT count(*) FROM pg_locks WHERE NOT granted") >= 2);
                 node.kill();
             }

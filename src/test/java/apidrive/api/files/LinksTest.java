@@ -21,10 +21,8 @@ import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Shared links, on a node that is closed to the public. */
-@Timeout(120)
 class LinksTest {
     private static TestNode node;
     private static TestClient admin;

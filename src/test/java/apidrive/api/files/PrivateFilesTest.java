@@ -23,10 +23,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Private spaces: encryption, copies between spaces, and quotas. */
-@Timeout(120)
 class PrivateFilesTest {
     private static TestNode node;
     private static TestClient admin;

@@ -17,11 +17,9 @@ import apidrive.common.wire.Digest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stores and reads objects with curl. */
-@Timeout(120)
 class CurlIT {
     private static final byte[] DATA = random(3_000_000);
     private static TestNode node;

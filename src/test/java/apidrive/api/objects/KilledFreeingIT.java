@@ -18,11 +18,9 @@ import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills a node with kill -9 while it frees a large deleted object, and restarts it on the same folder. */
-@Timeout(300)
 class KilledFreeingIT {
     private static final long MIB = 1 << 20;
     private static final long SIZE = 96 * MIB;
@@ -86,7 +84,7 @@ class KilledFreeingIT {
     }
 
     private static ConditionFactory soon() {
-        return Awaitility.await().atMost(Duration.ofSeconds(30)).pollDelay(Duration.ZERO)
+        return Awaitility.await().pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(5));
     }
 

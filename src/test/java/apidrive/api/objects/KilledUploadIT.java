@@ -18,11 +18,9 @@ import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills a node with kill -9 during an upload, and restarts it on the same folder. */
-@Timeout(300)
 class KilledUploadIT {
     private static final long MIB = 1 << 20;
     // beyond one tree node and the last checkpoint
@@ -44,7 +42,7 @@ class KilledUploadIT {
             InputStream stalling = new Stalling(new GeneratedBytes(STALL), killed);
             CompletableFuture<Integer> part = CompletableFuture.supplyAsync(() -> append(url, upload, 0, stalling));
             Counts counts = new Counts(folder.resolve("data"));  // not HEAD, which would save the progress itself
-            Awaitility.await().atMost(Duration.ofSeconds(120)).pollInterval(Duration.ofMillis(500))
+            Awaitility.await().pollInterval(Duration.ofMillis(500))
                     .until(() -> counts.number("SELECT received FROM apidrive.upload") > STALL - MAX_LOST);
             assertThat(part).as("still uploading").isNotDone();
             node.kill();
@@ -54,7 +52,7 @@ class KilledUploadIT {
             URI url = node.awaitUrl();
             long offset = offset(url, upload);
             assertThat(offset).isBetween(STALL - MAX_LOST, STALL);
-            Awaitility.await("the killed node's lock to expire").atMost(Duration.ofSeconds(90))
+            Awaitility.await("the killed node's lock to expire")
                     .pollInterval(Duration.ofSeconds(1))
                     .until(() -> append(url, upload, offset, InputStream.nullInputStream()) == 204);
             GeneratedBytes rest = new GeneratedBytes(SIZE);

@@ -1,5 +1,6 @@
 package apidrive.api.objects;
 
+import static apidrive.testing.HangGuard.MAX_WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.BufferedReader;
@@ -22,10 +23,8 @@ import apidrive.common.wire.Document;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Streams objects far larger than the node's heap, several at a time. */
-@Timeout(300)
 class MemoryIT {
     /** The 24 MB that an idle node uses, plus 64 MB. */
     private static final String HEAP = "-Xmx88m";
@@ -54,7 +53,7 @@ class MemoryIT {
         } finally {
             both.shutdownNow();
             process.getOutputStream().close();
-            if (!process.waitFor(30, TimeUnit.SECONDS)) {
+            if (!process.waitFor(MAX_WAIT.toSeconds(), TimeUnit.SECONDS)) {
                 process.destroyForcibly();
             }
         }

@@ -28,10 +28,8 @@ import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Limits on object size, stores per address and concurrent transfers; and behaviour under load. */
-@Timeout(120)
 class ObjectLimitsIT {
     private static final String PATH = "/api/drive/object";
     private static final int CLIENTS = 8;
@@ -122,7 +120,7 @@ class ObjectLimitsIT {
             Awaitility.await().until(() -> isStable(sent));
             assertThat(sent.get()).as("bytes buffered in the node and sockets").isBetween(1L << 20, 24L << 20);
             connection.rollback();
-            assertThat(put.get(100, TimeUnit.SECONDS)).isEqualTo(201);
+            assertThat(put.get()).isEqualTo(201);
             assertThat(sent.get()).isEqualTo(size);
         } finally {
             thread.shutdownNow();
@@ -183,7 +181,7 @@ class ObjectLimitsIT {
                 tasks.add(() -> task.of(number));
             }
             List<T> outcomes = new ArrayList<>();
-            for (Future<T> outcome : threads.invokeAll(tasks, 100, TimeUnit.SECONDS)) {
+            for (Future<T> outcome : threads.invokeAll(tasks)) {
                 outcomes.add(outcome.get());
             }
             return outcomes;

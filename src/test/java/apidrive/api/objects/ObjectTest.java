@@ -12,7 +12,6 @@ import java.net.Socket;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -372,8 +371,7 @@ class ObjectTest {
             assertThat(socket.getInputStream().readNBytes(100_000)).hasSize(100_000);
             assertThat(metric("apidrive_object_downloads")).isPositive();
         }
-        Awaitility.await().atMost(Duration.ofSeconds(10))
-                .untilAsserted(() -> assertThat(metric("apidrive_object_downloads")).isZero());
+        Awaitility.await().untilAsserted(() -> assertThat(metric("apidrive_object_downloads")).isZero());
     }
 
     @Test

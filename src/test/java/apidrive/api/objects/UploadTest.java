@@ -314,7 +314,6 @@ class UploadTest {
             socket.getOutputStream().flush();
             Awaitility.await().until(() -> head(upload).header("Upload-Offset"), "100000"::equals);
             assertThat(patch(upload, 100_000, Arrays.copyOfRange(data, 100_000, 150_000)).status()).isEqualTo(204);
-            socket.setSoTimeout(20_000);
             assertThat(new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII))
                     .isEqualTo("HTTP/1.1 423");
         }

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.BeforeEach;
@@ -164,7 +163,7 @@ class UploadListIT extends PageFixture {
 
     /** The server answers a deletion first and frees the file a second or two later. */
     private static void awaitDeletion(String link) {
-        await().atMost(30, TimeUnit.SECONDS).until(() -> status("HEAD", link) == 404);
+        await().until(() -> status("HEAD", link) == 404);
     }
 
     /** The status of a request for the file that the link leads to. */

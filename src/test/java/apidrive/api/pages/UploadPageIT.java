@@ -18,12 +18,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.WebElement;
 
 /** Uploads files in a real browser, over unreliable connections, to a network of real nodes. */
-@Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class UploadPageIT {
     private static final int SIZE = 24_000_000;
     private static final int MAX_RESENT_BYTES = 3_000_000;  // in transit when a connection breaks, so sent twice

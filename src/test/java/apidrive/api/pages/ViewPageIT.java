@@ -1,5 +1,6 @@
 package apidrive.api.pages;
 
+import static apidrive.testing.HangGuard.MAX_WAIT;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestFiles.FILES;
@@ -285,7 +286,7 @@ class ViewPageIT extends PageFixture {
                     "npm pack --prefer-offline --silent " + TUS.replaceFirst("-(\\d)", "@$1")
                     + " && tar xzf " + TUS + ".tgz").directory(folder.toFile()).redirectErrorStream(true)
                     .redirectOutput(folder.resolve("npm.log").toFile()).start();
-            boolean isDone = fetch.waitFor(60, TimeUnit.SECONDS);
+            boolean isDone = fetch.waitFor(MAX_WAIT.toSeconds(), TimeUnit.SECONDS);
             fetch.destroy();
             assumeTrue(isDone && fetch.exitValue() == 0, "npm cannot fetch " + TUS);
         }

@@ -1,6 +1,7 @@
 package apidrive.api.peer;
 
 import static apidrive.common.problem.Problem.BUSY;
+import static apidrive.testing.HangGuard.MAX_WAIT;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -56,12 +57,9 @@ import org.eclipse.jetty.server.ServerConnector;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests the peer servlet and the peer client over a real connection. */
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PeerServletTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final NodeKey SERVER = NodeKey.generate(new SecureRandom());
     private static final NodeKey MEMBER = NodeKey.generate(new SecureRandom());
     private static final NodeKey STRANGER = NodeKey.generate(new SecureRandom());
@@ -149,7 +147,7 @@ class PeerServletTest {
     void many_calls_at_once_each_get_their_own_answer() {
         PeerClient client = client("net", KEY, MEMBER);
         List<CompletableFuture<byte[]>> answers = IntStream.range(0, 500).mapToObj(i -> client.send(SERVER.id(), peer,
-                "/api/peer/members", List.of(ByteBuffer.wrap(chunk(i)), ByteBuffer.wrap(new byte[] {7})), TIMEOUT,
+                "/api/peer/members", List.of(ByteBuffer.wrap(chunk(i)), ByteBuffer.wrap(new byte[] {7})), MAX_WAIT,
                 MAX_BYTES)).toList();
 
         for (int i = 0; i < answers.size(); i++) {
@@ -163,7 +161,7 @@ class PeerServletTest {
     void a_non_member_may_call_only_open_routes() {
         PeerClient stranger = client("net", KEY, STRANGER);
 
-        assertThat(stranger.call(peer, "/api/peer/open", new byte[] {1}, TIMEOUT, MAX_BYTES)).containsExactly(1);
+        assertThat(stranger.call(peer, "/api/peer/open", new byte[] {1}, MAX_WAIT, MAX_BYTES)).containsExactly(1);
         assertThat(problem(stranger, "/api/peer/members", 1)).isEqualTo(Problem.PEER_UNKNOWN);
         assertThat(rejections.of(RejectionReason.UNKNOWN_NODE)).isEqualTo(1);
     }
@@ -190,7 +188,7 @@ class PeerServletTest {
         assertThat(rejections.of(RejectionReason.REPLAYED_CALL)).isEqualTo(1);
         assertThat(answer(capture(client, STRANGER.id()))).startsWith("HTTP/1.1 421").contains("wrong-receiver");
         assertThat(answer(capture(client, SERVER.id()).replace("hello", "jello"))).startsWith("HTTP/1.1 400");
-        assertThat(catchThrowable(() -> client.call(peer, "/api/peer/members", new byte[0], TIMEOUT, MAX_BYTES)))
+        assertThat(catchThrowable(() -> client.call(peer, "/api/peer/members", new byte[0], MAX_WAIT, MAX_BYTES)))
                 .as("without a receiver").isInstanceOfSatisfying(ProblemException.class,
                         refused -> assertThat(refused.problem()).isEqualTo(Problem.WRONG_RECEIVER));
     }
@@ -201,7 +199,8 @@ class PeerServletTest {
             PeerClient client = client("net", KEY, MEMBER, InstantSource.offset(InstantSource.system(), off));
             long refused = rejections.of(RejectionReason.REPLAYED_CALL);
             for (int i = 0; i < 3; i++) {
-                assertThat(client.call(SERVER.id(), peer, "/api/peer/members", NOTHING, TIMEOUT, MAX_BYTES)).isEmpty();
+                assertThat(client.call(SERVER.id(), peer, "/api/peer/members", NOTHING, MAX_WAIT, MAX_BYTES))
+                        .isEmpty();
             }
             assertThat(rejections.of(RejectionReason.REPLAYED_CALL)).isEqualTo(refused + 1);
         }
@@ -223,7 +222,7 @@ class PeerServletTest {
     void refuses_a_body_over_the_limit_of_the_route() {
         PeerClient client = client("net", KEY, MEMBER);
 
-        assertThat(client.call(peer, "/api/peer/open", new byte[MAX_BYTES], TIMEOUT, MAX_BYTES)).hasSize(MAX_BYTES);
+        assertThat(client.call(peer, "/api/peer/open", new byte[MAX_BYTES], MAX_WAIT, MAX_BYTES)).hasSize(MAX_BYTES);
         assertThat(problem(client, "/api/peer/open", MAX_BYTES + 1)).isEqualTo(Problem.TOO_LARGE);
     }
 
@@ -231,16 +230,16 @@ class PeerServletTest {
     void route_failures_reach_the_caller_without_internal_details() {
         PeerClient client = client("net", KEY, MEMBER);
         Throwable busy = catchThrowable(() ->
-                client.call(SERVER.id(), peer, "/api/peer/busy", NOTHING, TIMEOUT, MAX_BYTES));
+                client.call(SERVER.id(), peer, "/api/peer/busy", NOTHING, MAX_WAIT, MAX_BYTES));
         Throwable broken = catchThrowable(() ->
-                client.call(SERVER.id(), peer, "/api/peer/broken", NOTHING, TIMEOUT, MAX_BYTES));
+                client.call(SERVER.id(), peer, "/api/peer/broken", NOTHING, MAX_WAIT, MAX_BYTES));
 
         assertThat(busy).isInstanceOfSatisfying(ProblemException.class,
                 problem -> assertThat(problem.retryAfter()).contains(Duration.ofSeconds(9)));
         assertThat(broken).isInstanceOfSatisfying(ProblemException.class,
                 problem -> assertThat(problem.problem()).isEqualTo(Problem.INTERNAL))
                 .hasMessageNotContaining("secret");
-        assertThat(catchThrowable(() -> client.call(peer, "/api/peer/nothing", new byte[0], TIMEOUT, MAX_BYTES)))
+        assertThat(catchThrowable(() -> client.call(peer, "/api/peer/nothing", new byte[0], MAX_WAIT, MAX_BYTES)))
                 .isInstanceOf(PeerFailure.class);
     }
 
@@ -259,7 +258,7 @@ class PeerServletTest {
     private Problem problem(PeerClient client, String path, int bytes) {
         Throwable thrown = catchThrowable(() ->
                 client.call(SERVER.id(), peer, path, List.of(ByteBuffer.allocate(bytes)),
-                TIMEOUT, MAX_BYTES));
+                MAX_WAIT, MAX_BYTES));
         assertThat(thrown).isInstanceOf(ProblemException.class);
         return ((ProblemException) thrown).problem();
     }
@@ -269,7 +268,7 @@ class PeerServletTest {
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             CompletableFuture<byte[]> call = client.send(node,
                     URI.create("http://127.0.0.1:" + listener.getLocalPort() + "/drive"),
-                    "/api/peer/members", List.of(ByteBuffer.wrap("hello".getBytes(US_ASCII))), TIMEOUT, MAX_BYTES);
+                    "/api/peer/members", List.of(ByteBuffer.wrap("hello".getBytes(US_ASCII))), MAX_WAIT, MAX_BYTES);
             try (Socket connection = listener.accept()) {
                 StringBuilder captured = new StringBuilder();
                 while (!captured.toString().endsWith("\r\n\r\nhello")) {

@@ -1,5 +1,6 @@
 package apidrive.api.s3;
 
+import static apidrive.testing.HangGuard.MAX_WAIT;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestClient.concurrently;
 import static apidrive.testing.TestFiles.FILES;
@@ -307,14 +308,14 @@ class MultipartTest {
             Sql.run(blocker, "LOCK apidrive.part");
             FutureTask<CompleteMultipartUploadResponse> good = inThread(() -> upload.complete(part));
             FutureTask<?> bad = inThread(() -> damaged.complete(request -> request.checksumCRC32("AAAAAA=="), part));
-            Awaitility.await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(500))
+            Awaitility.await().pollInterval(Duration.ofMillis(500))
                     .until(() -> database.number("""
                             SELECT count(*) FROM pg_locks JOIN pg_database ON pg_database.oid = database
                              WHERE datname = current_database() AND waitstart < now() - interval '%s'"""
                             .formatted(SlowAnswer.MAX_SILENCE)) >= 2);
             blocker.rollback();
 
-            assertThat(good).succeedsWithin(Duration.ofMinutes(1)).satisfies(answer -> {
+            assertThat(good).succeedsWithin(MAX_WAIT).satisfies(answer -> {
                 assertThat(answer.location()).isEqualTo(network.node(1).uri("/s3/" + bucket + "/file").toString());
                 assertThat(answer.sdkHttpResponse().firstMatchingHeader("Transfer-Encoding")).contains("chunked");
             });

@@ -31,7 +31,6 @@ import com.google.common.hash.Hashing;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,7 +43,6 @@ import software.amazon.awssdk.http.auth.spi.signer.SignRequest;
 import software.amazon.awssdk.http.auth.spi.signer.SignedRequest;
 
 /** The HTTP side of S3. The AWS SDK signs requests; the tests change them and send them over a socket. */
-@Timeout(120)
 class SignaturesTest {
     private static final String DATA = "payload-".repeat(20_000);  // two chunks
     private static final int PORT = Ports.next();
@@ -258,7 +256,6 @@ class SignaturesTest {
 
     private static String send(int port, String request) throws IOException {
         try (Socket socket = new Socket("127.0.0.1", port)) {
-            socket.setSoTimeout(60_000);
             socket.getOutputStream().write(request.getBytes(UTF_8));
             socket.shutdownOutput();
             return new String(socket.getInputStream().readAllBytes(), UTF_8);

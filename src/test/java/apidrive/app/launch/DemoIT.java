@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
@@ -89,7 +88,7 @@ class DemoIT {
             demo.awaitOutput("node 2 was started again");
             demo.kill();
         }
-        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(processes()).isEmpty());
+        await().untilAsserted(() -> assertThat(processes()).isEmpty());
 
         try (WarProcess demo = startDemo("second", 2, freePorts(2))) {
             List<Row> rows = rows(demo.awaitOutput(READY));
@@ -158,7 +157,7 @@ class DemoIT {
 
     /** Waits until every node knows the others. */
     private void awaitNetwork(List<Row> rows) {
-        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             for (Row row : rows) {
                 assertThat(get(row.page().resolve("/api/drive/servers"))).contains(
                         rows.stream().map(other -> other.page().toString()).toList());

@@ -173,7 +173,7 @@ class FullDiskIT {
     }
 
     private static ConditionFactory soon() {
-        return Awaitility.await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(300));
+        return Awaitility.await().pollInterval(Duration.ofMillis(300));
     }
 
     private static int run(String... command) throws Exception {

@@ -7,18 +7,15 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 
 import apidrive.testing.Ports;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node joins a network with only a join token. */
-@Timeout(240)
 class JoinTokenIT {
     @TempDir
     private Path folder;
@@ -37,7 +34,7 @@ class JoinTokenIT {
                     "http://127.0.0.1:" + next, "--data", folder.resolve("other").toString(), "--join",
                     token(first))) {
                 URI otherUrl = other.awaitUrl();
-                Awaitility.await().atMost(60, TimeUnit.SECONDS).until(() ->
+                Awaitility.await().until(() ->
                         send(otherUrl, "PUT", "notes/hello").status() == 201);
                 assertThat(send(url, "GET", "notes/hello").text()).isEqualTo("notes/hello");
                 assertThat(send(otherUrl, "GET", "").text()).isEqualTo(send(url, "GET", "").text()).contains("notes");

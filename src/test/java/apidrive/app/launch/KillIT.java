@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -28,8 +27,7 @@ class KillIT {
                     assertThat(clients.missing(url)).as("before round %s", round).isEmpty();
                     int before = clients.acknowledged();
                     clients.start(url);
-                    Awaitility.await().atMost(Duration.ofSeconds(60))
-                            .until(() -> clients.acknowledged() >= before + WRITES_PER_ROUND);
+                    Awaitility.await().until(() -> clients.acknowledged() >= before + WRITES_PER_ROUND);
                     node.kill();
                     clients.stop();
                 }

@@ -48,15 +48,14 @@ class OperatorsIT {
             without.addAll(List.of("--join-file", ""));
             try (WarProcess node = begin(database, without)) {
                 URI url = node.awaitUrl();
-                await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(active(url)).isEqualTo(3));
-                await().during(Duration.ofSeconds(2)).atMost(Duration.ofSeconds(10))
+                await().untilAsserted(() -> assertThat(active(url)).isEqualTo(3));
+                await().during(Duration.ofSeconds(2))
                         .untilAsserted(() -> assertThat(active(listedInFile.uri("")))
                         .isEqualTo(1));
             }
             try (WarProcess node = begin(database, options)) {
                 URI url = node.awaitUrl();
-                await().atMost(Duration.ofSeconds(30))
-                        .untilAsserted(() -> assertThat(active(url)).as("option and file both apply").isEqualTo(4));
+                await().untilAsserted(() -> assertThat(active(url)).as("option and file both apply").isEqualTo(4));
             }
         }
     }
@@ -89,7 +88,7 @@ class OperatorsIT {
             send("GET", url, "/sos/fetch/" + hash("SHA-1", data) + ".txt", null);
             send("GET", url, "/blob/nothing", null);
             send("GET", url, "/api/drive/object/" + "0".repeat(8) + "-1111-8111-8111-" + "0".repeat(12), null);
-            await().atMost(Duration.ofSeconds(10)).untilAsserted(() -> assertThat(Files.readAllLines(log)).hasSize(5));
+            await().untilAsserted(() -> assertThat(Files.readAllLines(log)).hasSize(5));
             List<String> lines = Files.readAllLines(log);
             String prefix = "127\\.0\\.0\\.1 \\d{4}-\\d\\d-\\d\\dT[0-9:.]*Z ";
             assertThat(lines.get(0)).matches(prefix
@@ -116,8 +115,7 @@ class OperatorsIT {
             assertThat(size(data) - before).as("bytes, as df shows them").isGreaterThan(file.length);
             assertThat(slots(url) - used).as("its leaves and its root").isEqualTo(78);
             assertThat(send("DELETE", url, "/" + hash("SHA-512", file), null).status()).isEqualTo(200);
-            await().atMost(Duration.ofSeconds(30))
-                    .untilAsserted(() -> assertThat(slots(url)).isLessThanOrEqualTo(used + 1));
+            await().untilAsserted(() -> assertThat(slots(url)).isLessThanOrEqualTo(used + 1));
         }
     }
 

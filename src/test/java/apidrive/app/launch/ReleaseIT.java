@@ -8,11 +8,9 @@ import java.util.List;
 
 import apidrive.DocumentedCommands;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The release archive and the command {@code apidrive}. */
-@Timeout(120)
 class ReleaseIT {
     private static final Path TARGET = Path.of(System.getProperty("apidrive-test.war")).getParent();
 

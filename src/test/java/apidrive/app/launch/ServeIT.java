@@ -146,7 +146,6 @@ class ServeIT {
     /** The node and its unpacked libraries must outlast a running request. */
     private void assertFinishesUploadAfterSigterm(WarProcess node, URI url) throws Exception {
         try (Socket socket = new Socket(url.getHost(), url.getPort())) {
-            socket.setSoTimeout(60_000);
             OutputStream out = socket.getOutputStream();
             BufferedReader in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
             out.write(("PUT /api/drive/chunk HTTP/1.1\r\nHost: 127.0.0.1\r\nExpect: 100-continue\r\n"

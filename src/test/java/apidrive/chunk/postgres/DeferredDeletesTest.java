@@ -17,7 +17,6 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 import apidrive.chunk.Inventory;
@@ -29,7 +28,6 @@ import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -148,7 +146,6 @@ class DeferredDeletesTest {
     }
 
     @Test
-    @Timeout(60)
     void skips_rows_that_another_job_has_locked() throws Exception {
         store.put(puts(A, B), MONTH.from(NOON));
         release(A, B);
@@ -163,7 +160,6 @@ class DeferredDeletesTest {
     }
 
     @Test
-    @Timeout(90)
     void concurrent_writes_and_deletes_leave_no_partial_chunks() throws Exception {
         List<Chunk> chunks = IntStream.range(0, 24).mapToObj(i -> chunk("x".repeat(i))).toList();
         ExecutorService executor = Executors.newFixedThreadPool(4);
@@ -181,7 +177,7 @@ class DeferredDeletesTest {
                 return deferredDeletes.delete(6);
             });
             for (Future<?> future : List.of(one, other, release, delete)) {
-                future.get(20, TimeUnit.SECONDS);
+                future.get();
             }
             assertThat(tenant.number(MISMATCHES)).as("after round %d", round).isZero();
             List<ChunkId> kept = inventory.find(chunks.stream().map(Chunk::id).toList(), NOON).stream()
@@ -202,7 +198,7 @@ class DeferredDeletesTest {
     }
 
     private static Instant after(CyclicBarrier start) throws Exception {
-        start.await(20, TimeUnit.SECONDS);
+        start.await();
         return NOON;
     }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 import apidrive.chunk.ChunkStore;
@@ -22,8 +23,10 @@ import apidrive.common.sql.Database;
 import apidrive.testing.Rounds;
 import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Objects survive a year of other activity on their node, without being read or renewed. */
+@Timeout(value = 2, unit = TimeUnit.HOURS)  // for apidrive-test.thorough
 class LongRetentionTest {
     private static final int OBJECTS = Rounds.of(5_000, 200_000);
     private static final int DAYS = 365;

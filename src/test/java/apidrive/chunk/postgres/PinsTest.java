@@ -40,7 +40,6 @@ import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Pins protect the chunks of an object until they are released. */
 class PinsTest {
@@ -343,7 +342,6 @@ class PinsTest {
     }
 
     @Test
-    @Timeout(60)
     void a_chunk_stored_during_its_last_release_survives() throws Exception {
         ExecutorService executor = Executors.newFixedThreadPool(2);
         CyclicBarrier start = new CyclicBarrier(2);
@@ -356,17 +354,17 @@ class PinsTest {
             boolean hasLease = round % 3 == 0;
             long pause = random.nextInt(3_000);
             Future<List<PutResult>> putting = executor.submit(() -> {
-                start.await(20, TimeUnit.SECONDS);
+                start.await();
                 TimeUnit.MICROSECONDS.sleep(pause);
                 return store.put(hasLease ? puts(chunks) : chunks.stream().map(one -> pinned(one, fresh)).toList(),
                         MONTH.from(NOON.plusSeconds(1)));
             });
             Future<Set<ChunkId>> releasing = executor.submit(() -> {
-                start.await(20, TimeUnit.SECONDS);
+                start.await();
                 return release(old);
             });
-            releasing.get(20, TimeUnit.SECONDS);
-            assertThat(putting.get(20, TimeUnit.SECONDS)).allSatisfy(result -> assertThat(result.refusal()).isEmpty());
+            releasing.get();
+            assertThat(putting.get()).allSatisfy(result -> assertThat(result.refusal()).isEmpty());
 
             assertThat(inventory.find(chunks.stream().map(Chunk::id).toList(), NOON)).hasSize(chunks.size());
             if (!hasLease) {
@@ -381,7 +379,6 @@ class PinsTest {
     }
 
     @Test
-    @Timeout(90)
     void counters_and_pin_flags_stay_correct_under_random_operations() {
         Random random = new Random(11);
         List<UUID> objects = new ArrayList<>();

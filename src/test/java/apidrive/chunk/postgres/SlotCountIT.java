@@ -17,7 +17,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
@@ -29,7 +28,6 @@ import apidrive.common.wire.ChunkId;
 import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Two WARs store, renew and sweep on one database while weeks pass. No leased chunk is lost, and in every snapshot the
@@ -52,7 +50,6 @@ class SlotCountIT {
     }
 
     @Test
-    @Timeout(90)
     void the_count_stays_exact_and_no_leased_chunk_is_lost() throws Exception {
         List<PostgresChunkStore> wars = List.of(war(), war());
         wars.get(0).createPartitionsAhead(NOON);
@@ -77,7 +74,7 @@ class SlotCountIT {
             }
         }
         for (Future<?> one : running) {
-            one.get(30, TimeUnit.SECONDS);
+            one.get();
         }
         executor.shutdown();
         while (wars.get(0).sweep(now())) {

@@ -12,7 +12,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
@@ -123,7 +122,7 @@ class SlotCounterTest {
         }
         start.countDown();
         for (Future<?> one : running) {
-            one.get(120, TimeUnit.SECONDS);
+            one.get();
         }
         executor.shutdown();
         assertThat(database.number("SELECT count(*) FROM apidrive.chunk")).isEqualTo(accepted.get());

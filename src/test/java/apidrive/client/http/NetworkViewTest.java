@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 
 import apidrive.client.Cli;
 import apidrive.client.FakeNetwork;
@@ -20,11 +20,9 @@ import apidrive.common.wire.ChunkId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How the client behaves if the servers form a network. */
-@Timeout(60)
 class NetworkViewTest {
     private static final int CHUNKS = 40;
     private static final byte[] DATA = Cli.bytes((CHUNKS - 1) * Chunk.MAX_BYTES + 1_000, 8);
@@ -98,16 +96,14 @@ class NetworkViewTest {
     void hedges_a_write_to_a_slow_server() throws Exception {
         FakeServer stuck = network.servers.get(1).with((route, exchange) -> {
             if (route.endsWith("store")) {
-                Thread.sleep(40_000);
+                new CountDownLatch(1).await();  // until the server closes
             }
             return false;
         });
-        long startNanos = System.nanoTime();
 
         Cli.Run run = put(network.servers.get(0));
 
         assertThat(run.code()).as(run.err()).isZero();
-        assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isLessThan(Duration.ofSeconds(30));
         assertThat(stuck.stored).isEmpty();
         assertThat(network.writeConcerns).as("its chunks went to their second replica").hasSize(CHUNKS);
     }

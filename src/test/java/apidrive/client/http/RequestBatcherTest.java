@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Flow;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
@@ -24,11 +23,9 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Timeout(60)
 class RequestBatcherTest {
     private static final int COUNT = 20;
     private static final Flow.Subscription NO_SUBSCRIPTION = new Flow.Subscription() {
@@ -259,7 +256,7 @@ class RequestBatcherTest {
     }
 
     private static ServerResponse answer(CompletableFuture<ServerResponse> future) throws Exception {
-        return future.get(20, TimeUnit.SECONDS);
+        return future.get();
     }
 
     private static Chunk chunk(int number) {

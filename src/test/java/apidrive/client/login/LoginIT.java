@@ -10,7 +10,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
@@ -34,11 +33,9 @@ import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Logins, spaces and shares on real nodes that are closed to the public. */
-@Timeout(120)
 class LoginIT {
     private static final String CONFIG = "XDG_CONFIG_HOME";
     private static final String PASSWORD = " correct hörse battery ";
@@ -77,8 +74,7 @@ class LoginIT {
             admin.json("POST", "accounts", "Name", group, "IsGroup", true);
             admin.json("PUT", "accounts/" + group + "/members/ada", new Document());
         }
-        await().atMost(Duration.ofSeconds(60))
-                .untilAsserted(() -> assertThat(ok("ada", "servers")).contains(peer.uri("").toString()));
+        await().untilAsserted(() -> assertThat(ok("ada", "servers")).contains(peer.uri("").toString()));
         ok("ada at peer", "login", peer.uri(""), "--user", "ada", "--password-file", password);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.LongStream;
@@ -13,12 +14,14 @@ import apidrive.testing.Rounds;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Simulated networks with failures of every kind. The seed of a network decides all that happens in it, and the seeds
  * are the same in every build. {@code -Dapidrive-test.seed=N} sets the first seed. {@code Simulate replay N} prints
  * what happens with seed N.
  */
+@Timeout(value = 2, unit = TimeUnit.HOURS)  // for apidrive-test.thorough
 class SimulationIT {
     private static final Logger PRODUCT = Logger.getLogger("apidrive");
     private static final int RUNS = Rounds.of(300, 2_000);

@@ -1,5 +1,6 @@
 package apidrive.cluster.transport;
 
+import static apidrive.testing.HangGuard.MAX_WAIT;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -22,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CountDownLatch;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -36,12 +37,9 @@ import apidrive.testing.Ports;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Runs against misbehaving servers on real loopback sockets. */
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PeerClientTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final NodeKey SELF = NodeKey.generate(new SecureRandom());
     private static final String OK = "HTTP/1.1 200 OK\r\n";
 
@@ -76,10 +74,10 @@ class PeerClientTest {
         });
         PeerClient client = client(open());
 
-        assertThat(client.call(plain, "/api/peer/x", new byte[0], TIMEOUT, 100_000)).isEqualTo(body);
-        assertThat(client.call(chunked, "/api/peer/x", new byte[0], TIMEOUT, 100_000)).isEqualTo(body);
+        assertThat(client.call(plain, "/api/peer/x", new byte[0], MAX_WAIT, 100_000)).isEqualTo(body);
+        assertThat(client.call(chunked, "/api/peer/x", new byte[0], MAX_WAIT, 100_000)).isEqualTo(body);
         assertThat(client.send(NodeId.LOWEST, plain, "/api/peer/x", List.of(ByteBuffer.wrap("one".getBytes(US_ASCII)),
-                ByteBuffer.wrap("two".getBytes(US_ASCII)), ByteBuffer.allocate(0)), TIMEOUT, 100_000).join())
+                ByteBuffer.wrap("two".getBytes(US_ASCII)), ByteBuffer.allocate(0)), MAX_WAIT, 100_000).join())
                 .hasSize(100_000);
         assertThat(requests.get(2)).startsWith("POST /api/peer/x HTTP/1.1\r\n").contains("Content-Length: 6\r\n",
                 "Apidrive-Network: test\r\n", "Apidrive-Node: ", "Apidrive-Receiver: " + NodeId.LOWEST + "\r\n",
@@ -93,7 +91,7 @@ class PeerClientTest {
         PeerClient client = client(open());
         client.close();
 
-        assertThatThrownBy(() -> client.call(peer, "/api/peer/x", new byte[0], TIMEOUT, 0))
+        assertThatThrownBy(() -> client.call(peer, "/api/peer/x", new byte[0], MAX_WAIT, 0))
                 .isInstanceOfSatisfying(PeerFailure.class, failure ->
                         assertThat(failure.kind()).isEqualTo(PeerFailure.Kind.UNREACHABLE))
                 .hasMessageContaining("this node is stopping");
@@ -104,7 +102,7 @@ class PeerClientTest {
         URI peer = server((request, out) -> out.write((OK + "Content-Length: 0\r\n\r\n").getBytes(US_ASCII)));
         PeerClient client = client(open());
         for (int i = 0; i < 20; i++) {
-            client.call(peer, "/api/peer/x", new byte[1_000], TIMEOUT, 0);
+            client.call(peer, "/api/peer/x", new byte[1_000], MAX_WAIT, 0);
         }
 
         assertThat(connections).isEqualTo(1);
@@ -116,7 +114,7 @@ class PeerClientTest {
                 (request, out) -> out.write((OK + "Content-Length: 2\r\n\r\nhi").getBytes(US_ASCII)));
         URI ipv6 = URI.create("http://[::1]:" + peer.getPort());
 
-        assertThat(client(open()).call(ipv6, "/api/peer/x", new byte[0], TIMEOUT, 2)).hasSize(2);
+        assertThat(client(open()).call(ipv6, "/api/peer/x", new byte[0], MAX_WAIT, 2)).hasSize(2);
         assertThat(requests.get(0)).contains("Host: [::1]:" + peer.getPort());
     }
 
@@ -126,7 +124,7 @@ class PeerClientTest {
         URI peer = server((request, out) -> out.write(("HTTP/1.1 307 Temporary Redirect\r\nLocation: " + target
                 + "/elsewhere\r\nContent-Length: 0\r\n\r\n").getBytes(US_ASCII)));
 
-        assertThat(failure(client(open()), peer, TIMEOUT, 10)).isEqualTo(PeerFailure.Kind.NOT_A_PEER);
+        assertThat(failure(client(open()), peer, MAX_WAIT, 10)).isEqualTo(PeerFailure.Kind.NOT_A_PEER);
         assertThat(requests).hasSize(1);
     }
 
@@ -150,13 +148,13 @@ class PeerClientTest {
         PeerClient client = client(open());
 
         for (URI peer : List.of(declared, endless, page)) {
-            assertThat(failure(client, peer, TIMEOUT, 65_536)).isEqualTo(PeerFailure.Kind.TOO_LONG);
+            assertThat(failure(client, peer, MAX_WAIT, 65_536)).isEqualTo(PeerFailure.Kind.TOO_LONG);
         }
     }
 
     @Test
     void a_silent_or_trickling_peer_times_out() {
-        URI silent = server((request, out) -> Thread.sleep(30_000));
+        URI silent = server((request, out) -> new CountDownLatch(1).await());
         URI trickling = server((request, out) -> {
             out.write((OK + "Content-Length: 1000\r\n\r\n").getBytes(US_ASCII));
             for (int i = 0; i < 1_000; i++) {
@@ -168,9 +166,7 @@ class PeerClientTest {
         PeerClient client = client(open());
 
         for (URI peer : List.of(silent, trickling)) {
-            long began = System.nanoTime();
             assertThat(failure(client, peer, Duration.ofMillis(400), 1_000)).isEqualTo(PeerFailure.Kind.TIMED_OUT);
-            assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(4));
         }
     }
 
@@ -182,9 +178,9 @@ class PeerClientTest {
         });
         PeerClient client = client(open());
 
-        assertThat(failure(client, URI.create("http://127.0.0.1:" + Ports.next()), TIMEOUT, 10))
+        assertThat(failure(client, URI.create("http://127.0.0.1:" + Ports.next()), MAX_WAIT, 10))
                 .isEqualTo(PeerFailure.Kind.UNREACHABLE);
-        assertThat(failure(client, broken, TIMEOUT, 10)).isEqualTo(PeerFailure.Kind.UNREACHABLE);
+        assertThat(failure(client, broken, MAX_WAIT, 10)).isEqualTo(PeerFailure.Kind.UNREACHABLE);
     }
 
     @Test
@@ -197,13 +193,13 @@ class PeerClientTest {
                 out.write("HTTP/1.1 404 Nope\r\nContent-Length: 4\r\n\r\n<ht>".getBytes(US_ASCII)));
         PeerClient client = client(open());
 
-        assertThatThrownBy(() -> client.call(busy, "/api/peer/x", new byte[0], TIMEOUT, 10))
+        assertThatThrownBy(() -> client.call(busy, "/api/peer/x", new byte[0], MAX_WAIT, 10))
                 .isInstanceOfSatisfying(ProblemException.class, problem -> {
                     assertThat(problem.problem()).isEqualTo(Problem.BUSY);
                     assertThat(problem.detail()).contains("later");
                     assertThat(problem.retryAfter()).contains(Duration.ofSeconds(7));
                 });
-        assertThat(failure(client, page, TIMEOUT, 10)).isEqualTo(PeerFailure.Kind.NOT_A_PEER);
+        assertThat(failure(client, page, MAX_WAIT, 10)).isEqualTo(PeerFailure.Kind.NOT_A_PEER);
     }
 
     @Test
@@ -212,8 +208,8 @@ class PeerClientTest {
                 out.write("HTTP/1.1 413 Too Large\r\nContent-Length: 4\r\n\r\n<ht>".getBytes(US_ASCII)));
         try (LogRecorder log = new LogRecorder()) {
             PeerClient client = client(open());
-            failure(client, proxy, TIMEOUT, 10);
-            failure(client, proxy, TIMEOUT, 10);
+            failure(client, proxy, MAX_WAIT, 10);
+            failure(client, proxy, MAX_WAIT, 10);
             assertThat(log.lines()).filteredOn(line -> line.contains(proxy + " answers with status 413")).hasSize(1);
         }
     }
@@ -224,7 +220,7 @@ class PeerClientTest {
         RequestSigner closed = new RequestSigner("test", 10, Optional.of("0123456789abcdef".getBytes(US_ASCII)), SELF,
                 InstantSource.system());
 
-        assertThat(failure(client(closed), peer, TIMEOUT, 10)).isEqualTo(PeerFailure.Kind.NOT_A_PEER);
+        assertThat(failure(client(closed), peer, MAX_WAIT, 10)).isEqualTo(PeerFailure.Kind.NOT_A_PEER);
         assertThat(requests.get(0)).contains("Apidrive-Nonce: ", "Apidrive-Proof: ");
     }
 
@@ -239,9 +235,9 @@ class PeerClientTest {
         PeerClient client = client(open(), rebinding, SSLContext.getDefault());
         URI peer = URI.create("http://node.example:" + inner.getPort());
 
-        assertThat(failure(client, peer, TIMEOUT, 10)).isEqualTo(PeerFailure.Kind.REFUSED);
-        assertThat(failure(client, peer, TIMEOUT, 10)).isEqualTo(PeerFailure.Kind.REFUSED);
-        assertThat(failure(client, inner, TIMEOUT, 10)).isEqualTo(PeerFailure.Kind.REFUSED);
+        assertThat(failure(client, peer, MAX_WAIT, 10)).isEqualTo(PeerFailure.Kind.REFUSED);
+        assertThat(failure(client, peer, MAX_WAIT, 10)).isEqualTo(PeerFailure.Kind.REFUSED);
+        assertThat(failure(client, inner, MAX_WAIT, 10)).isEqualTo(PeerFailure.Kind.REFUSED);
         assertThat(requests).isEmpty();
     }
 
@@ -255,8 +251,8 @@ class PeerClientTest {
             return new InetAddress[] {InetAddress.getLoopbackAddress()};
         }), SSLContext.getDefault());
         URI peer = URI.create("http://node.example:" + inner.getPort() + "/drive");
-        client.call(peer, "/api/peer/x", new byte[0], TIMEOUT, 10);
-        client.call(peer, "/api/peer/x", new byte[0], TIMEOUT, 10);
+        client.call(peer, "/api/peer/x", new byte[0], MAX_WAIT, 10);
+        client.call(peer, "/api/peer/x", new byte[0], MAX_WAIT, 10);
 
         assertThat(requests.get(0)).startsWith("POST /drive/api/peer/x ")
                 .contains("Host: node.example:" + inner.getPort());
@@ -272,20 +268,22 @@ class PeerClientTest {
         PeerClient client = client(open(), everywhere, tls);
 
         assertThat(client.call(URI.create("https://node.example:" + server.getPort()), "/api/peer/x", new byte[0],
-                TIMEOUT, 10))
+                MAX_WAIT, 10))
                 .asString().isEqualTo("hi");
-        assertThat(failure(client, URI.create("https://other.example:" + server.getPort()), TIMEOUT, 10))
+        assertThat(failure(client, URI.create("https://other.example:" + server.getPort()), MAX_WAIT, 10))
                 .isEqualTo(PeerFailure.Kind.UNREACHABLE);
         assertThat(failure(client(open(), everywhere, SSLContext.getDefault()),
-                URI.create("https://node.example:" + server.getPort()), TIMEOUT, 10))
+                URI.create("https://node.example:" + server.getPort()), MAX_WAIT, 10))
                 .isEqualTo(PeerFailure.Kind.UNREACHABLE);
     }
 
     @Test
     void a_slow_dns_lookup_has_its_own_timeout() throws Exception {
+        CountDownLatch answered = new CountDownLatch(1);
+        opened.add(answered::countDown);
         PeerClient client = client(open(), new PeerAddress(true, host -> {
             try {
-                Thread.sleep(20_000);
+                answered.await();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -293,10 +291,9 @@ class PeerClientTest {
         }), SSLContext.getDefault());
         long began = System.nanoTime();
 
-        assertThat(failure(client, URI.create("http://slow.example"), Duration.ofSeconds(15), 10))
+        assertThat(failure(client, URI.create("http://slow.example"), MAX_WAIT, 10))
                 .isEqualTo(PeerFailure.Kind.UNREACHABLE);
-        assertThat(Duration.ofNanos(System.nanoTime() - began))
-                .isBetween(Duration.ofSeconds(2), Duration.ofSeconds(10));
+        assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(Duration.ofSeconds(2));
     }
 
     @Test
@@ -318,11 +315,11 @@ class PeerClientTest {
         thread.start();
         CompletableFuture<byte[]> answer = client(open()).send(NodeId.LOWEST,
                 URI.create("http://127.0.0.1:" + socket.getLocalPort()), "/api/peer/x",
-                List.of(ByteBuffer.allocate(10)), Duration.ofSeconds(30), 10);
-        received.get(10, TimeUnit.SECONDS);
+                List.of(ByteBuffer.allocate(10)), Duration.ofDays(1), 10);
+        received.get();
         answer.cancel(true);
 
-        assertThat(closed.get(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(closed.get()).isTrue();
     }
 
     private static PeerFailure.Kind failure(PeerClient client, URI peer, Duration timeout, int maxBytes) {

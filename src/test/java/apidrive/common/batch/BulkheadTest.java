@@ -9,14 +9,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 
 import apidrive.common.problem.ProblemException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
 class BulkheadTest {
     private final ExecutorService others = Executors.newCachedThreadPool();
     private final CountDownLatch inside = new CountDownLatch(1);
@@ -43,8 +40,8 @@ class BulkheadTest {
         assertThat(second).isNotDone();
         leave.countDown();
 
-        assertThat(first.get(10, TimeUnit.SECONDS)).isEqualTo("first");
-        assertThat(second.get(10, TimeUnit.SECONDS)).isEqualTo("second");
+        assertThat(first.get()).isEqualTo("first");
+        assertThat(second.get()).isEqualTo("second");
         assertThat(bulkhead.waiting()).isZero();
     }
 

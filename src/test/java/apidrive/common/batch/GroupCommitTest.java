@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 import apidrive.chunk.BlockingChunkStore;
@@ -27,10 +26,8 @@ import apidrive.common.wire.Chunk;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Concurrent writes share transactions, and each is acknowledged only after its commit. */
-@Timeout(60)
 class GroupCommitTest {
     private static final Duration LONG_WAIT = Duration.ofMinutes(1);
 
@@ -53,7 +50,7 @@ class GroupCommitTest {
         assertThat(stored).isNotDone();
 
         store.letThrough(1);
-        assertThat(stored.get(20, TimeUnit.SECONDS).leasedUntil()).isEqualTo(NOON.plus(MONTH.lifetime()));
+        assertThat(stored.get().leasedUntil()).isEqualTo(NOON.plus(MONTH.lifetime()));
         assertThat(get(memory, chunk("one").id(), NOON)).isPresent();
     }
 
@@ -97,7 +94,7 @@ class GroupCommitTest {
         store.awaitPut();
         stored.addAll(commits.submit(List.of(put(chunk("second")), put(chunk("third")))));
         store.letThrough(1);
-        stored.get(0).get(20, TimeUnit.SECONDS);
+        stored.get(0).get();
         await().during(Duration.ofMillis(200)).until(() -> commits.waiting() == 2);
 
         stored.add(commits.submit(put(chunk("fourth"))));
@@ -128,7 +125,7 @@ class GroupCommitTest {
         stored.addAll(commits.submit(List.of(put(chunk("second")), put(chunk("third")))));
         await().during(Duration.ofSeconds(3)).until(() -> commits.waiting() == 2);
         store.letThrough(1);
-        stored.get(0).get(20, TimeUnit.SECONDS);
+        stored.get(0).get();
         await().during(Duration.ofMillis(1500)).until(() -> commits.waiting() == 2);
 
         store.letAllThrough();
@@ -188,7 +185,7 @@ class GroupCommitTest {
         start(1, 64, Duration.ofNanos(1));
         CompletableFuture<PutResult> late = commits.submit(put(chunk("late")));
 
-        assertThatThrownBy(() -> late.get(20, TimeUnit.SECONDS)).cause()
+        assertThatThrownBy(() -> late.get()).cause()
                 .isInstanceOfSatisfying(ProblemException.class, failure -> {
                     assertThat(failure.problem()).isEqualTo(BUSY);
                     assertThat(failure.retryAfter()).isPresent();
@@ -209,9 +206,9 @@ class GroupCommitTest {
         CompletableFuture<PutResult> after = commits.submit(put(chunk("after")));
         store.letAllThrough();
 
-        assertThat(before.get(20, TimeUnit.SECONDS).refusal()).isEmpty();
-        assertThat(taken.get(20, TimeUnit.SECONDS).refusal()).isPresent();
-        assertThat(after.get(20, TimeUnit.SECONDS).refusal()).isEmpty();
+        assertThat(before.get().refusal()).isEmpty();
+        assertThat(taken.get().refusal()).isPresent();
+        assertThat(after.get().refusal()).isEmpty();
     }
 
     @Test
@@ -245,6 +242,6 @@ class GroupCommitTest {
     }
 
     private static void awaitAll(List<CompletableFuture<PutResult>> stored) throws Exception {
-        CompletableFuture.allOf(stored.toArray(CompletableFuture[]::new)).get(20, TimeUnit.SECONDS);
+        CompletableFuture.allOf(stored.toArray(CompletableFuture[]::new)).get();
     }
 }

@@ -17,7 +17,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 import apidrive.chunk.BlockingChunkStore;
@@ -29,9 +28,7 @@ import apidrive.common.wire.ChunkId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
 class ReadBatcherTest {
     private static final int ALL = 1_000;
     private final MemoryChunkStore memory = new MemoryChunkStore(ALL);
@@ -64,7 +61,7 @@ class ReadBatcherTest {
         store.letReadThrough(ALL);
 
         for (int i = 0; i < waiting.size(); i++) {
-            assertThat(waiting.get(i).get(10, TimeUnit.SECONDS).get(id(i)).orThrow(id(i)).chunk().data())
+            assertThat(waiting.get(i).get().get(id(i)).orThrow(id(i)).chunk().data())
                     .isEqualTo(chunk("" + i).data());
         }
         assertThat(store.gets()).containsExactly(1, ChunkStore.MAX_GET, 20 - ChunkStore.MAX_GET);
@@ -81,7 +78,7 @@ class ReadBatcherTest {
         await().until(() -> reads.waiting() == 10);
         store.letReadThrough(ALL);
         for (Future<?> one : waiting) {
-            one.get(10, TimeUnit.SECONDS);
+            one.get();
         }
 
         assertThat(store.gets()).containsExactly(1, 1);
@@ -98,10 +95,10 @@ class ReadBatcherTest {
         store.breakReads(false);
         store.letReadThrough(ALL);
 
-        assertThat(waiting.get(ChunkStore.MAX_GET).get(10, TimeUnit.SECONDS)).containsKey(id(ChunkStore.MAX_GET));
+        assertThat(waiting.get(ChunkStore.MAX_GET).get()).containsKey(id(ChunkStore.MAX_GET));
         for (int i = 0; i < ChunkStore.MAX_GET; i++) {
             Future<?> failed = waiting.get(i);
-            assertThatThrownBy(() -> failed.get(10, TimeUnit.SECONDS)).isInstanceOf(ExecutionException.class)
+            assertThatThrownBy(() -> failed.get()).isInstanceOf(ExecutionException.class)
                     .hasMessageContaining("reads are broken");
         }
         assertThat(reads.get(Set.of(id(3)))).containsKey(id(3));

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -14,9 +13,7 @@ import java.util.function.Function;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class JobRunnerTest {
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
     private static final Duration NEVER = Duration.ofDays(1_000);
@@ -109,7 +106,7 @@ class JobRunnerTest {
         closer.start();
         Awaitility.await().until(() -> closer.getState() == Thread.State.TIMED_WAITING);
         release.countDown();
-        closer.join(20_000);
+        closer.join();
 
         assertThat(ended).hasValue(1);
     }
@@ -149,7 +146,7 @@ class JobRunnerTest {
 
     private static void hold(CountDownLatch latch) {
         try {
-            latch.await(20, TimeUnit.SECONDS);
+            latch.await();
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }

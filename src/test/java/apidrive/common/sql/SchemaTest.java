@@ -9,12 +9,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 
 import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -165,7 +163,7 @@ class SchemaTest {
                 })).toList();
         start.countDown();
         for (Future<?> migration : migrations) {
-            migration.get(60, TimeUnit.SECONDS);
+            migration.get();
         }
         nodes.shutdown();
 
@@ -181,13 +179,13 @@ class SchemaTest {
     }
 
     @Test
-    @Timeout(6)  // at once: Flyway would have tried for nine seconds
     void explains_that_the_runner_cannot_migrate_an_empty_database() {
         useEmpty();
 
         assertThatThrownBy(() -> Schema.migrate(database.runner(), database.runner()))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContainingAll("APIDRIVE_JDBC_OWNER", "may create tables");
+                .hasMessageContainingAll("APIDRIVE_JDBC_OWNER", "may create tables")
+                .hasNoCause();  // refused before Flyway, which would try for nine seconds
         assertThat(database.number("SELECT count(*) FROM pg_namespace WHERE nspname = 'apidrive'")).isZero();
     }
 

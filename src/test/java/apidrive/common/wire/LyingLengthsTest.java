@@ -9,12 +9,10 @@ import java.nio.ByteOrder;
 import java.util.HexFormat;
 
 import apidrive.common.problem.ProblemException;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A false length in BSON is rejected without wasting memory or time. */
-@Timeout(10)
 class LyingLengthsTest {
     private static final int[] LENGTHS = {Integer.MAX_VALUE, Integer.MAX_VALUE - 12, 1 << 30, 1 << 20, -1,
             Integer.MIN_VALUE};

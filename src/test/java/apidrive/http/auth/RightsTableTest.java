@@ -33,12 +33,10 @@ import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every right against every route and protocol. A route without a row in these tables fails a test. */
-@Timeout(240)
 class RightsTableTest {
     /** The rights that a request in a shared folder needs. Each request has a file or folder of its own. */
     private static final List<Row> BY_PATH = rows("""

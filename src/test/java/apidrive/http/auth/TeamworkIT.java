@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -38,6 +39,7 @@ import apidrive.testing.Reply;
 import apidrive.testing.Rounds;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +50,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>{@code -Dapidrive-test.minutes=60} runs for an hour at a gentle pace; {@code -Dapidrive-test.seed} repeats a run.
  */
+@Timeout(value = 1, unit = TimeUnit.DAYS)  // apidrive-test.minutes sets its length
 class TeamworkIT {
     private static final List<String> PEOPLE = List.of("ada", "ben", "cy");
     private static final int MINUTES = Integer.getInteger("apidrive-test.minutes", 0);

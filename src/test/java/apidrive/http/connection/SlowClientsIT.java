@@ -174,7 +174,6 @@ class SlowClientsIT {
     private Socket send(TestNode to, String route, String... fields) throws IOException {
         Socket socket = new Socket("127.0.0.1", to.uri("/").getPort());
         sockets.add(socket);
-        socket.setSoTimeout(20_000);
         String lines = Stream.of(fields).map(field -> field + "\r\n").collect(Collectors.joining());
         socket.getOutputStream().write((route + " HTTP/1.1\r\nHost: x\r\n" + lines + "\r\n").getBytes(UTF_8));
         return socket;

@@ -22,13 +22,10 @@ import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A file stored through one protocol and node can be read through all others. */
-@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class EveryProtocolIT {
     private static final int NODES = 5;
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String TUS = "Tus-Resumable";
 
     private enum UploadRoute {
@@ -136,7 +133,7 @@ class EveryProtocolIT {
 
     /** Returns when three nodes have each chunk, so that the loss of two nodes loses none. */
     private static void awaitCopies(TestNetwork network) {
-        Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(500)).untilAsserted(() ->
+        Awaitility.await().pollInterval(Duration.ofMillis(500)).untilAsserted(() ->
                 assertThat(underReplicated(network, "SELECT id::text FROM apidrive.chunk"))
                 .as("chunks on fewer nodes").isEmpty());
     }

@@ -24,14 +24,12 @@ import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Uses curl, wget and aria2 with every protocol. */
-@Timeout(180)
 class ToolsIT {
     private static final byte[] DATA = random(20_000_003);
     private static final String OUT = "out.bin";
@@ -107,7 +105,7 @@ class ToolsIT {
         slowly.addAll(1, List.of("--max-download-limit=2M", "--auto-save-interval=1", "--file-allocation=none"));
         Process process = launch(slowly.toArray(String[]::new));
         Path control = folder.resolve(OUT + ".aria2");
-        Awaitility.await().atMost(30, TimeUnit.SECONDS).until(() -> Files.exists(control));
+        Awaitility.await().until(() -> Files.exists(control));
         process.destroyForcibly().waitFor();
         assertThat(control).as("killed during the download").exists();
         List<String> resume = new ArrayList<>(sixteen);
@@ -125,7 +123,7 @@ class ToolsIT {
     private void killMidway(String... command) throws Exception {
         Files.delete(folder.resolve(OUT));
         Process process = launch(command);
-        Awaitility.await().atMost(30, TimeUnit.SECONDS).pollInterval(20, TimeUnit.MILLISECONDS)
+        Awaitility.await().pollInterval(20, TimeUnit.MILLISECONDS)
                 .until(() -> Files.exists(folder.resolve(OUT)) && Files.size(folder.resolve(OUT)) > 1_000_000);
         process.destroyForcibly().waitFor();
         assertThat(folder.resolve(OUT)).as("killed in the middle")

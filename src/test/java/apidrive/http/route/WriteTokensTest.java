@@ -29,14 +29,12 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One setting requires a token for every write in every protocol. */
-@Timeout(120)
 class WriteTokensTest {
     private static final String ENTRIES = "SELECT count(*) FROM apidrive.entry";
     private static final byte[] DATA = random(3_000);
@@ -152,7 +150,7 @@ class WriteTokensTest {
         String id = UUID.fromString(token.substring(9, 41)
                 .replaceFirst("(.{8})(.{4})(.{4})(.{4})(.{12})", "$1-$2-$3-$4-$5")).toString();
         assertThat(admin.delete("tokens/" + id).status()).isEqualTo(204);
-        Awaitility.await().atMost(Duration.ofSeconds(20)).pollInterval(Duration.ofSeconds(3))
+        Awaitility.await().pollInterval(Duration.ofSeconds(3))
                 .untilAsserted(() -> assertThat(
                 web.put("/api/drive/chunk", DATA, "Authorization", authorization("Bearer", token))
                 .status()).isEqualTo(401));

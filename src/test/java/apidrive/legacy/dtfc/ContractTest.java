@@ -15,13 +15,11 @@ import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The contract of dtfc, row by row, at the root and under its path prefix. */
-@Timeout(120)
 class ContractTest {
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String NOT_FOUND = "404 Not Found.\n";

@@ -20,10 +20,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** CouchDB sessions distinguish clients that share an address. */
-@Timeout(120)
 class CouchSessionsTest {
     private static final String CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n";
     private static final String ANNA = "YW5uYTo2NTNCMkYwMDpfbqV-QnVzZQ";

@@ -22,10 +22,8 @@ import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The limits of the dtfc protocol, and its checks against serving wrong bytes. */
-@Timeout(120)
 class DtfcLimitsTest {
     private static final String SLOW_PUT =
             "PUT /slow.txt HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\nExpect: 100-continue\r\n\r\n";
@@ -261,7 +259,6 @@ class DtfcLimitsTest {
 
     private static Socket open(TestNode node, String request) throws Exception {
         Socket socket = new Socket("127.0.0.1", node.uri("/").getPort());
-        socket.setSoTimeout(20_000);
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
         socket.getOutputStream().flush();
         return socket;

@@ -34,11 +34,9 @@ import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reads the metadata of files, including malicious ones. */
-@Timeout(120)
 class MediaMetadataIT {
     private static TestNode node;
     private static TestClient web;

@@ -15,12 +15,10 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** HTTP methods that an administrator turns off while the node runs. */
-@Timeout(120)
 class MethodSwitchesTest {
     private static TestNode node;
     private static TestNode sibling;

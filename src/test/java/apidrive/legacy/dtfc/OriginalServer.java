@@ -12,7 +12,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -180,7 +179,7 @@ final class OriginalServer implements AutoCloseable {
 
     private void await() {
         try {
-            gate.await(60, TimeUnit.SECONDS);
+            gate.await();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

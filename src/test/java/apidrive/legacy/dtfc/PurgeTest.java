@@ -21,12 +21,10 @@ import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An administrator previews, and then deletes, the files that CouchDB does not track. */
-@Timeout(120)
 class PurgeTest {
     private static final String PURGE = "/api/admin/dtfc/purge";
     private TestNode node;

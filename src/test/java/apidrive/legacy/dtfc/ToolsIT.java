@@ -19,11 +19,9 @@ import apidrive.common.wire.Format;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses the dtfc protocol with curl and wget, and runs the commands of its page. */
-@Timeout(120)
 class ToolsIT {
     private static final byte[] DATA = random(2_500_000);
     private static TestNode node;

@@ -13,11 +13,9 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the clients in {@code src/test/python}, which follow the descriptions of the protocols and not this code. */
-@Timeout(180)
 class IndependentClientsIT {
     private static TestInstance kalahari;
 

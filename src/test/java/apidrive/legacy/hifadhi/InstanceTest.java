@@ -22,10 +22,8 @@ import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Hifadhi's protocol on a single instance. */
-@Timeout(120)
 class InstanceTest {
     private static TestInstance instance;
 

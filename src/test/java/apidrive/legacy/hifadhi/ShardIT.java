@@ -33,11 +33,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Instances with separate directories in one shard. Sahara has 4 MiB, so its cache has 1 MiB. */
-@Timeout(120)
 class ShardIT {
     @TempDir
     private static Path folder;

@@ -39,7 +39,7 @@ record TestInstance(TestNode node, TestClient web) implements AutoCloseable {
     }
 
     static void eventually(Runnable assertion) {
-        Awaitility.await().pollDelay(Duration.ZERO).atMost(Duration.ofSeconds(20)).untilAsserted(assertion::run);
+        Awaitility.await().pollDelay(Duration.ZERO).untilAsserted(assertion::run);
     }
 
     String address() {

@@ -1,5 +1,6 @@
 package apidrive.legacy.sos;
 
+import static apidrive.testing.HangGuard.MAX_WAIT;
 import static apidrive.testing.TestFiles.random;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -22,10 +22,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Truncated uploads, aborted downloads, and lists longer than one page. */
-@Timeout(120)
 class AbortedTransferTest {
     private static TestNode node;
     private static TestClient web;
@@ -77,7 +75,6 @@ class AbortedTransferTest {
     }
 
     @Test
-    @Timeout(300)
     void lists_several_pages_of_ids_in_order() throws Exception {
         try (TestNode many = TestNode.start()) {
             TestClient there = TestClient.of(many);
@@ -86,8 +83,8 @@ class AbortedTransferTest {
             try {
                 List<Callable<Integer>> posts = IntStream.range(0, count).<Callable<Integer>>mapToObj(i -> () ->
                         there.post("/blob/n" + i, new byte[] {(byte) i}).status()).toList();
-                threads.invokeAll(posts, 250, TimeUnit.SECONDS)
-                        .forEach(post -> assertThat(post).succeedsWithin(1, TimeUnit.SECONDS).isEqualTo(200));
+                threads.invokeAll(posts)
+                        .forEach(post -> assertThat(post).succeedsWithin(MAX_WAIT).isEqualTo(200));
             } finally {
                 threads.shutdownNow();
             }

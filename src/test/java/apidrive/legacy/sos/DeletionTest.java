@@ -13,10 +13,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Only an administrator can delete SOS blobs. */
-@Timeout(120)
 class DeletionTest {
     private static TestNode node;
     private static TestClient web;

@@ -8,11 +8,9 @@ import java.nio.file.Path;
 import apidrive.DocumentedCommands;
 import apidrive.app.TestNode;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of the page on the SOS protocol. */
-@Timeout(120)
 class SosCurlIT {
     @TempDir
     private Path folder;

@@ -10,7 +10,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +38,6 @@ import org.openqa.selenium.By;
 class CloudAccountsIT {
     private static final String NEXT = "/account/#storage";
     private static final String TEXT = "a file in a cloud";
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Map<String, String> SETTINGS = new HashMap<>(TestBucket.SETTINGS);
 
     /** A browser on its way back from a provider. It has the cookie of the request, and none of a session. */
@@ -278,7 +276,7 @@ class CloudAccountsIT {
         GOOGLE.revoke(account);
         assertThat(person.status("GET", file)).isEqualTo(503);
         try (TestNode started = TestNode.start(node.database(), SETTINGS)) {  // a node checks all stores at its start
-            await().atMost(TIMEOUT).until(() -> store().text("Error").isPresent());
+            await().until(() -> store().text("Error").isPresent());
             assertThat(store().text("Error").orElseThrow()).endsWith("connect the account again");
 
             GOOGLE.lacksDriveScope = true;
@@ -287,7 +285,7 @@ class CloudAccountsIT {
             connect(person, GOOGLE, "");
 
             assertThat(store().text("Id")).isEqualTo(id);
-            await().atMost(TIMEOUT).until(() -> person.at(started).read(file).equals(TEXT));
+            await().until(() -> person.at(started).read(file).equals(TEXT));
         }
     }
 
@@ -300,7 +298,7 @@ class CloudAccountsIT {
             connect(person, provider, "");
         }
 
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(stores()).hasSize(4).allSatisfy(store -> {
+        await().untilAsserted(() -> assertThat(stores()).hasSize(4).allSatisfy(store -> {
             assertThat(store.number("Capacity")).hasValue(5_000_000_000L);
             assertThat(store.number("Used")).hasValue(1_234);
         }));
@@ -343,7 +341,7 @@ class CloudAccountsIT {
         connect(person, provider, "");
         person.write(file, TEXT);
         person.ok("PUT", statusPath() + "/policy", "Location", "clouds", "Copies", 1);
-        await().atMost(TIMEOUT).until(() -> status().number("MovedBytes").orElseThrow() > 0);
+        await().until(() -> status().number("MovedBytes").orElseThrow() > 0);
         assertThat(account.files).hasSize(1);
         return file;
     }

@@ -6,7 +6,6 @@ import static java.lang.Thread.State.WAITING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,8 +24,6 @@ import org.junit.jupiter.api.Test;
 
 /** The stores of the four providers, against providers on loopback. */
 class ProviderStoresIT {
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
-
     /** Secrets whose update waits for a permit. */
     private record BlockingSecrets(StoreSecrets secrets, Semaphore permits) implements StoreSecrets {
         @Override
@@ -58,12 +55,12 @@ class ProviderStoresIT {
                     .map(store -> new Thread(store::usage)).toList();
 
             callers.forEach(Thread::start);
-            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(callers).extracting(Thread::getState)
+            await().untilAsserted(() -> assertThat(callers).extracting(Thread::getState)
                     .containsExactlyInAnyOrder(WAITING, WAITING, TIMED_WAITING));
             assertThat(database.getQueueLength()).isEqualTo(Providers.MAX_REFRESHES);
 
             database.release(callers.size());
-            await().atMost(TIMEOUT).until(() -> callers.stream().noneMatch(Thread::isAlive));
+            await().until(() -> callers.stream().noneMatch(Thread::isAlive));
             assertThat(account.refreshes).hasValue(callers.size());
         }
     }

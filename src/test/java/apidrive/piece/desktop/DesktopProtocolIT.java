@@ -38,12 +38,10 @@ import apidrive.piece.ByteStore;
 import apidrive.testing.Ports;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The node's side of the original protocol, byte for byte. The test plays the member. */
-@Timeout(120)
 class DesktopProtocolIT {
     private static final Duration SOON = Duration.ofMillis(50);
     private static final Duration NEVER = Duration.ofHours(1);

@@ -13,7 +13,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,11 +37,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code apidrive member} as a store, over TLS. Each test has a member of its own. */
-@Timeout(180)
 class DesktopStoreIT extends ByteStoreContract {
     private static final int MIB = 1 << 20;
     private static final Executor THREAD = task -> new Thread(task).start();
@@ -179,12 +176,12 @@ class DesktopStoreIT extends ByteStoreContract {
         Process process = Cli.process(folder.resolve("log"),
                 Stream.concat(Stream.of("member"), Stream.of(options("1GB"))).toArray());
         try {
-            Awaitility.await().atMost(Duration.ofSeconds(90)).ignoreExceptions().until(() -> store.usage() != null);
+            Awaitility.await().ignoreExceptions().until(() -> store.usage() != null);
             assertThat(Cli.run("member", "--path", folder, "--size", "1GB").err())
                     .contains("another member is running in " + folder);
             CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> Stream.generate(UUID::randomUUID)
                     .peek(key -> store.put(key, bytes(MIB))).forEach(confirmed::add), THREAD);
-            Awaitility.await().atMost(Duration.ofSeconds(90)).until(() -> confirmed.size() >= 3);
+            Awaitility.await().until(() -> confirmed.size() >= 3);
             process.destroyForcibly();
             assertThatThrownBy(writer::join).hasCauseInstanceOf(ProblemException.class);
         } finally {

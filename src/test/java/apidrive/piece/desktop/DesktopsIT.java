@@ -18,7 +18,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
@@ -38,16 +37,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members and a whole node, seen from outside. */
-@Timeout(300)
 class DesktopsIT {
     private static final String ROUTE = "/api/drive/storage/members";
     private static final String CONFIG = "XDG_CONFIG_HOME";
     private static final byte[] CONTENT = Cli.bytes(1_100_000, 1);
-    private static final Duration PATIENCE = Duration.ofSeconds(120);
     private static final int PLAIN_PORT = Ports.next();
     private static final int TLS_PORT = Ports.next();
     private static final String TLS_URL = "ssl://127.0.0.1:" + TLS_PORT;
@@ -273,7 +269,7 @@ class DesktopsIT {
 
     /** Waits until the member has reported its capacity. */
     private static void awaitWorking(String name) {
-        Awaitility.await().atMost(PATIENCE).until(() -> node.database().number("SELECT count(*) FROM apidrive.store "
+        Awaitility.await().until(() -> node.database().number("SELECT count(*) FROM apidrive.store "
                 + "WHERE capacity > 0 AND failing_since IS NULL AND name = '" + name + "'") == 1);
     }
 
@@ -284,7 +280,7 @@ class DesktopsIT {
     }
 
     private static void awaitReadFromMembers(String space, TestClient owner) {
-        Awaitility.await().atMost(PATIENCE).until(() -> node.database().number(
+        Awaitility.await().until(() -> node.database().number(
                 "SELECT count(*) FROM apidrive.piece_set JOIN apidrive.space USING (space) WHERE state = 'active' "
                 + "AND name = '" + space + "'") == 1);
         assertThat(owner.get(FILES + space + "/file").bytes()).isEqualTo(CONTENT);

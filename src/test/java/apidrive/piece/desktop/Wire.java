@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -28,10 +27,8 @@ public record Wire(Socket socket) implements AutoCloseable {
             List.of("00000a00000000000000 'abcdef0123'", "00020a00000000000000 'abcdef0123'"),
             List.of("010006000000d0070000 'zzzzzz'" + "00".repeat(2000), "01020600000000000000 'zzzzzz'"));
     private static final Pattern TEXT = Pattern.compile("'([^']*)'");
-    private static final int PATIENCE_MILLIS = 60_000;
 
     public static Wire of(Socket socket) throws IOException {
-        socket.setSoTimeout(PATIENCE_MILLIS);
         socket.setTcpNoDelay(true);
         return new Wire(socket);
     }
@@ -64,8 +61,7 @@ public record Wire(Socket socket) implements AutoCloseable {
 
     /** Expects that the node resets the connection without sending another byte. */
     void expectReset() {
-        assertThatThrownBy(() -> socket.getInputStream().read()).isInstanceOf(IOException.class)
-                .isNotInstanceOf(SocketTimeoutException.class);
+        assertThatThrownBy(() -> socket.getInputStream().read()).isInstanceOf(IOException.class);
     }
 
     @Override

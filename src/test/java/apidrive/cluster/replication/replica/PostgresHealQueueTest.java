@@ -9,7 +9,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 import apidrive.common.sql.Database;
@@ -50,7 +49,7 @@ class PostgresHealQueueTest extends HealQueueContract {
             return taken;
         };
         List<HealQueue.Task> all = new ArrayList<>();
-        for (Future<List<HealQueue.Task>> one : wars.invokeAll(List.of(war, war, war, war), 60, TimeUnit.SECONDS)) {
+        for (Future<List<HealQueue.Task>> one : wars.invokeAll(List.of(war, war, war, war))) {
             all.addAll(one.get());
         }
         wars.shutdown();

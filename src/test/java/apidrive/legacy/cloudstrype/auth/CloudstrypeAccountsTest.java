@@ -33,11 +33,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Cloudstrype's accounts, on a node that is closed to the public and has a mail server. */
-@Timeout(60)
 class CloudstrypeAccountsTest {
     private static final String NEW = "another long password";
     private static final String LOGIN = "POST /api/rest-auth/login/";

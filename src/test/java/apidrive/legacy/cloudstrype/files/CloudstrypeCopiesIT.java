@@ -18,11 +18,9 @@ import apidrive.app.TestNetwork;
 import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Durability in a network of four nodes. The client talks to a node that forwards to the directory. */
-@Timeout(180)
 class CloudstrypeCopiesIT {
     private static final byte[] DATA = random(500_000);
     private static final int CHUNKS = 9;  // eight with data, and their root
@@ -55,7 +53,7 @@ class CloudstrypeCopiesIT {
 
     private static void assertRaidLevel3CodesOnServers(TestClient ada) {
         String status = "/api/drive/storage/spaces/ada";
-        Awaitility.await().atMost(Duration.ofSeconds(90)).until(() -> ada.get(status).all("Stores.Id").size() == 4);
+        Awaitility.await().until(() -> ada.get(status).all("Stores.Id").size() == 4);
 
         post(ada, "options/", "{'raid_level': 3}").is(200);
 
@@ -74,7 +72,7 @@ class CloudstrypeCopiesIT {
                     SELECT content FROM apidrive.entry JOIN apidrive.version USING (space, entry)
                      WHERE key = '%s'""".formatted(id)).get(0);
             String query = "SELECT chunk FROM apidrive.pin WHERE pin = '" + pin + "'";
-            Awaitility.await().pollDelay(Duration.ZERO).atMost(Duration.ofSeconds(90)).untilAsserted(() -> {
+            Awaitility.await().pollDelay(Duration.ZERO).untilAsserted(() -> {
                 Map<String, Integer> found = new HashMap<>();
                 IntStream.range(0, network.size()).forEach(number -> network.node(number).database().texts(query)
                         .forEach(chunk -> found.merge(chunk, 1, Integer::sum)));

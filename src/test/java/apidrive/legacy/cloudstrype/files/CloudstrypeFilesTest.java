@@ -24,10 +24,8 @@ import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Cloudstrype's chunks and files on one node. The numbers are those of the table in cloudstrype.md. */
-@Timeout(120)
 class CloudstrypeFilesTest {
     private static final String CHUNK = "/api/chunk/";
     private static final String INFO = "/api/filesystem/info";

@@ -8,7 +8,6 @@ import static apidrive.testing.TestFiles.random;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -196,6 +195,6 @@ class CloudstrypeStoresIT {
     }
 
     private static void await(ThrowingRunnable assertion) {
-        Awaitility.await().atMost(Duration.ofSeconds(90)).untilAsserted(assertion);
+        Awaitility.await().untilAsserted(assertion);
     }
 }
