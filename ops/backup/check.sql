@@ -3,7 +3,7 @@
 -- Reads every byte and writes nothing; a node may be running on the database:
 --   psql -X -d "CONNINFO options='-c role=apidrive'" -v ON_ERROR_STOP=1 -f ops/backup/check.sql
 -- (The node's role is needed only if ops/spread has moved partitions to other servers.)
--- Tested by ops/backup/try, ops/failover/try and ops/spread/try.
+-- Tested by ops/test/backup, ops/test/failover and ops/test/spread.
 BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY;
 DO $$
 DECLARE

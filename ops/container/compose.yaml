@@ -1,5 +1,5 @@
 # A node and its PostgreSQL. Run podman-compose or docker compose in this folder, after mvn package. Tested by
-# ops/container/try. Create the three passwords first:
+# ops/test/container. Create the three passwords first:
 #   mkdir -m 700 secrets; for name in postgres owner runner; do (umask 077; head -c 18 /dev/urandom | base64 > secrets/$name); done
 #   chmod 644 secrets/*      the folder keeps others out, and the containers' users can read them
 name: apidrive

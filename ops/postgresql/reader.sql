@@ -2,7 +2,7 @@
 -- superuser in the node's database, after a node of this version or newer has started once. It is safe to run again:
 --   psql -d apidrive -v reader=reporting -v owner=apidrive_owner -f ops/postgresql/reader.sql
 -- The role has no password yet: set one (ALTER ROLE reporting PASSWORD ...), or use another method in pg_hba.conf.
--- Tested by ops/postgresql/try.
+-- Tested by ops/test/postgresql.
 SELECT format('CREATE ROLE %I LOGIN', :'reader') WHERE to_regrole(quote_ident(:'reader')) IS NULL \gexec
 GRANT CONNECT ON DATABASE :"DBNAME" TO :"reader";
 GRANT USAGE ON SCHEMA apidrive_view TO :"reader";

@@ -10,7 +10,7 @@
 -- runner  reads and writes rows, and can create, alter or drop nothing; the node runs as this role (APIDRIVE_JDBC_USER)
 --
 -- Other databases of the server let every role connect unless a DBA revokes that: REVOKE CONNECT ON DATABASE ... FROM PUBLIC.
--- Tested by ops/postgresql/try, ops/tomcat/try and ops/jetty/try.
+-- Tested by ops/test/postgresql, ops/test/tomcat and ops/test/jetty.
 \set ON_ERROR_STOP on
 \if :{?database} \else \set database apidrive \endif
 \if :{?owner} \else \set owner apidrive_owner \endif

@@ -1,6 +1,6 @@
 # Alerts for API Drive, each with the action to take. Severity page wakes an operator; ticket can wait until tomorrow.
 # Alerts about a database are grouped by the label node (set in prometheus.yml), so that several WARs on one database
-# alert once. ops/prometheus/try runs the tests in apidrive.rules.test.yml, and loads the rules with a real node.
+# alert once. ops/test/prometheus runs unit tests of these rules, and loads them with a real node.
 
 groups:
   - name: apidrive

@@ -1,4 +1,4 @@
-# Prometheus for nodes of API Drive. Checked and run by ops/prometheus/try.
+# Prometheus for nodes of API Drive. Checked and run by ops/test/prometheus.
 #
 # Copy to /etc/prometheus/prometheus.yml beside apidrive.rules.yml, name your nodes, then:
 #   promtool check config /etc/prometheus/prometheus.yml && systemctl reload prometheus

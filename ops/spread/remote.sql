@@ -1,7 +1,7 @@
 -- Prepares a remote PostgreSQL server for partitions of a node's chunk_data. Run ops/postgresql/roles.sql there first,
 -- then this file as a superuser in its database apidrive:
 --   psql -X -v ON_ERROR_STOP=1 -d "REMOTE_CONNINFO" -f ops/spread/remote.sql
--- Tested by ops/spread/try.
+-- Tested by ops/test/spread.
 CREATE SCHEMA IF NOT EXISTS apidrive_spread AUTHORIZATION apidrive_owner;
 GRANT USAGE ON SCHEMA apidrive_spread TO apidrive;
 

@@ -3,7 +3,7 @@
       that you need into <Service> of conf/server.xml, and give the node this setting:
         APIDRIVE_PORT_PROTOCOLS=9991=sos-upload,9992=sos-download,3001=sos-blob
       Without it, these ports serve all routes. APIDRIVE_PROTOCOLS=none removes the protocols from the other ports.
-      Without a proxy, set the address to listen on. server.xml explains the other attributes. Tested by ops/tomcat/try.
+      Without a proxy, set the address to listen on. server.xml explains the other attributes. Tested by ops/test/tomcat.
     -->
     <Connector port="9991" address="127.0.0.1" protocol="org.apache.coyote.http11.Http11NioProtocol"
                maxHttpRequestHeaderSize="32768" maxHttpResponseHeaderSize="40960" maxHeaderCount="1100"

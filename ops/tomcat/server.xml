@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
   Tomcat 10.1 or newer for API Drive alone. Copy to conf/server.xml; the WAR is webapps/ROOT.war, its database
-  conf/Catalina/localhost/ROOT.xml (context.xml beside this file). Tested by ops/tomcat/try.
+  conf/Catalina/localhost/ROOT.xml (context.xml beside this file). Tested by ops/test/tomcat.
 
   No RemoteIpValve: the node itself finds the client behind the proxies that APIDRIVE_TRUSTED_PROXIES names.
   No access log: ops/nginx writes one that omits chunk ids, because an id is enough to fetch a chunk.

@@ -45,6 +45,7 @@
       </includes>
       <excludes>
         <exclude>**/secrets/</exclude>
+        <exclude>test/</exclude>
       </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
@@ -56,7 +57,7 @@
         <include>container/*.sh</include>
       </includes>
       <excludes>
-        <exclude>*/try</exclude>
+        <exclude>test/</exclude>
       </excludes>
       <fileMode>0755</fileMode>
       <directoryMode>0755</directoryMode>

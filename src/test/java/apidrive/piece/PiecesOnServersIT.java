@@ -19,7 +19,7 @@ import apidrive.testing.TestClient;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Erasure coding in a network of six nodes. {@code ops/erasure/try} does the same with processes and 10 GB. */
+/** Erasure coding in a network of six nodes. {@code ops/test/erasure} does the same with processes and 10 GB. */
 class PiecesOnServersIT {
     private static final int NODES = 6;
     private static final int MIB = 1 << 20;

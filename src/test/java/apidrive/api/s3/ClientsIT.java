@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs Debian's S3 clients against a node, and rclone also over WebDAV. {@code ops/clients/try} runs the others. */
+/** Runs Debian's S3 clients against a node, and rclone also over WebDAV. {@code ops/test/clients} runs the others. */
 class ClientsIT {
     private static final int S3_PORT = Ports.next();
     private static final int LARGE_BYTES = 8_400_000;  // awscli uploads in parts from 8 MiB

@@ -1,0 +1,512 @@
+# Each alert fires when it should and stays quiet when it should not: promtool test rules apidrive.rules.test.yml
+# Run by ops/test/prometheus.
+
+rule_files:
+  - ../../prometheus/apidrive.rules.yml
+
+evaluation_interval: 1m
+
+tests:
+  - name: a node that does not answer
+    interval: 1m
+    input_series:
+      - series: up{job="apidrive", instance="a", node="a"}
+        values: 1x5 0x10
+      - series: up{job="other", instance="b", node="b"}
+        values: 0x15
+    alert_rule_test:
+      - {eval_time: 5m, alertname: ApiDriveDown}
+      - eval_time: 9m
+        alertname: ApiDriveDown
+        exp_alerts:
+          - exp_labels: {job: apidrive, instance: a, node: a, severity: page}
+            exp_annotations:
+              summary: a does not answer /metrics
+              action: "Is the process running? GET /health/live, then the log (journalctl -u apidrive)."
+
+  - name: a node whose database does not answer in a quiet hour
+    interval: 1m
+    input_series:
+      - series: apidrive_ready{job="apidrive", instance="a", node="a"}
+        values: 1x5 0x10
+      - series: apidrive_ready{job="apidrive", instance="b", node="b"}
+        values: 1x3 0x1 1x10
+    alert_rule_test:
+      - {eval_time: 6m, alertname: ApiDriveNotReady}
+      - eval_time: 8m
+        alertname: ApiDriveNotReady
+        exp_alerts:
+          - exp_labels: {job: apidrive, node: a, severity: page}
+            exp_annotations:
+              summary: a cannot store or serve files
+              action: "GET /health/ready says what is missing. Usually PostgreSQL is down or not responding: check its service and log."
+
+  - name: two WARs on one database that is nearly full
+    interval: 1m
+    input_series:
+      - series: apidrive_slots_offered{job="apidrive", instance="a1", node="a"}
+        values: 100x30
+      - series: apidrive_slots_used{job="apidrive", instance="a1", node="a"}
+        values: 95x30
+      - series: apidrive_slots_offered{job="apidrive", instance="a2", node="a"}
+        values: 100x30
+      - series: apidrive_slots_used{job="apidrive", instance="a2", node="a"}
+        values: 95x30
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: ApiDriveSlotsLow
+        exp_alerts:
+          - exp_labels: {job: apidrive, node: a, severity: ticket}
+            exp_annotations:
+              summary: a has 5% of its slots free
+              action: "Raise APIDRIVE_SLOTS if the disk has room (about 69 KB per slot), or add a node."
+
+  - name: a large node gets its second node, which takes hours to fill
+    interval: 1m
+    input_series:
+      - series: apidrive_peers{job="apidrive", instance="a", node="a", observed="alive"}
+        values: 2x120
+      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="3", known="1"}
+        values: 2000000-3000x120
+      - series: apidrive_healed_copies_total{job="apidrive", instance="a", node="a"}
+        values: 0+3000x120
+      - series: apidrive_store_seconds_count{job="apidrive", instance="a", node="a"}
+        values: 0x120
+    alert_rule_test:
+      - {eval_time: 20m, alertname: ApiDriveOneCopyLeft}
+      - {eval_time: 110m, alertname: ApiDriveOneCopyLeft}
+
+  - name: the second node is lost, and chunks with one copy expire one after the other
+    interval: 1m
+    input_series:
+      - series: apidrive_peers{job="apidrive", instance="a", node="a", observed="alive"}
+        values: 1x60
+      - series: apidrive_peers{job="apidrive", instance="a", node="a", observed="dead"}
+        values: 1x60
+      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="3", known="1"}
+        values: 5000-10x60
+      - series: apidrive_healed_copies_total{job="apidrive", instance="a", node="a"}
+        values: 70x60
+      - series: apidrive_store_seconds_count{job="apidrive", instance="a", node="a"}
+        values: 0x60
+    alert_rule_test:
+      - eval_time: 30m
+        alertname: ApiDriveOneCopyLeft
+        exp_alerts:
+          - exp_labels: {job: apidrive, node: a, severity: page}
+            exp_annotations:
+              summary: 4700 chunks have only one copy left, according to a
+              action: "Do not stop any server listed in apidrive_risk_chunks, and restart those that are down. The others heal what they can."
+
+  - name: a node without a name in prometheus.yml
+    interval: 1m
+    input_series:
+      - series: up{job="apidrive", instance="a"}
+        values: 1x10
+    alert_rule_test:
+      - eval_time: 8m
+        alertname: ApiDriveNodeUnnamed
+        exp_alerts:
+          - exp_labels: {job: apidrive, instance: a, severity: ticket}
+            exp_annotations:
+              summary: a has no node label, so its alerts are mixed with those of other nodes
+              action: "Add the label in prometheus.yml, as ops/prometheus/prometheus.yml does."
+
+  - name: errors among successful answers
+    interval: 1m
+    input_series:
+      - series: apidrive_http_requests_seconds_count{job="apidrive", instance="a", node="a", method="PUT", status="200"}
+        values: 0+600x30
+      - series: apidrive_http_requests_seconds_count{job="apidrive", instance="a", node="a", method="PUT", status="500"}
+        values: 0x10 1+1x20
+      - series: apidrive_http_requests_seconds_count{job="apidrive", instance="a", node="a", method="PUT", status="503"}
+        values: 0x10 60+60x20
+      - series: apidrive_http_requests_seconds_count{job="apidrive", instance="b", node="b", method="PUT", status="200"}
+        values: 0+600x30
+      - series: apidrive_http_requests_seconds_count{job="apidrive", instance="b", node="b", method="PUT", status="503"}
+        values: 0+6x30
+    promql_expr_test:
+      - expr: apidrive:requests:rate5m
+        eval_time: 10m
+        exp_samples:
+          - {labels: 'apidrive:requests:rate5m{job="apidrive", instance="a", node="a"}', value: 10}
+          - {labels: 'apidrive:requests:rate5m{job="apidrive", instance="b", node="b"}', value: 10.1}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: ApiDriveInternalErrors}
+      - {eval_time: 10m, alertname: ApiDriveRefusing}
+      - eval_time: 25m
+        alertname: ApiDriveInternalErrors
+        exp_alerts:
+          - exp_labels: {job: apidrive, instance: a, node: a, severity: page}
+            exp_annotations:
+              summary: a has answered 500 for five minutes
+              action: Search the log for the instance id of an answer to find its stack trace.
+      - eval_time: 25m
+        alertname: ApiDriveRefusing
+        exp_alerts:
+          - exp_labels: {job: apidrive, instance: a, node: a, severity: page}
+            exp_annotations:
+              summary: a answers 503 to 9.077% of its requests
+              action: "A queue is full or the database is down: GET /health/ready shows which. Then check PostgreSQL's log and disks."
+
+  - name: slots that run out
+    interval: 1m
+    input_series:
+      - series: apidrive_slots_offered{job="apidrive", instance="full", node="full"}
+        values: 1000x600
+      - series: apidrive_slots_used{job="apidrive", instance="full", node="full"}
+        values: 1000x600
+      - series: apidrive_slots_offered{job="apidrive", instance="filling", node="filling"}
+        values: 100000x600
+      - series: apidrive_slots_used{job="apidrive", instance="filling", node="filling"}
+        values: 60000+10x600
+      - series: apidrive_slots_offered{job="apidrive", instance="roomy", node="roomy"}
+        values: 100000x600
+      - series: apidrive_slots_used{job="apidrive", instance="roomy", node="roomy"}
+        values: 60000x600
+      - series: apidrive_slots_offered{job="apidrive", instance="offers-none"}
+        values: 0x600
+    alert_rule_test:
+      - eval_time: 9h
+        alertname: ApiDriveSlotsLow
+        exp_alerts:
+          - exp_labels: {job: apidrive, node: full, severity: ticket}
+            exp_annotations:
+              summary: full has 0% of its slots free
+              action: Raise APIDRIVE_SLOTS if the disk has room (about 69 KB per slot), or add a node.
+      - eval_time: 9h
+        alertname: ApiDriveFull
+        exp_alerts:
+          - exp_labels: {job: apidrive, node: full, severity: page}
+            exp_annotations:
+              summary: "full has no free slot: new chunks are answered 507"
+              action: Raise APIDRIVE_SLOTS if the disk has room, or add a node. Reads and expiry continue.
+      - eval_time: 9h
+        alertname: ApiDriveSlotsFullSoon
+        exp_alerts:
+          - exp_labels: {job: apidrive, node: full, severity: ticket}
+            exp_annotations:
+              summary: full will have no free slot within four days, at the pace of the last six hours
+              action: Raise APIDRIVE_SLOTS if the disk has room, or add a node.
+          - exp_labels: {job: apidrive, node: filling, severity: ticket}
+            exp_annotations:
+              summary: filling will have no free slot within four days, at the pace of the last six hours
+              action: Raise APIDRIVE_SLOTS if the disk has room, or add a node.
+
+  - name: damaged bytes
+    interval: 1m
+    input_series:
+      - series: apidrive_chunks_damaged_total{job="apidrive", instance="a", node="a"}
+        values: 0x10 1x100
+      - series: apidrive_chunks_damaged_total{job="apidrive", instance="b", node="b"}
+        values: 3x110
+    alert_rule_test:
+      - {eval_time: 9m, alertname: ApiDriveChunksDamaged}
+      - {eval_time: 90m, alertname: ApiDriveChunksDamaged}
+      - eval_time: 20m
+        alertname: ApiDriveChunksDamaged
+        exp_alerts:
+          - exp_labels: {job: apidrive, instance: a, node: a, severity: page}
+            exp_annotations:
+              summary: a found bytes that do not match their digest
+              action: Suspect the disk or memory under PostgreSQL (dmesg, SMART, data checksums). Storing a chunk again repairs it.
+
+  - name: queues that stay long, and one that was long for a moment
+    interval: 1m
+    input_series:
+      - series: apidrive_store_queue{job="apidrive", instance="a", node="a"}
+        values: 0x5 300x20
+      - series: apidrive_store_queue{job="apidrive", instance="b", node="b"}
+        values: 0x5 300x2 0x18
+      - series: apidrive_retrieve_queue{job="apidrive", instance="a", node="a"}
+        values: 0x5 100x20
+    alert_rule_test:
+      - {eval_time: 7m, alertname: ApiDriveStoreQueueLong}
+      - {eval_time: 7m, alertname: ApiDriveRetrieveQueueLong}
+      - eval_time: 15m
+        alertname: ApiDriveStoreQueueLong
+        exp_alerts:
+          - exp_labels: {job: apidrive, instance: a, node: a, severity: ticket}
+            exp_annotations:
+              summary: 300 or more chunks have been waiting to be stored at a for five minutes
+              action: "PostgreSQL writes more slowly than clients send: check its disk. At STORE_QUEUE (1024) stores are refused."
+      - eval_time: 15m
+        alertname: ApiDriveRetrieveQueueLong
+        exp_alerts:
+          - exp_labels: {job: apidrive, instance: a, node: a, severity: ticket}
+            exp_annotations:
+              summary: 100 or more retrievals have been waiting for the database at a for five minutes
+              action: "Give PostgreSQL more memory, or raise APIDRIVE_CACHE_BYTES. At READ_QUEUE (256) retrievals are refused."
+
+  - name: slow stores and retrievals, a quick node, and one that is idle
+    interval: 1m
+    input_series:
+      - series: apidrive_store_seconds_sum{job="apidrive", instance="slow", node="slow"}
+        values: 0+120x40
+      - series: apidrive_store_seconds_count{job="apidrive", instance="slow", node="slow"}
+        values: 0+60x40
+      - series: apidrive_store_seconds_sum{job="apidrive", instance="quick", node="quick"}
+        values: 0+0.6x40
+      - series: apidrive_store_seconds_count{job="apidrive", instance="quick", node="quick"}
+        values: 0+60x40
+      - series: apidrive_store_seconds_sum{job="apidrive", instance="idle", node="idle"}
+        values: 500x40
+      - series: apidrive_store_seconds_count{job="apidrive", instance="idle", node="idle"}
+        values: 10x40
+      - series: apidrive_retrieve_seconds_sum{job="apidrive", instance="slow", node="slow"}
+        values: 0+60x40
+      - series: apidrive_retrieve_seconds_count{job="apidrive", instance="slow", node="slow"}
+        values: 0+60x40
+    alert_rule_test:
+      - eval_time: 30m
+        alertname: ApiDriveStoresSlow
+        exp_alerts:
+          - exp_labels: {job: apidrive, instance: slow, node: slow, severity: ticket}
+            exp_annotations:
+              summary: A store at slow takes 2s on average
+              action: "Writes are waiting for flushes: check PostgreSQL's disk and checkpoints (ops/postgresql/apidrive.conf)."
+      - eval_time: 30m
+        alertname: ApiDriveRetrievalsSlow
+        exp_alerts:
+          - exp_labels: {job: apidrive, instance: slow, node: slow, severity: ticket}
+            exp_annotations:
+              summary: A retrieval at slow takes 1s on average
+              action: "PostgreSQL reads from a busy disk: give it more memory, or raise APIDRIVE_CACHE_BYTES."
+
+  - name: a job that always fails, and one that sometimes fails
+    interval: 1m
+    input_series:
+      - series: apidrive_job_failures_total{job="apidrive", instance="a", node="a", exported_job="expiry"}
+        values: 0+1x60
+      - series: apidrive_job_steps_total{job="apidrive", instance="a", node="a", exported_job="expiry"}
+        values: 7x60
+      - series: apidrive_job_failures_total{job="apidrive", instance="a", node="a", exported_job="quota"}
+        values: 0+1x60
+      - series: apidrive_job_steps_total{job="apidrive", instance="a", node="a", exported_job="quota"}
+        values: 0+5x60
+    alert_rule_test:
+      - eval_time: 50m
+        alertname: ApiDriveJobFailing
+        exp_alerts:
+          - exp_labels: {job: apidrive, instance: a, node: a, exported_job: expiry, severity: page}
+            exp_annotations:
+              summary: Every step of job expiry at a has failed for half an hour
+              action: The log names the cause. While the expiry job fails, expired chunks keep their slots and no new partition is made.
+
+  - name: a heap that is nearly full, and one without a limit
+    interval: 1m
+    input_series:
+      - series: jvm_memory_used_bytes{job="apidrive", instance="a", node="a", area="heap", id="G1 Old Gen"}
+        values: 950x40
+      - series: jvm_memory_max_bytes{job="apidrive", instance="a", node="a", area="heap", id="G1 Old Gen"}
+        values: 1000x40
+      - series: jvm_memory_used_bytes{job="apidrive", instance="b", node="b", area="heap", id="G1 Old Gen"}
+        values: 950x40
+      - series: jvm_memory_max_bytes{job="apidrive", instance="b", node="b", area="heap", id="G1 Old Gen"}
+        values: -1x40
+    alert_rule_test:
+      - eval_time: 30m
+        alertname: ApiDriveHeapFull
+        exp_alerts:
+          - exp_labels: {job: apidrive, instance: a, node: a, severity: ticket}
+            exp_annotations:
+              summary: a uses 95% of its heap
+              action: Raise -Xmx, or lower APIDRIVE_CACHE_BYTES and the queues.
+
+  - name: missing copies with three servers, with a dead server, in transit, and on a single node
+    interval: 1m
+    input_series:
+      - series: apidrive_peers{job="apidrive", instance="lacks", node="lacks", observed="alive"}
+        values: 2x120
+      - series: apidrive_peers{job="apidrive", instance="lacks", node="lacks", observed="dead"}
+        values: 1x120
+      - series: apidrive_copies_chunks{job="apidrive", instance="lacks", node="lacks", wanted="3", known="2"}
+        values: 40x120
+      - series: apidrive_copies_chunks{job="apidrive", instance="lacks", node="lacks", wanted="unknown", known="2"}
+        values: 2x120
+      - series: apidrive_copies_chunks{job="apidrive", instance="lacks", node="lacks", wanted="3", known="3"}
+        values: 900x120
+      - series: apidrive_copies_chunks{job="apidrive", instance="lacks", node="lacks", wanted="1", known="1"}
+        values: 5x120
+      - series: apidrive_store_seconds_count{job="apidrive", instance="lacks", node="lacks"}
+        values: 0+60x120
+      - series: apidrive_peers{job="apidrive", instance="heals", node="heals", observed="alive"}
+        values: 3x120
+      - series: apidrive_copies_chunks{job="apidrive", instance="heals", node="heals", wanted="3", known="2"}
+        values: 100x50 stale
+      - series: apidrive_store_seconds_count{job="apidrive", instance="heals", node="heals"}
+        values: 0x120
+      - series: apidrive_peers{job="apidrive", instance="busy", node="busy", observed="alive"}
+        values: 3x120
+      - series: apidrive_copies_chunks{job="apidrive", instance="busy", node="busy", wanted="3", known="1"}
+        values: 90x120
+      - series: apidrive_store_seconds_count{job="apidrive", instance="busy", node="busy"}
+        values: 0+600x120
+      - series: apidrive_peers{job="apidrive", instance="alone", node="alone", observed="alive"}
+        values: 1x120
+      - series: apidrive_copies_chunks{job="apidrive", instance="alone", node="alone", wanted="3", known="1"}
+        values: 70x120
+      - series: apidrive_store_seconds_count{job="apidrive", instance="alone", node="alone"}
+        values: 0x120
+    promql_expr_test:
+      - expr: apidrive:chunks_lacking_copies:sum
+        eval_time: 30m
+        exp_samples:
+          - {labels: 'apidrive:chunks_lacking_copies:sum{job="apidrive", instance="lacks", node="lacks"}', value: 42}
+          - {labels: 'apidrive:chunks_lacking_copies:sum{job="apidrive", instance="heals", node="heals"}', value: 100}
+          - {labels: 'apidrive:chunks_lacking_copies:sum{job="apidrive", instance="busy", node="busy"}', value: 90}
+    alert_rule_test:
+      - {eval_time: 55m, alertname: ApiDriveUnderReplicated}
+      - {eval_time: 100m, alertname: ApiDriveOneCopyLeft}
+      - {eval_time: 100m, alertname: ApiDriveNoCopyReachable}
+      - eval_time: 100m
+        alertname: ApiDriveUnderReplicated
+        exp_alerts:
+          - exp_labels: {job: apidrive, node: lacks, severity: ticket}
+            exp_annotations:
+              summary: 42 chunks have fewer copies than wanted, according to lacks; copies have been missing for an hour
+              action: "Restart or forget servers that are down. If all are up, check free slots, APIDRIVE_REPAIR_RATE and the heal queue on the admin page."
+
+  - name: one missing copy for each number of wanted copies
+    interval: 1m
+    input_series:
+      - series: apidrive_peers{job="apidrive", instance="a", node="a", observed="alive"}
+        values: 8x5
+      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="1", known="0"}
+        values: 1x5
+      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="2", known="1"}
+        values: 10x5
+      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="3", known="2"}
+        values: 100x5
+      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="4", known="3"}
+        values: 1000x5
+      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="5", known="4"}
+        values: 10000x5
+      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="6", known="5"}
+        values: 100000x5
+      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="7", known="6"}
+        values: 1000000x5
+      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="8", known="7"}
+        values: 10000000x5
+      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="7", known="7"}
+        values: 3x5
+      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="3", known="4"}
+        values: 5x5
+    promql_expr_test:
+      - expr: apidrive:chunks_lacking_copies:sum
+        eval_time: 4m
+        exp_samples:
+          - {labels: 'apidrive:chunks_lacking_copies:sum{job="apidrive", instance="a", node="a"}', value: 11111111}
+
+  - name: chunks with only one copy, and chunks with no reachable copy
+    interval: 1m
+    input_series:
+      - series: apidrive_peers{job="apidrive", instance="a", node="a", observed="alive"}
+        values: 1x40
+      - series: apidrive_peers{job="apidrive", instance="a", node="a", observed="dead"}
+        values: 2x40
+      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="3", known="1"}
+        values: 0x9 70x30
+      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="unknown", known="1"}
+        values: 0x9 7x30
+      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="1", known="1"}
+        values: 500x40
+      - series: apidrive_copies_chunks{job="apidrive", instance="a", node="a", wanted="unknown", known="0"}
+        values: 0x9 3x30
+      - series: apidrive_store_seconds_count{job="apidrive", instance="a", node="a"}
+        values: 0x40
+    alert_rule_test:
+      - {eval_time: 20m, alertname: ApiDriveOneCopyLeft}
+      - {eval_time: 20m, alertname: ApiDriveNoCopyReachable}
+      - eval_time: 30m
+        alertname: ApiDriveOneCopyLeft
+        exp_alerts:
+          - exp_labels: {job: apidrive, node: a, severity: page}
+            exp_annotations:
+              summary: 77 chunks have only one copy left, according to a
+              action: "Do not stop any server listed in apidrive_risk_chunks, and restart those that are down. The others heal what they can."
+      - eval_time: 30m
+        alertname: ApiDriveNoCopyReachable
+        exp_alerts:
+          - exp_labels: {job: apidrive, node: a, severity: page}
+            exp_annotations:
+              summary: 3 chunks are on no server that a can reach
+              action: "Restart the servers that are down: they have the only copies. Do not remove (forget) any of them."
+
+  - name: an old replication status with few, millions of and no chunks, and no status yet
+    interval: 1m
+    input_series:
+      - series: apidrive_replication_status_age_seconds{job="apidrive", instance="few", node="few"}
+        values: 30x10 100x20
+      - series: apidrive_copies_chunks{job="apidrive", instance="few", node="few", wanted="3", known="3"}
+        values: 999999x30
+      - series: apidrive_replication_status_age_seconds{job="apidrive", instance="many", node="many"}
+        values: 30x10 260x20
+      - series: apidrive_copies_chunks{job="apidrive", instance="many", node="many", wanted="3", known="3"}
+        values: 1500000x30
+      - series: apidrive_copies_chunks{job="apidrive", instance="many", node="many", wanted="1", known="1"}
+        values: 1500000x30
+      - series: up{job="apidrive", instance="empty", node="empty"}
+        values: 1x30
+      - series: apidrive_replication_status_age_seconds{job="apidrive", instance="empty", node="empty"}
+        values: 30x10 100x20
+      - series: up{job="apidrive", instance="new", node="new"}
+        values: 1x30
+      - series: apidrive_replication_status_age_seconds{job="apidrive", instance="new", node="new"}
+        values: NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN
+    alert_rule_test:
+      - {eval_time: 9m, alertname: ApiDriveReplicationStatusOld}
+      - eval_time: 20m
+        alertname: ApiDriveReplicationStatusOld
+        exp_alerts:
+          - exp_labels: {job: apidrive, node: few, severity: ticket}
+            exp_annotations:
+              summary: The replication status of few is 1m 40s old
+              action: "Alerts about copies use stale data. Check the job replication-status on the admin page, and the log; PostgreSQL may just be busy."
+          - exp_labels: {job: apidrive, node: empty, severity: ticket}
+            exp_annotations:
+              summary: The replication status of empty is 1m 40s old
+              action: "Alerts about copies use stale data. Check the job replication-status on the admin page, and the log; PostgreSQL may just be busy."
+
+  - name: a disk that is nearly full
+    interval: 1m
+    input_series:
+      - series: apidrive_disk_low{job="apidrive", instance="a", node="a"}
+        values: 0x4 1x5
+    alert_rule_test:
+      - {eval_time: 4m, alertname: ApiDriveDiskLow}
+      - eval_time: 9m
+        alertname: ApiDriveDiskLow
+        exp_alerts:
+          - exp_labels: {job: apidrive, node: a, severity: page}
+            exp_annotations:
+              summary: The disk of a is full or nearly full
+              action: "Delete files and empty the trash, or give the database more disk space. Never delete files of PostgreSQL."
+
+  - name: stripes that lack pieces, and a node without the directory
+    interval: 5m
+    input_series:
+      - series: apidrive_stripes_degraded{job="apidrive", instance="a", node="a"}
+        values: 7x300
+      - series: apidrive_stripes_unreadable{job="apidrive", instance="a", node="a"}
+        values: 2x5 0x5
+      - series: apidrive_stripes_unreadable{job="apidrive", instance="b", node="b"}
+        values: NaN NaN NaN NaN NaN NaN NaN NaN NaN
+    alert_rule_test:
+      - {eval_time: 23h, alertname: ApiDrivePiecesMissing}
+      - eval_time: 25h
+        alertname: ApiDrivePiecesMissing
+        exp_alerts:
+          - exp_labels: {job: apidrive, severity: ticket}
+            exp_annotations:
+              summary: 7 stripes lack a piece; pieces have been missing for a day
+              action: "The admin page names the failing stores. Their owners must bring them back, or add other stores for the repair."
+      - {eval_time: 10m, alertname: ApiDriveStripesUnreadable}
+      - eval_time: 20m
+        alertname: ApiDriveStripesUnreadable
+        exp_alerts:
+          - exp_labels: {job: apidrive, severity: ticket}
+            exp_annotations:
+              summary: 2 stripes lack too many pieces to be read
+              action: "Bring the failing stores back: they have the only pieces. The view apidrive_view.incomplete_stripes names the spaces."
+      - {eval_time: 40m, alertname: ApiDriveStripesUnreadable}
