@@ -1,10 +1,10 @@
 // Asks whether another application may use the account (OAuth 2.0). /oauth2/authorize/ sends the browser here.
 
-import { el } from '../page/dom.js';
-import { form, submit } from '../page/forms.js';
-import { send } from '../page/http.js';
-import { pageCard } from '../page/parts.js';
-import { sentence } from '../page/format.js';
+import { el } from '../shared/dom.js';
+import { form, submit } from '../shared/forms.js';
+import { send } from '../shared/http.js';
+import { pageCard } from '../shared/parts.js';
+import { sentence } from '../shared/format.js';
 
 const INVALID = 'This app cannot be connected';
 const SCOPES = {

@@ -1,9 +1,9 @@
 // The account page. The URL fragment names a view. Without one, a signed-in user goes on to the Files page.
 
-import { el } from '../page/dom.js';
-import { faceTile, icon } from '../page/icons.js';
-import { router, errorCard } from '../page/parts.js';
-import { loadSession, signOut } from '../page/session.js';
+import { el } from '../shared/dom.js';
+import { faceTile, icon } from '../shared/icons.js';
+import { router, errorCard } from '../shared/parts.js';
+import { loadSession, signOut } from '../shared/session.js';
 import { consentForm } from './consent.js';
 import { passwordLinkForm, providerFailure, registrationForm, signInForm } from './sign-in.js';
 import { apps } from './views/apps.js';

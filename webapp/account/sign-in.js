@@ -1,10 +1,10 @@
 // The forms that start a session. Each calls `done` when the browser is signed in.
 
-import { el } from '../page/dom.js';
-import { VERBATIM, field, form, nameField, newPasswordField, submit } from '../page/forms.js';
-import { drive, withMessages, send } from '../page/http.js';
-import { pageCard } from '../page/parts.js';
-import { signIn, startSession } from '../page/session.js';
+import { el } from '../shared/dom.js';
+import { VERBATIM, field, form, nameField, newPasswordField, submit } from '../shared/forms.js';
+import { drive, withMessages, send } from '../shared/http.js';
+import { pageCard } from '../shared/parts.js';
+import { signIn, startSession } from '../shared/session.js';
 
 const ASK_AGAIN = 'Ask your administrator for a new one.';
 

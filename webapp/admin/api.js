@@ -1,6 +1,6 @@
 // Client of the admin API. Any program with a token can use the same API.
 
-import { drive, exchange, send, useCsrf } from '../page/http.js';
+import { drive, exchange, send, useCsrf } from '../shared/http.js';
 
 const BASE = '../api/admin/';
 

@@ -1,6 +1,6 @@
 // Tables, cards and other parts of the admin page.
 
-import { el, svg } from '../page/dom.js';
+import { el, svg } from '../shared/dom.js';
 
 export { el, svg };
 

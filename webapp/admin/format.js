@@ -1,6 +1,6 @@
 // Formats numbers, sizes and times in the browser's language and time zone.
 
-export { bytes, date } from '../page/format.js';
+export { bytes, date } from '../shared/format.js';
 
 const number = new Intl.NumberFormat(undefined, { maximumFractionDigits: 0 });
 const few = new Intl.NumberFormat(undefined, { maximumSignificantDigits: 3 });

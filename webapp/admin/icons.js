@@ -1,6 +1,6 @@
 // The icons that only the admin page has, in addition to those of all pages.
 
-import { icon as commonIcon } from '../page/icons.js';
+import { icon as commonIcon } from '../shared/icons.js';
 import { svg } from './dom.js';
 
 const PATHS = {

@@ -1,7 +1,7 @@
 // Signs in, and shows one view at a time. The URL fragment names the view, then the item to show: #files/public/
 
-import { withMessages } from '../page/http.js';
-import { signIn } from '../page/session.js';
+import { withMessages } from '../shared/http.js';
+import { signIn } from '../shared/session.js';
 import * as api from './api.js';
 import { el } from './dom.js';
 import { icon } from './icons.js';

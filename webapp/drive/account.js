@@ -1,7 +1,7 @@
 // The signed-in account: its spaces, its shares, and the rights that follow from them.
 
-import { allShares, isFolder, nameOf } from '../account/shares.js';
-import { drive, send } from '../page/http.js';
+import { allShares, isFolder, nameOf } from '../shared/shares.js';
+import { drive, send } from '../shared/http.js';
 import { parentOf } from './address.js';
 import { isEncrypted, loadKeys } from './crypto/keyring.js';
 

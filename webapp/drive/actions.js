@@ -1,9 +1,9 @@
 // What can be done with files and folders. Menus, the selection bar and keys offer the same actions in the same order.
 
-import { isFolder } from '../account/shares.js';
-import { el } from '../page/dom.js';
-import { sentence } from '../page/format.js';
-import { toast } from '../page/toast.js';
+import { isFolder } from '../shared/shares.js';
+import { el } from '../shared/dom.js';
+import { sentence } from '../shared/format.js';
+import { toast } from '../shared/toast.js';
 import { foldersAbove, isSame, may, mayShare } from './account.js';
 import { hashInParent, parentOf } from './address.js';
 import { downloadUrl } from './api.js';

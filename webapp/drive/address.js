@@ -2,7 +2,7 @@
 // #files/mara/Photos/?open=dawn.jpg   #files/mara/?show=notes.txt   #search/plan   #received   #shared
 // #trash   #trash/family
 
-import { encodePath } from '../page/http.js';
+import { encodePath } from '../shared/http.js';
 
 /** Returns {hash, names, open, show}. `hash` is the address of the view alone, `names` are its decoded parts. */
 export function currentAddress() {

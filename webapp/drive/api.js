@@ -1,9 +1,9 @@
 // Requests for files and folders. An item is an entry of a listing with its Space and Path, and a `key` that is
 // unique in its view.
 
-import { isFolder, urlOf } from '../account/shares.js';
-import { withoutFinderFiles } from '../page/finder.js';
-import { send } from '../page/http.js';
+import { isFolder, urlOf } from '../shared/shares.js';
+import { withoutFinderFiles } from '../shared/finder.js';
+import { send } from '../shared/http.js';
 import { keyInParent, parentOf } from './address.js';
 import { plainSize } from './crypto/content.js';
 import { isEncrypted } from './crypto/keyring.js';

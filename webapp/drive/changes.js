@@ -1,11 +1,11 @@
 // Changes files and folders, and says what happened. Changes that can be undone are made without confirmation.
 
-import { openShareDialog } from '../account/share-dialog.js';
-import { isFolder } from '../account/shares.js';
-import { count, plural, sentence } from '../page/format.js';
-import { confirmAction } from '../page/forms.js';
-import { numbered } from '../page/names.js';
-import { toast } from '../page/toast.js';
+import { openShareDialog } from './share-dialog.js';
+import { isFolder } from '../shared/shares.js';
+import { count, plural, sentence } from '../shared/format.js';
+import { confirmAction } from '../shared/forms.js';
+import { numbered } from '../shared/names.js';
+import { toast } from '../shared/toast.js';
 import { account, isReceived, isSame, titleOf } from './account.js';
 import { keyInParent, parentOf } from './address.js';
 import * as api from './api.js';

@@ -1,11 +1,11 @@
 // The panel beside the list: who can open a file or folder, its versions and its checksums.
 
-import { isFolder, subjectOf, termsOf } from '../account/shares.js';
-import { copyWithFeedback } from '../page/copy.js';
-import { el } from '../page/dom.js';
-import { bytes, plural, sentence } from '../page/format.js';
-import { button, iconButton } from '../page/forms.js';
-import { icon } from '../page/icons.js';
+import { isFolder, subjectOf, termsOf } from '../shared/shares.js';
+import { copyWithFeedback } from '../shared/copy.js';
+import { el } from '../shared/dom.js';
+import { bytes, plural, sentence } from '../shared/format.js';
+import { button, iconButton } from '../shared/forms.js';
+import { icon } from '../shared/icons.js';
 import { PUBLIC, account, contains, isOwn, isSame, locationOf, may, mayShare, titleOf } from './account.js';
 import { fileUrl, info, thumbnailUrl, versions } from './api.js';
 import { restoreVersion, share } from './changes.js';

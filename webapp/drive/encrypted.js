@@ -1,11 +1,11 @@
 // What the Files page does differently in an encrypted space. Items always have plain names and paths; they are
 // encrypted just before a request.
 
-import { urlOf } from '../account/shares.js';
-import { el } from '../page/dom.js';
-import { bytes, sentence } from '../page/format.js';
-import { exchange } from '../page/http.js';
-import { toast } from '../page/toast.js';
+import { urlOf } from '../shared/shares.js';
+import { el } from '../shared/dom.js';
+import { bytes, sentence } from '../shared/format.js';
+import { exchange } from '../shared/http.js';
+import { toast } from '../shared/toast.js';
 import { decrypt, encryptForUpload, plainSize } from './crypto/content.js';
 import { isEncrypted, keyOf } from './crypto/keyring.js';
 

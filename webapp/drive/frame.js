@@ -1,13 +1,13 @@
 // What surrounds the list: the account's menu, the sidebar, the heading, and the texts for empty views.
 
-import { isFolder } from '../account/shares.js';
-import { el } from '../page/dom.js';
-import { bytes, plural, sentence } from '../page/format.js';
-import { button } from '../page/forms.js';
-import { faceTile, icon } from '../page/icons.js';
-import { empty } from '../page/parts.js';
-import { signOut } from '../page/session.js';
-import { toast } from '../page/toast.js';
+import { isFolder } from '../shared/shares.js';
+import { el } from '../shared/dom.js';
+import { bytes, plural, sentence } from '../shared/format.js';
+import { button } from '../shared/forms.js';
+import { faceTile, icon } from '../shared/icons.js';
+import { empty } from '../shared/parts.js';
+import { signOut } from '../shared/session.js';
+import { toast } from '../shared/toast.js';
 import { account, foldersAbove, isOwn, isReceived, may, mayShare, titleOf, topFolders } from './account.js';
 import { folderHash, trashHash } from './address.js';
 import { createFolder, deleteForever, share } from './changes.js';

@@ -1,9 +1,9 @@
 // The list of a view, with its selection and shortcuts. One row is active: only that row is reached with Tab.
 
-import { el } from '../page/dom.js';
-import { count, plural } from '../page/format.js';
-import { iconButton } from '../page/forms.js';
-import { icon } from '../page/icons.js';
+import { el } from '../shared/dom.js';
+import { count, plural } from '../shared/format.js';
+import { iconButton } from '../shared/forms.js';
+import { icon } from '../shared/icons.js';
 import { actionsFor } from './actions.js';
 import { openMenu } from './menu.js';
 import { RowWindow } from './row-window.js';

@@ -1,9 +1,9 @@
 // What stands in place of the files while an encrypted space is not open, and the buttons for encryption.
 
-import { el } from '../page/dom.js';
-import { sentence } from '../page/format.js';
-import { button, confirmAction } from '../page/forms.js';
-import { toast } from '../page/toast.js';
+import { el } from '../shared/dom.js';
+import { sentence } from '../shared/format.js';
+import { button, confirmAction } from '../shared/forms.js';
+import { toast } from '../shared/toast.js';
 import { account, titleOf } from './account.js';
 import { askForFirstPassword, askToAccept, askToEncrypt, askToUnlock, code, showKeys } from './crypto/dialogs.js';
 import { forget, offerOf, ownFingerprint, stateOf } from './crypto/keyring.js';

@@ -1,12 +1,12 @@
 // The Files page. It shows the view that the address names, and loads it again after each change.
 
-import { isFolder } from '../account/shares.js';
-import { el } from '../page/dom.js';
-import { sentence } from '../page/format.js';
-import { button } from '../page/forms.js';
-import { errorCard } from '../page/parts.js';
-import { loadSession } from '../page/session.js';
-import { undoLast } from '../page/toast.js';
+import { isFolder } from '../shared/shares.js';
+import { el } from '../shared/dom.js';
+import { sentence } from '../shared/format.js';
+import { button } from '../shared/forms.js';
+import { errorCard } from '../shared/parts.js';
+import { loadSession } from '../shared/session.js';
+import { undoLast } from '../shared/toast.js';
 import { account, isSame, loadAccount, may } from './account.js';
 import { currentAddress, goToSignIn, keyInParent, parentOf } from './address.js';
 import { closeDetails, updateDetails } from './details.js';

@@ -1,10 +1,10 @@
 // The dialogs that ask for the name of a file or folder.
 
-import { urlOf } from '../account/shares.js';
-import { el } from '../page/dom.js';
-import { VERBATIM, button, field, form, openDialog, submit } from '../page/forms.js';
-import { exchange, withMessages } from '../page/http.js';
-import { windowsWarning } from '../page/names.js';
+import { urlOf } from '../shared/shares.js';
+import { el } from '../shared/dom.js';
+import { VERBATIM, button, field, form, openDialog, submit } from '../shared/forms.js';
+import { exchange, withMessages } from '../shared/http.js';
+import { windowsWarning } from '../shared/names.js';
 import { childOf } from './api.js';
 import { stored } from './encrypted.js';
 

@@ -1,8 +1,8 @@
 // Keeps the viewer and the address in step, so that an open file can be bookmarked and Back closes it.
 
-import { urlOf } from '../account/shares.js';
-import { openViewer } from '../page/preview.js';
-import { toast } from '../page/toast.js';
+import { urlOf } from '../shared/shares.js';
+import { openViewer } from '../shared/preview.js';
+import { toast } from '../shared/toast.js';
 import { may } from './account.js';
 import { currentAddress, previewHash } from './address.js';
 import { isEncrypted } from './crypto/keyring.js';

@@ -1,10 +1,10 @@
 // The dialog that chooses the folder to move or copy to.
 
-import { isFolder } from '../account/shares.js';
-import { el } from '../page/dom.js';
-import { sentence } from '../page/format.js';
-import { button, iconButton, openDialog } from '../page/forms.js';
-import { folderTile, icon } from '../page/icons.js';
+import { isFolder } from '../shared/shares.js';
+import { el } from '../shared/dom.js';
+import { sentence } from '../shared/format.js';
+import { button, iconButton, openDialog } from '../shared/forms.js';
+import { folderTile, icon } from '../shared/icons.js';
 import { PUBLIC, account, contains, foldersAbove, may, titleOf, topFolders } from './account.js';
 import { parentOf } from './address.js';
 import { canTransfer, listFolder } from './api.js';

@@ -1,10 +1,10 @@
 // The elements of the list: column titles, files, folders and unfinished uploads.
 
-import { isFolder, tileOf } from '../account/shares.js';
-import { el } from '../page/dom.js';
-import { bytes, date } from '../page/format.js';
-import { button, iconButton } from '../page/forms.js';
-import { icon } from '../page/icons.js';
+import { isFolder, tileOf } from '../shared/shares.js';
+import { el } from '../shared/dom.js';
+import { bytes, date } from '../shared/format.js';
+import { button, iconButton } from '../shared/forms.js';
+import { icon } from '../shared/icons.js';
 import { may, mayShare } from './account.js';
 import { folderHash, previewHash } from './address.js';
 import { thumbnailUrl } from './api.js';

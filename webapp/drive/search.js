@@ -1,6 +1,6 @@
 // The search field. Its results replace the list while the user types; a whole search is one step in the history.
 
-import { icon } from '../page/icons.js';
+import { icon } from '../shared/icons.js';
 import { currentAddress } from './address.js';
 import { focusList } from './list.js';
 

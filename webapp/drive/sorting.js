@@ -1,6 +1,6 @@
 // The order of the list. Folders always come first, and "photo 2" comes before "photo 10".
 
-import { isFolder } from '../account/shares.js';
+import { isFolder } from '../shared/shares.js';
 
 const { compare } = new Intl.Collator(undefined, { numeric: true });
 const NUMBERS = { size: (item) => item.Size ?? 0, changed: (item) => Date.parse(item.ModifiedAt) || 0 };

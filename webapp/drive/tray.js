@@ -1,9 +1,9 @@
 // The tray that sums up the uploads of uploads.js, and lists their errors and warnings.
 
-import { el } from '../page/dom.js';
-import { count, plural, portion, time } from '../page/format.js';
-import { button, iconButton } from '../page/forms.js';
-import { Rate } from '../page/rate.js';
+import { el } from '../shared/dom.js';
+import { count, plural, portion, time } from '../shared/format.js';
+import { button, iconButton } from '../shared/forms.js';
+import { Rate } from '../shared/transfer/rate.js';
 
 const MAX_NOTES = 100;
 const CLOSE_MS = 8_000; // after uploads without errors and warnings

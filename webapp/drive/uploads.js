@@ -1,14 +1,14 @@
 // The queue of uploads. An item is {file, space, path, tag, size, sent, state, waiting, note}; its state is queued,
 // busy, done or failed.
 
-import { urlOf } from '../account/shares.js';
-import { el } from '../page/dom.js';
-import { UNREADABLE, droppedTree, fileInput, onDrop } from '../page/drop.js';
-import { FileUpload, TRANSIENT } from '../page/file-upload.js';
-import { portion, sentence } from '../page/format.js';
-import { pathWarning } from '../page/names.js';
-import { cleanUp } from '../page/unfinished.js';
-import { retryDelay } from '../page/upload.js';
+import { urlOf } from '../shared/shares.js';
+import { el } from '../shared/dom.js';
+import { UNREADABLE, droppedTree, fileInput, onDrop } from '../shared/transfer/drop.js';
+import { FileUpload, TRANSIENT } from '../shared/transfer/file-upload.js';
+import { portion, sentence } from '../shared/format.js';
+import { pathWarning } from '../shared/names.js';
+import { cleanUp } from '../shared/transfer/unfinished.js';
+import { retryDelay } from '../shared/transfer/upload.js';
 import { PUBLIC, account } from './account.js';
 import { loadKeys } from './crypto/keyring.js';
 import { uploadEncryption } from './encrypted.js';

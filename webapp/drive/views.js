@@ -1,10 +1,10 @@
 // Loads what an address shows. A view has a `title`, its `items`, a `column` that says more about each item, and the
 // icon, heading and text for the case that it is `empty`. It may have a `folder`, and a line `about` itself.
 
-import { isFolder, subjectOf } from '../account/shares.js';
-import { withoutFinderFiles } from '../page/finder.js';
-import { plural } from '../page/format.js';
-import { HttpError, drive, send } from '../page/http.js';
+import { isFolder, subjectOf } from '../shared/shares.js';
+import { withoutFinderFiles } from '../shared/finder.js';
+import { plural } from '../shared/format.js';
+import { HttpError, drive, send } from '../shared/http.js';
 import { PUBLIC, account, contains, isReceived, isSame, locationOf, may, titleOf, topFolders } from './account.js';
 import { info, listFolder, listTrash } from './api.js';
 import { isEncrypted } from './crypto/keyring.js';

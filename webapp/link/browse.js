@@ -7,14 +7,14 @@
 //   about      a text or an element with details, if any
 //   isCounted  true if downloads are limited; previews would use them up
 
-import { el } from '../page/dom.js';
-import { withoutFinderFiles } from '../page/finder.js';
-import { button, confirmAction } from '../page/forms.js';
-import { HttpError, encodePath, send } from '../page/http.js';
-import { fileTile, folderTile, icon } from '../page/icons.js';
-import { empty, head, pageCard, paged, row } from '../page/parts.js';
-import { bytes, date, plural } from '../page/format.js';
-import { preview } from '../page/preview.js';
+import { el } from '../shared/dom.js';
+import { withoutFinderFiles } from '../shared/finder.js';
+import { button, confirmAction } from '../shared/forms.js';
+import { HttpError, encodePath, send } from '../shared/http.js';
+import { fileTile, folderTile, icon } from '../shared/icons.js';
+import { empty, head, pageCard, paged, row } from '../shared/parts.js';
+import { bytes, date, plural } from '../shared/format.js';
+import { preview } from '../shared/preview.js';
 import { uploader } from './uploader.js';
 
 const PICTURE = /^image\/(jpeg|png|gif|webp|avif)$/;

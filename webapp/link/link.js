@@ -1,11 +1,11 @@
 // The page behind /s/SECRET. In a shared folder, the URL fragment is the path to show.
 
-import { el } from '../page/dom.js';
-import { field, form, submit } from '../page/forms.js';
-import { withMessages, send } from '../page/http.js';
-import { pageCard, router } from '../page/parts.js';
-import { LOCKED_OUT } from '../page/session.js';
-import { plural, until } from '../page/format.js';
+import { el } from '../shared/dom.js';
+import { field, form, submit } from '../shared/forms.js';
+import { withMessages, send } from '../shared/http.js';
+import { pageCard, router } from '../shared/parts.js';
+import { LOCKED_OUT } from '../shared/session.js';
+import { plural, until } from '../shared/format.js';
 import { browse } from './browse.js';
 
 const LINK = location.origin + location.pathname;

@@ -1,14 +1,14 @@
 // Uploads files and folders to the current folder. Uploads continue if the user opens another folder.
 
-import { el } from '../page/dom.js';
-import { UNREADABLE, droppedTree, fileInput, onDrop } from '../page/drop.js';
-import { FileUpload } from '../page/file-upload.js';
-import { bytes, sentence } from '../page/format.js';
-import { button } from '../page/forms.js';
-import { Cancelled } from '../page/gate.js';
-import { pathWarning } from '../page/names.js';
-import { Row } from '../page/row.js';
-import { loadSession, mayUpload } from '../page/session.js';
+import { el } from '../shared/dom.js';
+import { UNREADABLE, droppedTree, fileInput, onDrop } from '../shared/transfer/drop.js';
+import { FileUpload } from '../shared/transfer/file-upload.js';
+import { bytes, sentence } from '../shared/format.js';
+import { button } from '../shared/forms.js';
+import { Cancelled } from '../shared/transfer/gate.js';
+import { pathWarning } from '../shared/names.js';
+import { Row } from '../shared/transfer/row.js';
+import { loadSession, mayUpload } from '../shared/session.js';
 
 const MAX_CONCURRENT = 3; // a browser opens six connections to a server; the rest is for the page
 const EXISTS = 412;

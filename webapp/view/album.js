@@ -1,10 +1,10 @@
 // Lists the files of a link that has several.
 
-import { el } from '../page/dom.js';
-import { bytes } from '../page/format.js';
-import { NotFound, address, describe } from '../page/object.js';
-import { openViewer } from '../page/preview.js';
-import { Row } from '../page/row.js';
+import { el } from '../shared/dom.js';
+import { bytes } from '../shared/format.js';
+import { NotFound, address, describe } from '../shared/object.js';
+import { openViewer } from '../shared/preview.js';
+import { Row } from '../shared/transfer/row.js';
 
 const DOWNLOAD_PAUSE_MS = 300; // browsers drop downloads that start too close together
 

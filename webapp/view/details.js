@@ -1,7 +1,7 @@
 // The details of a file: type, size, id and checksums.
 
-import { el } from '../page/dom.js';
-import { count } from '../page/format.js';
+import { el } from '../shared/dom.js';
+import { count } from '../shared/format.js';
 
 /** The children of a dl. */
 export function details({ type, size, id, sha256, sha512 }) {

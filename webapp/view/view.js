@@ -1,12 +1,12 @@
 // Shows the files whose ids are in the URL fragment, separated by commas.
 
-import { copyWithFeedback } from '../page/copy.js';
-import { SignedOut } from '../page/batch.js';
-import { MAX_FILES_IN_LINK, NotFound, address, isId, link } from '../page/object.js';
-import { preview } from '../page/preview.js';
-import { showSession } from '../page/session.js';
-import { TransientError } from '../page/tus.js';
-import { bytes, plural } from '../page/format.js';
+import { copyWithFeedback } from '../shared/copy.js';
+import { SignedOut } from '../start/batch.js';
+import { MAX_FILES_IN_LINK, NotFound, address, isId, link } from '../shared/object.js';
+import { preview } from '../shared/preview.js';
+import { showSession } from '../shared/session.js';
+import { TransientError } from '../shared/transfer/tus.js';
+import { bytes, plural } from '../shared/format.js';
 import { album, describeAll, downloadAll, fileOf } from './album.js';
 import { details } from './details.js';
 

@@ -1,13 +1,13 @@
 // App passwords, tokens and access keys: what programs use in place of the account's password.
 
-import { el } from '../../page/dom.js';
+import { el } from '../../shared/dom.js';
 import {
   confirmAction, button, copyField, endField, endsAt, field, form, iconButton, openDialog, submit,
-} from '../../page/forms.js';
-import { drive, send } from '../../page/http.js';
-import { iconTile } from '../../page/icons.js';
-import { head, row } from '../../page/parts.js';
-import { date, until } from '../../page/format.js';
+} from '../../shared/forms.js';
+import { drive, send } from '../../shared/http.js';
+import { iconTile } from '../../shared/icons.js';
+import { head, row } from '../../shared/parts.js';
+import { date, until } from '../../shared/format.js';
 
 const CREDENTIALS = drive('account/credentials');
 const S3_GUIDE = new URL('../../docs/s3.html', import.meta.url).href;

@@ -1,12 +1,12 @@
 // The password of the account, and where it is signed in.
 
-import { el } from '../../page/dom.js';
-import { confirmAction, button, field, form, newPasswordField, openDialog, submit } from '../../page/forms.js';
-import { drive, withMessages, send } from '../../page/http.js';
-import { iconTile } from '../../page/icons.js';
-import { head, row } from '../../page/parts.js';
-import { LOCKED_OUT } from '../../page/session.js';
-import { date } from '../../page/format.js';
+import { el } from '../../shared/dom.js';
+import { confirmAction, button, field, form, newPasswordField, openDialog, submit } from '../../shared/forms.js';
+import { drive, withMessages, send } from '../../shared/http.js';
+import { iconTile } from '../../shared/icons.js';
+import { head, row } from '../../shared/parts.js';
+import { LOCKED_OUT } from '../../shared/session.js';
+import { date } from '../../shared/format.js';
 
 const SESSIONS = drive('account/sessions');
 // The first match counts: the User-Agent of Edge also names Chrome and Safari, that of Android also Linux.

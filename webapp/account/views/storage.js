@@ -1,12 +1,12 @@
 // How full the spaces of the account are, where their files are stored, and its unfinished uploads.
 
-import { el } from '../../page/dom.js';
-import { bytes, date } from '../../page/format.js';
-import { button, confirmAction } from '../../page/forms.js';
-import { drive, send } from '../../page/http.js';
-import { iconTile } from '../../page/icons.js';
-import { head, row } from '../../page/parts.js';
-import { usage } from '../../page/usage.js';
+import { el } from '../../shared/dom.js';
+import { bytes, date } from '../../shared/format.js';
+import { button, confirmAction } from '../../shared/forms.js';
+import { drive, send } from '../../shared/http.js';
+import { iconTile } from '../../shared/icons.js';
+import { head, row } from '../../shared/parts.js';
+import { usage } from '../../shared/usage.js';
 import { sharedStores, spaceStorage } from './storage/status.js';
 
 const UPLOADS = drive('account/uploads');

@@ -1,7 +1,7 @@
 // The spaces of the drive, and their folders page by page. The address names the folder: #files/public/photos/
 
-import { encodePath } from '../../page/http.js';
-import { fileTile, folderTile } from '../../page/icons.js';
+import { encodePath } from '../../shared/http.js';
+import { fileTile, folderTile } from '../../shared/icons.js';
 import * as api from '../api.js';
 import { confirmByTyping } from '../confirm.js';
 import { card, el, nameCell, table } from '../dom.js';

@@ -1,6 +1,6 @@
 // The instances, signatures and grants of Hifadhi, shown below the folders of its space.
 
-import { fileTile } from '../../page/icons.js';
+import { fileTile } from '../../shared/icons.js';
 import * as api from '../api.js';
 import { el, nameCell, tableCard } from '../dom.js';
 import { ago, at } from '../format.js';

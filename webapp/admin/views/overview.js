@@ -1,6 +1,6 @@
 // The overview: the state of the drive in one line, what needs attention, then servers, spaces and activity.
 
-import { unreachable } from '../../page/http.js';
+import { unreachable } from '../../shared/http.js';
 import * as api from '../api.js';
 import { el } from '../dom.js';
 import { morphChildren } from '../morph.js';

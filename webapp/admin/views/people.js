@@ -1,6 +1,6 @@
 // Accounts and groups.
 
-import { faceTile, iconTile } from '../../page/icons.js';
+import { faceTile, iconTile } from '../../shared/icons.js';
 import * as api from '../api.js';
 import { card, el, table } from '../dom.js';
 import { date } from '../format.js';

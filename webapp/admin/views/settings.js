@@ -1,6 +1,6 @@
 // The effective settings by subject, and the source of each.
 
-import { option } from '../../page/forms.js';
+import { option } from '../../shared/forms.js';
 import * as api from '../api.js';
 import { card, el, head } from '../dom.js';
 

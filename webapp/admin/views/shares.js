@@ -1,7 +1,7 @@
 // The shares of all people.
 
-import { actionsOf, nameOf, subjectOf, termsOf, tileOf } from '../../account/shares.js';
-import { encodePath } from '../../page/http.js';
+import { actionsOf, nameOf, subjectOf, termsOf, tileOf } from '../../shared/shares.js';
+import { encodePath } from '../../shared/http.js';
 import * as api from '../api.js';
 import { card, el, head, table } from '../dom.js';
 import { count, date } from '../format.js';

@@ -1,7 +1,7 @@
 // Encrypts and decrypts the content of a file: a header, then segments that authenticate their number and whether
 // they are the last.
 
-import { fileDigest } from '../../page/digest.js';
+import { fileDigest } from '../../shared/digest.js';
 import { OVERHEAD, SALT_BYTES, createSealer, derive, fromHex, join, sha256, toHex, utf8 } from './sealer.js';
 
 const MEDIA_TYPE = 'application/vnd.apidrive.encrypted';

@@ -1,9 +1,9 @@
 // The dialogs for encrypted spaces. Each function resolves when its dialog is closed.
 
-import { el } from '../../page/dom.js';
-import { VERBATIM, button, field, form, openDialog, option, submit } from '../../page/forms.js';
-import { faceTile } from '../../page/icons.js';
-import { row } from '../../page/parts.js';
+import { el } from '../../shared/dom.js';
+import { VERBATIM, button, field, form, openDialog, option, submit } from '../../shared/forms.js';
+import { faceTile } from '../../shared/icons.js';
+import { row } from '../../shared/parts.js';
 import { fingerprint, newRecoveryKey } from './account-key.js';
 import * as keyring from './keyring.js';
 import { fromBase64 } from './sealer.js';

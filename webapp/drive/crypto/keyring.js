@@ -1,7 +1,7 @@
 // The keys of the signed-in account. Open keys are only in the memory of this page. The id of each space's key is
 // saved in the browser, so that a server cannot later pass an encrypted space off as an ordinary one.
 
-import { drive, send } from '../../page/http.js';
+import { drive, send } from '../../shared/http.js';
 import * as envelopes from './account-key.js';
 import { KEY_BYTES, fromBase64, random, toBase64 } from './sealer.js';
 import { spaceKey } from './space-key.js';

@@ -1,11 +1,11 @@
 // The dialogs that add a store or renew its credentials. Their `owner` is {scope, providers, refresh}: `scope` is
 // {Space} or {IsShared: true}, and `providers` are those that this server offers.
 
-import { copyWithFeedback } from '../../../page/copy.js';
-import { el } from '../../../page/dom.js';
-import { button, field, form, openDialog, submit, VERBATIM } from '../../../page/forms.js';
-import { drive, send } from '../../../page/http.js';
-import { icon, iconTile } from '../../../page/icons.js';
+import { copyWithFeedback } from '../../../shared/copy.js';
+import { el } from '../../../shared/dom.js';
+import { button, field, form, openDialog, submit, VERBATIM } from '../../../shared/forms.js';
+import { drive, send } from '../../../shared/http.js';
+import { icon, iconTile } from '../../../shared/icons.js';
 
 const ROOT = new URL('../../../', import.meta.url).href;
 const CLOUDS = drive('storage/clouds');

@@ -1,9 +1,9 @@
 // The dialog in which a person chooses where a space stores its files, and how many losses they survive.
 
-import { el } from '../../../page/dom.js';
-import { count, plural } from '../../../page/format.js';
-import { button, field, form, openDialog, option, submit } from '../../../page/forms.js';
-import { send } from '../../../page/http.js';
+import { el } from '../../../shared/dom.js';
+import { count, plural } from '../../../shared/format.js';
+import { button, field, form, openDialog, option, submit } from '../../../shared/forms.js';
+import { send } from '../../../shared/http.js';
 
 const LOCATIONS = {
   servers: { label: 'On the servers of this drive', noun: 'server', includes: (kind) => kind === 'server' },

@@ -1,9 +1,9 @@
 // Where the files of a space are and whether they are safe, and the stores that all spaces share.
 
-import { el } from '../../../page/dom.js';
-import { lifetime, plural, portion, sentence } from '../../../page/format.js';
-import { button } from '../../../page/forms.js';
-import { drive, send } from '../../../page/http.js';
+import { el } from '../../../shared/dom.js';
+import { lifetime, plural, portion, sentence } from '../../../shared/format.js';
+import { button } from '../../../shared/forms.js';
+import { drive, send } from '../../../shared/http.js';
 import { addStore } from './add-store.js';
 import { choosePolicy } from './policy.js';
 import { storeList } from './stores.js';

@@ -1,10 +1,10 @@
 // The list of stores, with their use and state.
 
-import { el } from '../../../page/dom.js';
-import { bytes, date, plural, sentence } from '../../../page/format.js';
-import { button, confirmAction, form, iconButton, openDialog, submit } from '../../../page/forms.js';
-import { send } from '../../../page/http.js';
-import { iconTile } from '../../../page/icons.js';
+import { el } from '../../../shared/dom.js';
+import { bytes, date, plural, sentence } from '../../../shared/format.js';
+import { button, confirmAction, form, iconButton, openDialog, submit } from '../../../shared/forms.js';
+import { send } from '../../../shared/http.js';
+import { iconTile } from '../../../shared/icons.js';
 import { canReconnect, reconnect } from './add-store.js';
 import { usableStores } from './policy.js';
 

@@ -1,6 +1,6 @@
 // The dialogs that add and forget servers.
 
-import { button, openDialog } from '../../../page/forms.js';
+import { button, openDialog } from '../../../shared/forms.js';
 import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
 import { el } from '../../dom.js';

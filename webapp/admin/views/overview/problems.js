@@ -1,7 +1,7 @@
 // Finds what needs attention. A problem is {key, state, title, text, progress, actions}: `state` is its short form for
 // the first line, and an action is a label with a function or an address.
 
-import { sentence } from '../../../page/format.js';
+import { sentence } from '../../../shared/format.js';
 import * as api from '../../api.js';
 import { el } from '../../dom.js';
 import { ago, bytes, date, plural } from '../../format.js';

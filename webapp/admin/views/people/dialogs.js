@@ -1,9 +1,9 @@
 // The dialogs that create and change accounts and groups. `tools` are what main.js gives to each view.
 
-import { button, copyField, field, form, nameField, openDialog, option, submit } from '../../../page/forms.js';
-import { withMessages } from '../../../page/http.js';
-import { usage } from '../../../page/usage.js';
-import { until } from '../../../page/format.js';
+import { button, copyField, field, form, nameField, openDialog, option, submit } from '../../../shared/forms.js';
+import { withMessages } from '../../../shared/http.js';
+import { usage } from '../../../shared/usage.js';
+import { until } from '../../../shared/format.js';
 import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
 import { el } from '../../dom.js';

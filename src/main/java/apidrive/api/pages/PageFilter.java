@@ -66,7 +66,7 @@ public final class PageFilter extends HttpFilter {
 
     /** Returns the folders that this filter serves, below the context path. Protocols must not claim them. */
     public static Set<String> folders() {
-        return Set.of("/page", "/drive", "/view", "/admin", "/account", "/link", "/lib", "/docs");
+        return Set.of("/start", "/shared", "/drive", "/view", "/admin", "/account", "/link", "/lib", "/docs");
     }
 
     /** Whether the request is for the API or a page. Unknown pages count too, so that browsers get our 404 page. */

@@ -24,7 +24,7 @@ final class Workers {
     /** Of usually 200. Chunk requests wait for peers, so two nodes without a free thread would wait for each other. */
     private static final int CONTAINER_THREADS_FOR_CHUNKS = 64;
     private static final Set<String> ADMIN =
-            Set.of("/api/admin", "/metrics", "/admin", "/page", "/style.css", "/lib/chart.js");
+            Set.of("/api/admin", "/metrics", "/admin", "/shared", "/style.css", "/lib/chart.js");
     private static final String PEER = "/api/peer/";
     private static final int THREADS = 96;  // for each group, in addition to those for uploads and downloads
     private static final int MAX_WAITING = 2_000;

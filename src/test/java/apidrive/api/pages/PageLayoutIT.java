@@ -78,7 +78,7 @@ class PageLayoutIT extends PageFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/", "/index.html", "/style.css", "/favicon.svg", "/page/page.js", "/view/",
+    @ValueSource(strings = {"/", "/index.html", "/style.css", "/favicon.svg", "/start/main.js", "/view/",
             "/view/view.js", "/lib/js-sha256.js", "/lib/pdfjs/pdf.mjs", "/lib/pdfjs/pdf.worker.mjs",
         "/lib/pdfjs/standard_fonts/FoxitSerif.pfb", "/lib/pdfjs/cmaps/H.bcmap"})
     void static_files_have_security_headers_and_an_etag(String path) {
@@ -115,8 +115,9 @@ class PageLayoutIT extends PageFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/page/none.js", "/page/", "/WEB-INF/web.xml", "/page/../WEB-INF/web.xml",
-            "/lib/other.js"}) void other_paths_are_not_served(String path) {
+    @ValueSource(strings = {"/shared/none.js", "/shared/", "/WEB-INF/web.xml", "/shared/../WEB-INF/web.xml",
+            "/lib/other.js"})
+    void other_paths_are_not_served(String path) {
         assertThat(get(path, null).status()).isIn(400, 404);
     }
 

@@ -287,12 +287,12 @@ class ContractTest {
 
     @Test
     void native_routes_and_pages_stay_reachable() {
-        for (String path : List.of("/health/live", "/", "/index.html", "/style.css", "/favicon.svg", "/page/page.js",
+        for (String path : List.of("/health/live", "/", "/index.html", "/style.css", "/favicon.svg", "/start/main.js",
                 "/admin/", "/lib/chart.js",
                 "/metrics")) {
             assertThat(web.get(path).status()).as(path).isEqualTo(200);
         }
-        assertThat(web.get("/page/nothing.js").status()).isEqualTo(404);
+        assertThat(web.get("/shared/nothing.js").status()).isEqualTo(404);
     }
 
     @Test

@@ -2,7 +2,7 @@
 // with or without sizes and digests. A file of 50 GB has a manifest of 170 MB, so the manifest is streamed, and an
 // entry is stored as 56 bytes of typed arrays, not as an object. All of its content is untrusted.
 
-import { DIGEST_BYTES } from './digest.js';
+import { DIGEST_BYTES } from '../shared/digest.js';
 import { ID_BYTES, MAX_CHUNK_BYTES, equal, fromHex, idOf, isDerived, parseId } from './chunk-id.js';
 import { Failure } from './batch.js';
 

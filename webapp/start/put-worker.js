@@ -4,9 +4,9 @@
 import { MAX_CHUNK_BYTES, idOf } from './chunk-id.js';
 import { idRequest, storeRequest } from './bson.js';
 import { Failure, BatchSizer, Route } from './batch.js';
-import { Gate } from './gate.js';
-import { useCsrf } from './http.js';
-import { DIGEST_BYTES, digestOf } from './digest.js';
+import { Gate } from '../shared/transfer/gate.js';
+import { useCsrf } from '../shared/http.js';
+import { DIGEST_BYTES, digestOf } from '../shared/digest.js';
 import { Replicas } from './replicas.js';
 import { manifestOf } from './manifest-writer.js';
 import { Reporter } from './reporter.js';

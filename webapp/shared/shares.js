@@ -1,10 +1,10 @@
 // Formats the shares that the API lists as texts and rows.
 
-import { copyWithFeedback } from '../page/copy.js';
-import { confirmAction, button, iconButton } from '../page/forms.js';
-import { drive, encodePath, send } from '../page/http.js';
-import { fileTile, folderTile } from '../page/icons.js';
-import { plural, until } from '../page/format.js';
+import { copyWithFeedback } from './copy.js';
+import { confirmAction, button, iconButton } from './forms.js';
+import { drive, encodePath, send } from './http.js';
+import { fileTile, folderTile } from './icons.js';
+import { plural, until } from './format.js';
 
 const VERBS = { see: 'see', read: 'download', add: 'add', change: 'change', delete: 'delete' };
 const list = new Intl.ListFormat('en-GB');

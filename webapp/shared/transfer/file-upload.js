@@ -1,10 +1,10 @@
 // Uploads one file to a path. Every write has a condition, so a retry never stores the file twice, and a change that
 // the user has not seen is never replaced.
 
-import { fileDigest } from './digest.js';
+import { fileDigest } from '../digest.js';
 import { Gate } from './gate.js';
-import { encodePath, httpError } from './http.js';
-import { numbered } from './names.js';
+import { encodePath, httpError } from '../http.js';
+import { numbered } from '../names.js';
 import { TransientError, retryAfter, terminate, transmit } from './tus.js';
 import { Upload, requireReadable, retryDelay } from './upload.js';
 

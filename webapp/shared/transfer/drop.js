@@ -1,6 +1,6 @@
 // Files and folders that are chosen, or dropped anywhere on the page.
 
-import { el } from './dom.js';
+import { el } from '../dom.js';
 
 export const UNREADABLE = 'The browser cannot read this. Choose it again.';
 

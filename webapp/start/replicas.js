@@ -1,7 +1,7 @@
 // The replicas of each chunk of a file, for its manifest: in a network the servers from the store results (as on the
 // command line), otherwise this node. Many chunks have the same replicas, so each stores only the index of a list.
 
-import { csrfHeader } from './http.js';
+import { csrfHeader } from '../shared/http.js';
 
 const EXPECTED_URLS = 3; // clients of the original API Drive expect this many for each chunk
 const OFFLINE_STATES = ['dead', 'left'];

@@ -1,14 +1,14 @@
 // The dialog that shares a file or folder. A page that uses it loads the session first, links page.css, forms.css and
 // parts.css, and has an element #spoken.
 
-import { el, svg } from '../page/dom.js';
+import { el, svg } from '../shared/dom.js';
 import {
   VERBATIM, button, copyField, endField, endsAt, field, form, iconButton, openDialog, option, submit,
-} from '../page/forms.js';
-import { drive, send } from '../page/http.js';
-import { faceTile, iconTile } from '../page/icons.js';
-import { row } from '../page/parts.js';
-import { actionsOf, allShares, isFolder, nameOf, subjectOf, termsOf } from './shares.js';
+} from '../shared/forms.js';
+import { drive, send } from '../shared/http.js';
+import { faceTile, iconTile } from '../shared/icons.js';
+import { row } from '../shared/parts.js';
+import { actionsOf, allShares, isFolder, nameOf, subjectOf, termsOf } from '../shared/shares.js';
 
 const READ = ['see read', 'See and download'];
 const ADD = ['see read add', 'See, download and add files'];

@@ -1,15 +1,15 @@
 // The start page: uploads the files that are chosen or dropped. Under "Advanced" it stores files as loose chunks and
 // gets them back.
 
-import { onDrop } from './drop.js';
+import { onDrop } from '../shared/transfer/drop.js';
 import { GetList } from './get-list.js';
-import { drive, send } from './http.js';
+import { drive, send } from '../shared/http.js';
 import { PutQueue } from './put-queue.js';
-import { mayUpload, showSession } from './session.js';
+import { mayUpload, showSession } from '../shared/session.js';
 import { cleanUp as cleanUpSinks } from './sinks.js';
-import { cleanUp as cleanUpUploads } from './unfinished.js';
+import { cleanUp as cleanUpUploads } from '../shared/transfer/unfinished.js';
 import { isUploading, showEarlier, upload } from './uploads.js';
-import { lifetime } from './format.js';
+import { lifetime } from '../shared/format.js';
 
 const advanced = document.getElementById('advanced');
 const rows = document.getElementById('chunk-rows');

@@ -1,9 +1,9 @@
 // Downloads from manifests: a worker for each .apidrive file, a row for each file that it lists.
 
 import { MAX_CHUNK_BYTES } from './chunk-id.js';
-import { csrfToken } from './http.js';
-import { Row } from './row.js';
-import { bytes, count } from './format.js';
+import { csrfToken } from '../shared/http.js';
+import { Row } from '../shared/transfer/row.js';
+import { bytes, count } from '../shared/format.js';
 
 export class GetList {
   #busy = 0;

@@ -2,7 +2,7 @@
 // network is down, and retries only the requests that have no result yet.
 
 import { readDocuments } from './bson.js';
-import { csrfHeader } from './http.js';
+import { csrfHeader } from '../shared/http.js';
 
 const UNAUTHORIZED = 401;
 const TOO_LARGE = 413;

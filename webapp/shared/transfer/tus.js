@@ -1,11 +1,11 @@
 // The requests of a resumable upload (tus 1.0), and their errors.
 
-import { Failure, SignedOut } from './batch.js';
-import { csrfHeader } from './http.js';
+import { Failure, SignedOut } from '../../start/batch.js';
+import { csrfHeader } from '../http.js';
 import { secretHeader } from './secret.js';
 
 const IDLE_TIMEOUT_MS = 60_000; // ms without progress or a response until a request is aborted
-const UPLOADS = new URL('../api/drive/upload', import.meta.url);
+const UPLOADS = new URL('../../api/drive/upload', import.meta.url);
 const HEADERS = { 'Tus-Resumable': '1.0.0' };
 
 /** An error that a retry may fix. `seconds` is the delay that the node asks for, if any. */

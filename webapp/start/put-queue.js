@@ -1,8 +1,8 @@
 // Stores files as chunks, one file at a time, each in its own worker.
 
-import { csrfToken } from './http.js';
-import { Row } from './row.js';
-import { bytes } from './format.js';
+import { csrfToken } from '../shared/http.js';
+import { Row } from '../shared/transfer/row.js';
+import { bytes } from '../shared/format.js';
 
 export class PutQueue {
   #queue = [];

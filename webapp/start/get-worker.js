@@ -2,10 +2,10 @@
 // the running batches are in memory: LANES batches of at most 2 MiB.
 
 import { idRequest } from './bson.js';
-import { digestOf } from './digest.js';
+import { digestOf } from '../shared/digest.js';
 import { Failure, BatchSizer, Route } from './batch.js';
-import { Gate } from './gate.js';
-import { useCsrf } from './http.js';
+import { Gate } from '../shared/transfer/gate.js';
+import { useCsrf } from '../shared/http.js';
 import { readManifest } from './manifest-reader.js';
 import { Reporter } from './reporter.js';
 import { openSink } from './sinks.js';

@@ -1,6 +1,6 @@
 // The uploads that this browser finished, newest first, so that their links are not lost when the page is closed.
 
-import { isId } from './object.js';
+import { isId } from '../shared/object.js';
 
 const KEY = 'uploads';
 const MAX_ENTRIES = 200;

@@ -1,16 +1,16 @@
 // "Your uploads": running uploads, and the links of finished ones, including those of earlier visits.
 
-import { copyWithFeedback } from './copy.js';
+import { copyWithFeedback } from '../shared/copy.js';
 import { Failure } from './batch.js';
 import { add, finished, forget, isSame } from './finished.js';
-import { button } from './forms.js';
-import { Cancelled } from './gate.js';
-import { windowsWarning } from './names.js';
-import { MAX_FILES_IN_LINK, exists, link, remove } from './object.js';
-import { Row } from './row.js';
-import { toast } from './toast.js';
-import { Upload } from './upload.js';
-import { bytes, date, plural, until } from './format.js';
+import { button } from '../shared/forms.js';
+import { Cancelled } from '../shared/transfer/gate.js';
+import { windowsWarning } from '../shared/names.js';
+import { MAX_FILES_IN_LINK, exists, link, remove } from '../shared/object.js';
+import { Row } from '../shared/transfer/row.js';
+import { toast } from '../shared/toast.js';
+import { Upload } from '../shared/transfer/upload.js';
+import { bytes, date, plural, until } from '../shared/format.js';
 
 const MAX_CONCURRENT = 3; // a browser opens six connections to a server; the rest is for the page
 const DAY = 86_400_000; // ms

@@ -1,9 +1,9 @@
 // A file in a list: its name, its progress, and the available actions.
 
-import { el } from './dom.js';
-import { fileTile, icon as iconOf } from './icons.js';
+import { el } from '../dom.js';
+import { fileTile, icon as iconOf } from '../icons.js';
 import { Rate } from './rate.js';
-import { bytes, portion, time } from './format.js';
+import { bytes, portion, time } from '../format.js';
 
 const SPOKEN_STEP = 25; // percent between screen reader announcements
 
