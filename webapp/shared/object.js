@@ -1,10 +1,10 @@
 // Reads the metadata of objects, deletes them, and builds their links.
 
-import { Failure, SignedOut } from '../start/batch.js';
+import { Failure, SignedOut } from './transfer/failure.js';
 import { csrfHeader } from './http.js';
 import { secretHeader } from './transfer/secret.js';
 import { TransientError } from './transfer/tus.js';
-import { toHex } from '../start/chunk-id.js';
+import { toHex } from './hex.js';
 
 export const MAX_FILES_IN_LINK = 100; // the page of the link makes requests for each
 const ROOT = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;

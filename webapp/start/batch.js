@@ -3,6 +3,7 @@
 
 import { readDocuments } from './bson.js';
 import { csrfHeader } from '../shared/http.js';
+import { Failure, SignedOut } from '../shared/transfer/failure.js';
 
 const UNAUTHORIZED = 401;
 const TOO_LARGE = 413;
@@ -12,17 +13,6 @@ const GATEWAY_FAILURES = [502, 504];
 const TIMEOUT_MS = 120_000; // ms for one batch, enough for a slow connection
 const MIN_BACKOFF_MS = 500; // ms after the first failure, then doubled
 const MAX_BACKOFF_MS = 30_000;
-
-/** A permanent error, with a message for the user. */
-export class Failure extends Error {
-}
-
-/** The server answers this request only for a browser that is signed in. */
-export class SignedOut extends Failure {
-  constructor() {
-    super('Sign in first: this server needs an account for that.');
-  }
-}
 
 /** Adapts the batch size: larger while the node is fast, smaller on a slow connection, to avoid timeouts. */
 export class BatchSizer {

@@ -1,5 +1,7 @@
 // Ids of chunks: GUIDs made of the first 16 bytes of the SHA-256, with version 8 and the variant set (RFC 9562, 5.8).
 
+import { fromHex, toHex } from '../shared/hex.js';
+
 export const ID_BYTES = 16;
 export const MAX_CHUNK_BYTES = 65_536;
 const GUID = /^\{?([0-9a-f]{8})-?([0-9a-f]{4})-?([0-9a-f]{4})-?([0-9a-f]{4})-?([0-9a-f]{12})\}?$/i;
@@ -36,20 +38,6 @@ export function parseId(text) {
 export function formatId(id) {
   const hex = toHex(id).toUpperCase();
   return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-${hex.slice(12, 16)}-${hex.slice(16, 20)}-${hex.slice(20)}`;
-}
-
-export function fromHex(hex) {
-  return Uint8Array.from({ length: hex.length / 2 }, (_, i) => parseInt(hex.slice(2 * i, 2 * i + 2), 16));
-}
-
-const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
-
-export function toHex(bytes) {
-  let hex = '';
-  for (const byte of bytes) {
-    hex += HEX[byte];
-  }
-  return hex;
 }
 
 export function equal(a, b) {

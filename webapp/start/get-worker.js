@@ -3,7 +3,8 @@
 
 import { idRequest } from './bson.js';
 import { digestOf } from '../shared/digest.js';
-import { Failure, BatchSizer, Route } from './batch.js';
+import { BatchSizer, Route } from './batch.js';
+import { Failure } from '../shared/transfer/failure.js';
 import { Gate } from '../shared/transfer/gate.js';
 import { useCsrf } from '../shared/http.js';
 import { readManifest } from './manifest-reader.js';

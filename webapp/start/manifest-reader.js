@@ -3,8 +3,9 @@
 // entry is stored as 56 bytes of typed arrays, not as an object. All of its content is untrusted.
 
 import { DIGEST_BYTES } from '../shared/digest.js';
-import { ID_BYTES, MAX_CHUNK_BYTES, equal, fromHex, idOf, isDerived, parseId } from './chunk-id.js';
-import { Failure } from './batch.js';
+import { ID_BYTES, MAX_CHUNK_BYTES, equal, idOf, isDerived, parseId } from './chunk-id.js';
+import { fromHex } from '../shared/hex.js';
+import { Failure } from '../shared/transfer/failure.js';
 
 const MAX_ENTRY_CHARS = 1 << 20; // characters
 const ENTRY_DEPTH = 2; // entries are in an array in an object

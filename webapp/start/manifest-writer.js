@@ -1,6 +1,7 @@
 // Writes .apidrive files as the command line does: the original's members, then Size and Digest; one line per chunk.
 
-import { MAX_CHUNK_BYTES, formatId, idOf, toHex } from './chunk-id.js';
+import { MAX_CHUNK_BYTES, formatId, idOf } from './chunk-id.js';
+import { toHex } from '../shared/hex.js';
 import { DIGEST_BYTES } from '../shared/digest.js';
 
 const ENTRIES = 4_096; // per Blob: the browser moves Blobs to disk when there are many

@@ -3,7 +3,8 @@
 
 import { MAX_CHUNK_BYTES, idOf } from './chunk-id.js';
 import { idRequest, storeRequest } from './bson.js';
-import { Failure, BatchSizer, Route } from './batch.js';
+import { BatchSizer, Route } from './batch.js';
+import { Failure } from '../shared/transfer/failure.js';
 import { Gate } from '../shared/transfer/gate.js';
 import { useCsrf } from '../shared/http.js';
 import { DIGEST_BYTES, digestOf } from '../shared/digest.js';

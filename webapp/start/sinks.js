@@ -1,6 +1,6 @@
 // Destinations of a download. Each has write, abort, and end, which returns the result for the page.
 
-import { Failure } from './batch.js';
+import { Failure } from '../shared/transfer/failure.js';
 
 const FOLDER = 'apidrive'; // in the origin private file system
 export const MAX_IN_MEMORY = 2 * 1024 ** 3; // bytes; applies if the browser gives the page no disk storage

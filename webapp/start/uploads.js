@@ -1,7 +1,7 @@
 // "Your uploads": running uploads, and the links of finished ones, including those of earlier visits.
 
 import { copyWithFeedback } from '../shared/copy.js';
-import { Failure } from './batch.js';
+import { Failure } from '../shared/transfer/failure.js';
 import { add, finished, forget, isSame } from './finished.js';
 import { button } from '../shared/forms.js';
 import { Cancelled } from '../shared/transfer/gate.js';

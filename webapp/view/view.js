@@ -1,7 +1,7 @@
 // Shows the files whose ids are in the URL fragment, separated by commas.
 
 import { copyWithFeedback } from '../shared/copy.js';
-import { SignedOut } from '../start/batch.js';
+import { SignedOut } from '../shared/transfer/failure.js';
 import { MAX_FILES_IN_LINK, NotFound, address, isId, link } from '../shared/object.js';
 import { preview } from '../shared/preview.js';
 import { showSession } from '../shared/session.js';

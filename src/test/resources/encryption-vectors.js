@@ -2,7 +2,8 @@
 const [json, done] = arguments;
 (async () => {
   const vectors = JSON.parse(json);
-  const { fromHex, toHex, sha256 } = await import('/drive/crypto/sealer.js');
+  const { fromHex, toHex } = await import('/shared/hex.js');
+  const { sha256 } = await import('/drive/crypto/sealer.js');
   const { spaceKey } = await import('/drive/crypto/space-key.js');
   const content = await import('/drive/crypto/content.js');
   const account = await import('/drive/crypto/account-key.js');

@@ -1,9 +1,8 @@
 // The key pair of a person, {privateKey, publicKey}, and the envelopes that it makes and opens. An unlock secret is a
 // function that returns the sealer for a salt.
 
-import {
-  KEY_BYTES, SALT_BYTES, createSealer, fromBase64, fromHex, join, random, sha256, toBase64Url, toHex, utf8,
-} from './sealer.js';
+import { fromHex, toHex } from '../../shared/hex.js';
+import { KEY_BYTES, SALT_BYTES, createSealer, fromBase64, join, random, sha256, toBase64Url, utf8 } from './sealer.js';
 import { spaceKey } from './space-key.js';
 
 const VERSION = 1;

@@ -2,7 +2,8 @@
 // they are the last.
 
 import { fileDigest } from '../../shared/digest.js';
-import { OVERHEAD, SALT_BYTES, createSealer, derive, fromHex, join, sha256, toHex, utf8 } from './sealer.js';
+import { fromHex, toHex } from '../../shared/hex.js';
+import { OVERHEAD, SALT_BYTES, createSealer, derive, join, sha256, utf8 } from './sealer.js';
 
 const MEDIA_TYPE = 'application/vnd.apidrive.encrypted';
 const MAGIC = utf8('ADE1');

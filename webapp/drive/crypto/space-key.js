@@ -1,6 +1,7 @@
 // The key of an encrypted space, and the encryption of names.
 
-import { NO_SALT, createSealer, derive, fromBase64, join, toBase64, toBase64Url, toHex, utf8 } from './sealer.js';
+import { toHex } from '../../shared/hex.js';
+import { NO_SALT, createSealer, derive, fromBase64, join, toBase64, toBase64Url, utf8 } from './sealer.js';
 
 const KEY_ID_BYTES = 16;
 const KEY_ID_BYTES_IN_NAME = 4; // lets the server refuse names under an earlier key

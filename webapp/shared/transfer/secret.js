@@ -1,6 +1,6 @@
 // The secret that proves to the server that this browser uploaded a file, and so may delete it.
 
-import { toHex } from '../../start/chunk-id.js';
+import { toHex } from '../hex.js';
 
 const KEY = 'secret';
 const fresh = toHex(crypto.getRandomValues(new Uint8Array(32)));

@@ -1,6 +1,6 @@
 // The requests of a resumable upload (tus 1.0), and their errors.
 
-import { Failure, SignedOut } from '../../start/batch.js';
+import { Failure, SignedOut } from './failure.js';
 import { csrfHeader } from '../http.js';
 import { secretHeader } from './secret.js';
 

@@ -1,6 +1,6 @@
 // Uploads one file as an object, and resumes whenever the connection breaks.
 
-import { Failure } from '../../start/batch.js';
+import { Failure } from './failure.js';
 import { Gate } from './gate.js';
 import { forget, keyOf, recall, remember } from './unfinished.js';
 import { Gone, TransientError, TooLarge, create, terminate, fetchStatus, send } from './tus.js';
