@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
-"""Conformance client for the Cloudstrype protocols, based on the written contract alone.
+"""Conformance client for the Cloudstrype protocols.
 
+It follows cloudstrype.md and cloudstrype-accounts.md in src/site/markdown.
 Environment: BASE_URL (a single node); JWT, USERNAME, PASSWORD (an ordinary user); OTHER_JWT (a second user).
-"Guess" marks what the contract leaves open.
+"Guess" marks what the original, which protocols.md links, leaves open.
 """
 import hashlib
 import http.client
