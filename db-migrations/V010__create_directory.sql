@@ -2,16 +2,17 @@
 -- Every primary key begins with `space`, so that a large directory can be divided by space among several servers.
 
 CREATE TABLE apidrive.space (
-    space        integer          NOT NULL GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
-    name         text COLLATE "C" NOT NULL UNIQUE
+    space          integer          NOT NULL GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+    name           text COLLATE "C" NOT NULL UNIQUE
         CHECK (octet_length(name) BETWEEN 1 AND 255 AND name !~ '[/[:cntrl:]]'),
-    max_versions integer          NOT NULL DEFAULT 10 CHECK (max_versions BETWEEN 1 AND 1000),
-    created_at   timestamptz      NOT NULL DEFAULT now(),
-    account      uuid             UNIQUE REFERENCES apidrive.account,
-    quota        bigint           CHECK (quota >= 0),
-    used         bigint           CHECK (used >= 0),
-    copies       integer          CHECK (copies BETWEEN 1 AND 8),
-    compresses   boolean          NOT NULL DEFAULT false,
+    max_versions   integer          NOT NULL DEFAULT 10 CHECK (max_versions BETWEEN 1 AND 1000),
+    created_at     timestamptz      NOT NULL DEFAULT now(),
+    account        uuid             UNIQUE REFERENCES apidrive.account,
+    quota          bigint           CHECK (quota >= 0),
+    used           bigint           CHECK (used >= 0),
+    copies         integer          CHECK (copies BETWEEN 1 AND 8),
+    compresses     boolean          NOT NULL DEFAULT false,
+    earlier_copies integer[]        NOT NULL DEFAULT '{}',
     CHECK ((account IS NULL) = (name IN ('public', 'sos', 'dtfc'))),
     CHECK ((quota IS NULL) = (used IS NULL))
 );
@@ -23,6 +24,8 @@ COMMENT ON COLUMN apidrive.space.max_versions IS 'Versions that are kept of each
 COMMENT ON COLUMN apidrive.space.created_at IS 'When the space was created';
 COMMENT ON COLUMN apidrive.space.account IS 'Account or group that owns this private space; null: a public space';
 COMMENT ON COLUMN apidrive.space.copies IS 'Copies of new files, unless the client overrides it; null: the default';
+COMMENT ON COLUMN apidrive.space.earlier_copies IS
+    'Earlier values of copies, which files in chunks may still have; a null element: the default';
 COMMENT ON COLUMN apidrive.space.compresses IS 'Whether new files are compressed before they are encrypted';
 COMMENT ON COLUMN apidrive.space.quota IS 'Limit for the bytes of all contents; null: none';
 COMMENT ON COLUMN apidrive.space.used IS

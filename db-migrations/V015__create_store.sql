@@ -3,26 +3,32 @@
 
 -- Like an account, a store may serve many spaces, so its key does not begin with `space`.
 CREATE TABLE apidrive.store (
-    store         uuid             NOT NULL PRIMARY KEY,
-    space         integer          REFERENCES apidrive.space,
-    name          text COLLATE "C" NOT NULL,
-    kind          text             NOT NULL
+    store          uuid             NOT NULL PRIMARY KEY,
+    space          integer          REFERENCES apidrive.space,
+    name           text COLLATE "C" NOT NULL,
+    kind           text             NOT NULL
         CHECK (kind IN ('server', 'member', 's3', 'webdav', 'dropbox', 'onedrive', 'google', 'box')),
-    zone          text             NOT NULL,
-    settings      jsonb            NOT NULL DEFAULT '{}',
-    secrets       text,
-    is_draining   boolean          NOT NULL DEFAULT false,
-    capacity      bigint           CHECK (capacity >= 0),
-    used          bigint           NOT NULL DEFAULT 0 CHECK (used >= 0),
-    failing_since timestamptz,
-    error         text,
-    created_at    timestamptz      NOT NULL DEFAULT now(),
+    zone           text             NOT NULL,
+    settings       jsonb            NOT NULL DEFAULT '{}',
+    secrets        text,
+    is_draining    boolean          NOT NULL DEFAULT false,
+    capacity       bigint           CHECK (capacity >= 0),
+    used           bigint           NOT NULL DEFAULT 0 CHECK (used >= 0),
+    failing_since  timestamptz,
+    error          text,
+    created_at     timestamptz      NOT NULL DEFAULT now(),
+    allows_sign_in boolean          NOT NULL DEFAULT false,
     CHECK ((failing_since IS NULL) = (error IS NULL)),
     CHECK (kind <> 'server' OR space IS NULL)
 );
 
 CREATE UNIQUE INDEX store_by_name ON apidrive.store (COALESCE(space, 0), name)
     WHERE kind <> 'server' AND NOT is_draining;
+
+-- A person can sign in with a cloud account that they have connected to their own space. An account at a provider
+-- opens at most one account here.
+CREATE UNIQUE INDEX store_by_provider_account ON apidrive.store (kind, (settings ->> 'Uid'))
+    WHERE allows_sign_in AND NOT is_draining;
 
 COMMENT ON TABLE apidrive.store IS 'One row per place for pieces: a server, desktop member, bucket or cloud account';
 COMMENT ON COLUMN apidrive.store.store IS 'Random id; for a server, the id of the node';
@@ -38,6 +44,7 @@ COMMENT ON COLUMN apidrive.store.used IS 'Bytes in use, as the store last report
 COMMENT ON COLUMN apidrive.store.failing_since IS 'Time of the first failed health check; null: the last one passed';
 COMMENT ON COLUMN apidrive.store.error IS 'Why the last health check failed';
 COMMENT ON COLUMN apidrive.store.created_at IS 'When the store was added';
+COMMENT ON COLUMN apidrive.store.allows_sign_in IS 'Whether the cloud account signs in as the owner of the space';
 
 CREATE TABLE apidrive.storage_policy (
     space           integer  NOT NULL PRIMARY KEY REFERENCES apidrive.space ON DELETE CASCADE,
