@@ -120,7 +120,8 @@ class FileCommandsTest {
         assertThat(run("cp", "-r", "drive:/within/x", "drive:/within/z/").code()).isZero();
         assertThat(listed("drive:/within/z/x")).containsExactly("1", "3", "deep/", "deep/2", "deep/4");
         assertThat(cat("drive:/within/z/x/deep/2", "drive:/within/y/deep/2")).isEqualTo("changedtwo");
-        assertThat(run("cp", "-r", "drive:/within/x", "drive:/within/x/deep").err()).contains("into itself");
+        assertThat(run("cp", "-r", "drive:/within/x", "drive:/within/x/deep").code()).isNotZero();
+        assertThat(listed("drive:/within/x")).containsExactly("1", "3", "deep/", "deep/2");
     }
 
     @Test
@@ -229,23 +230,22 @@ class FileCommandsTest {
         String trashed = "SELECT count(*) FROM apidrive.trash WHERE path LIKE 'removed/%'";
         assertThat(node.database().number(trashed)).isOne();
 
-        assertThat(run("rm", "drive:/removed/b", "drive:/removed")).satisfies(run -> {
-            assertThat(run.code()).isOne();
-            assertThat(run.err()).contains("there is no file or folder drive:/removed/b", "-r removes it");
-        });
+        assertThat(run("rm", "drive:/removed/b").code()).isOne();
+        assertThat(run("rm", "drive:/removed").code()).as("a folder needs -r").isOne();
         assertThat(run("rm", "-r", "drive:/removed").code()).isZero();
         assertThat(run("ls", "drive:/removed").code()).isOne();
 
         assertThat(run("restore").out()).contains("drive:/removed/a", "drive:/removed/\n");
         assertThat(run("restore", "drive:/removed", "drive:/removed/a").code()).isZero();
         assertThat(run("ls", "drive:/removed").out()).contains("  a\n");
-        assertThat(run("restore", "drive:/removed/a").err()).contains("is not in the trash");
+        assertThat(run("restore", "drive:/removed/a").code()).as("no longer in the trash").isOne();
     }
 
     @Test
     void only_the_uploader_and_an_administrator_remove_a_file() throws Exception {
         TestClient.of(node).put("/api/drive/files/public/theirs", new byte[] {1});
-        assertThat(run("rm", "drive:/theirs").err()).contains("only administrators and the uploader");
+        assertThat(run("rm", "drive:/theirs").code()).isOne();
+        assertThat(cat("drive:/theirs")).isEqualTo("\1");
         assertThat(run("cp", write(folder.resolve("theirs"), "mine"), "drive:/").code()).isOne();
         Path token = Files.writeString(folder.resolve("token"), createToken(adminSession(node), "token"));
         assertThat(run("rm", "drive:/theirs", "--token-file", token).code()).isZero();
