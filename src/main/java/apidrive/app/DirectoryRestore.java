@@ -27,6 +27,7 @@ import apidrive.cluster.transport.PeerFailure;
 import apidrive.cluster.transport.RequestSigner;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.PublicAccess;
+import apidrive.common.config.SharedKey;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Schema;
@@ -159,8 +160,7 @@ public final class DirectoryRestore {
     private static PeerClient client(NodeConfig config) {
         NodeConfig.Network network = config.network();
         RequestSigner signer = new RequestSigner(network.name(), network.partitionBits(),
-                network.key().map(NodeConfig.Key::bytes), NodeKey.generate(new SecureRandom()),
-                InstantSource.system());
+                network.key().map(SharedKey::bytes), NodeKey.generate(new SecureRandom()), InstantSource.system());
         try {
             return new PeerClient(signer, new PeerAddress(network.allowPrivatePeers(), InetAddress::getAllByName),
                     SSLContext.getDefault(), new SimpleMeterRegistry());

@@ -26,6 +26,7 @@ import apidrive.cluster.transport.PeerRoute;
 import apidrive.cluster.transport.RequestSigner;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.PublicAccess;
+import apidrive.common.config.SharedKey;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.NodeId;
@@ -55,7 +56,7 @@ final class MembershipModule implements AutoCloseable {
         PeerTable store = new PeerTable(database);
         PeerTable.Own own = store.own();
         this.addresses = new PeerAddress(network.allowPrivatePeers(), InetAddress::getAllByName);
-        Optional<byte[]> key = network.key().map(NodeConfig.Key::bytes);
+        Optional<byte[]> key = network.key().map(SharedKey::bytes);
         if (key.isEmpty() && config.access().publicAccess() == PublicAccess.NONE) {
             if (database.autocommit(connection -> Sql.first(connection, ANY_PEER, row -> true)).isPresent()) {
                 throw new IllegalStateException("APIDRIVE_PUBLIC_ACCESS=none would cut this node off from its open "

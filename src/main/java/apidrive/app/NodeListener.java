@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
+import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.sql.Outage;
 import jakarta.servlet.DispatcherType;
@@ -48,7 +49,7 @@ public final class NodeListener implements ServletContextListener {
 
     /** Called by the container. The node reads its settings from the process. */
     public NodeListener() {
-        this(NodeConfig::ofProcess, START_TIMEOUT);
+        this(ConfigReader::ofProcess, START_TIMEOUT);
     }
 
     /** Without {@link #FAIL_FAST}, the listener delays the container's start by at most {@code startTimeout}. */

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
+import apidrive.common.sql.Sql;
 import apidrive.common.tree.Label;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.right.Caller;
@@ -25,6 +26,10 @@ import apidrive.directory.right.Rights;
  */
 public final class Change {
     private static final int MAX_NUMBERED = 20;  // tries "(2)" to "(20)", then a random number
+    private static final String TRASH_FOLDER =
+            "SELECT entry FROM apidrive.entry WHERE space = ? AND parent IS NULL AND key = 'trash/'";
+    private static final String INSERT_TRASH = """
+            INSERT INTO apidrive.trash (space, entry, path, deleted_at, ends_at) VALUES (?, ?, ?, ?, ?)""";
 
     /**
      * A file or folder that is locked until this transaction ends.
@@ -101,6 +106,17 @@ public final class Change {
             delete(space, nameless.get());
         }
         EntryRows.delete(connection, space, List.of(folder));
+    }
+
+    /**
+     * Moves a locked entry to the trash until {@code endsAt}, when {@link TrashCleanupJob} deletes it with everything
+     * in it.
+     */
+    public void moveToTrash(Target target, Instant endsAt) throws SQLException {
+        long trash = Sql.first(connection, TRASH_FOLDER, row -> row.getLong(1), target.space()).orElseThrow();
+        EntryRows.move(connection, target.space(), target.entry(), trash,
+                target.entry() + (target.path().isFolder() ? "/" : ""));
+        Sql.run(connection, INSERT_TRASH, target.space(), target.entry(), target.path().toString(), now, endsAt);
     }
 
     /** Deletes one version. The newest of the others becomes the current one; without any, the file is deleted. */

@@ -150,7 +150,7 @@ public final class Directory {
                 change.deleteEmptyFolder(target.space(), target.entry());
             } else if (isRecursive) {
                 FolderRows.requireRights(change.connection(), target, caller);
-                Trash.add(change, target, change.now());  // expires now: TrashCleanupJob deletes the rows in batches
+                change.moveToTrash(target, change.now());  // expires now: TrashCleanupJob deletes the rows in batches
             } else {
                 throw FOLDER_NOT_EMPTY.because("to delete everything in it, add the parameter recursive");
             }

@@ -39,10 +39,13 @@ final class FolderWalk {
         this.isRecursive = isRecursive;
     }
 
-    Listing.Page page() {
-        boolean isFull = entries.size() > limit;
-        return new Listing.Page(isFull ? entries.subList(0, limit) : entries,
-                isFull ? Optional.of(last) : Optional.empty());
+    List<Entry> page() {
+        return entries.subList(0, Math.min(limit, entries.size()));
+    }
+
+    /** Returns the path after which the next page begins; empty if this is the last page. */
+    Optional<String> next() {
+        return entries.size() > limit ? Optional.of(last) : Optional.empty();
     }
 
     /**

@@ -123,7 +123,7 @@ public final class Listing {
         }
         FolderWalk walk = new FolderWalk(connection, found.space(), query.limit(), query.isRecursive());
         walk.read(found.last(), above, query.prefix().substring(slash), rest(query.after(), above));
-        return walk.page();
+        return new Page(walk.page(), walk.next());
     }
 
     /** Returns {@code after} relative to the folder {@code above}; empty if it is not in this folder. */

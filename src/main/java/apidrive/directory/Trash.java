@@ -2,7 +2,6 @@ package apidrive.directory;
 
 import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 
-import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -25,10 +24,6 @@ public final class Trash {
     /** The expiry time of an item that stays until a client deletes it. */
     public static final Instant NO_END = Instant.parse("9999-01-01T00:00:00Z");
 
-    private static final String FOLDER =
-            "SELECT entry FROM apidrive.entry WHERE space = ? AND parent IS NULL AND key = 'trash/'";
-    private static final String INSERT = """
-            INSERT INTO apidrive.trash (space, entry, path, deleted_at, ends_at) VALUES (?, ?, ?, ?, ?)""";
     /** Lists only what the caller may delete. */
     private static final String ITEMS = """
             SELECT entry, path, deleted_at, ends_at, version IS NOT NULL
@@ -78,7 +73,7 @@ public final class Trash {
         if (path.isFolder()) {
             FolderRows.requireRights(change.connection(), target, change.caller());
         }
-        add(change, target, change.now().plus(RETENTION));
+        change.moveToTrash(target, change.now().plus(RETENTION));
         change.log(target.space(), Action.TRASH, path.toString());
     }
 
@@ -115,18 +110,6 @@ public final class Trash {
             }
             change.log(id, Action.DELETE, item.path().toString());
         });
-    }
-
-    /**
-     * Moves a locked entry to the trash until {@code endsAt}, when {@link TrashCleanupJob} deletes it with everything
-     * in it.
-     */
-    public static void add(Change change, Change.Target target, Instant endsAt) throws SQLException {
-        Connection connection = change.connection();
-        long trash = Sql.first(connection, FOLDER, row -> row.getLong(1), target.space()).orElseThrow();
-        EntryRows.move(connection, target.space(), target.entry(), trash,
-                target.entry() + (target.path().isFolder() ? "/" : ""));
-        Sql.run(connection, INSERT, target.space(), target.entry(), target.path().toString(), change.now(), endsAt);
     }
 
     /** Moves an item to {@code path}. The transaction must have the exclusive lock on the space. */

@@ -35,6 +35,7 @@ import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
 import apidrive.object.read.ObjectReader;
 import apidrive.object.read.OpenObject;
+import apidrive.object.read.RangeReader;
 import apidrive.object.write.ObjectCommitter;
 import apidrive.object.write.ObjectPinner;
 import apidrive.object.write.ObjectWriter;
@@ -158,7 +159,7 @@ public final class Files {
                     () -> source.key().map(key -> privateContent(new ContentEncoding(key, false), md5)), upload,
                     draft -> directory.put(path, caller, condition, draft)));
         }
-        try (OpenObject.RangeReader all = plain.openRange(0, size)) {
+        try (RangeReader all = plain.openRange(0, size)) {
             return put(path, caller, condition, new Upload(all.stream(), size, upload.label(), upload.metadata(),
                     UploadPreconditions.NONE, upload.writeConcern(), upload.admission()));
         }

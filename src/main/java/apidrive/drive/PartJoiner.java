@@ -25,7 +25,7 @@ import apidrive.object.ObjectHasher;
 import apidrive.object.PartList;
 import apidrive.object.read.MovedObjects;
 import apidrive.object.read.ObjectReader;
-import apidrive.object.read.OpenObject;
+import apidrive.object.read.RangeReader;
 import apidrive.object.write.ObjectCommitter;
 import apidrive.object.write.ObjectWriter;
 import apidrive.object.write.UploadPreconditions;
@@ -59,7 +59,7 @@ public final class PartJoiner {
         ObjectHasher hasher = new ObjectHasher();
         MessageDigest md5 = ObjectHasher.newDigest("MD5");
         Bulkhead.Permit permit = downloadLimit.acquire();
-        try (permit; OpenObject.RangeReader all = reader.openRange(objects(chosen), MovedObjects.NONE, 0, size)) {
+        try (permit; RangeReader all = reader.openRange(objects(chosen), MovedObjects.NONE, 0, size)) {
             for (byte[] block = all.next(); block != null; block = all.next()) {
                 hasher.update(block);
                 md5.update(block);

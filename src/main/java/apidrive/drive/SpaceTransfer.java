@@ -16,7 +16,7 @@ import apidrive.directory.Precondition;
 import apidrive.directory.Trash;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
-import apidrive.object.read.OpenObject;
+import apidrive.object.read.RangeReader;
 import apidrive.object.write.UploadPreconditions;
 
 /**
@@ -80,7 +80,7 @@ public record SpaceTransfer(Files files, Directory directory, Listing listing, C
         Files.Open source = files.open(from, caller, version);
         StoredObject object = source.version().object();
         Label label = object.label().withFileName(to.name());
-        try (OpenObject.RangeReader all = source.object().openRange(0, object.size())) {
+        try (RangeReader all = source.object().openRange(0, object.size())) {
             directory.requirePut(to, caller, toCondition);  // put stores small public files before it checks rights
             files.put(to, caller, toCondition, new Files.Upload(all.stream(), object.size(), label,
                     source.version().metadata(), UploadPreconditions.NONE, writeConcern, admission));

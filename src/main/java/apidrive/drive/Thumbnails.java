@@ -12,6 +12,7 @@ import java.util.Set;
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.wire.Digest;
 import apidrive.object.read.OpenObject;
+import apidrive.object.read.RangeReader;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 
@@ -60,7 +61,7 @@ public final class Thumbnails {
 
     private static byte[] read(OpenObject file) {
         byte[] bytes = new byte[(int) file.object().size()];
-        try (OpenObject.RangeReader all = file.openRange(0, bytes.length)) {
+        try (RangeReader all = file.openRange(0, bytes.length)) {
             all.stream().readNBytes(bytes, 0, bytes.length);
             return bytes;
         } catch (IOException e) {

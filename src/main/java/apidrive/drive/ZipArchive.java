@@ -28,6 +28,7 @@ import apidrive.directory.FilePath;
 import apidrive.directory.Listing;
 import apidrive.directory.right.Caller;
 import apidrive.object.read.OpenObject;
+import apidrive.object.read.RangeReader;
 
 /**
  * A zip file of the files and folders in one folder. Their bytes are streamed, but their names stay in memory, because
@@ -130,7 +131,7 @@ public final class ZipArchive implements AutoCloseable {
         zip.putNextEntry(entry);
         if (!entry.isDirectory()) {
             OpenObject file = files.open(folder.resolve(item.path()), caller, Optional.empty()).object();
-            try (OpenObject.RangeReader all = file.openRange(0, file.object().size())) {
+            try (RangeReader all = file.openRange(0, file.object().size())) {
                 all.writeTo(zip);
             }
         }

@@ -13,7 +13,7 @@ import java.util.stream.LongStream;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
-import apidrive.object.read.OpenObject;
+import apidrive.object.read.RangeReader;
 import apidrive.object.read.StoredBytes;
 
 /**
@@ -31,13 +31,13 @@ public final class BlockCompression {
     }
 
     /** Reads the uncompressed range [{@code from}, {@code to}); {@code size} is the total uncompressed size. */
-    public static OpenObject.RangeReader read(StoredBytes stored, long size, long from, long to) {
-        OpenObject.RangeReader blocks = stored.openRange(offset(stored, size, from / BLOCK_BYTES),
-                offset(stored, size, blocks(to)));
+    public static RangeReader read(StoredBytes stored, long size, long from, long to) {
+        RangeReader blocks =
+                stored.openRange(offset(stored, size, from / BLOCK_BYTES), offset(stored, size, blocks(to)));
         InputStream in = blocks.stream();
         Iterator<Long> numbers = LongStream.range(from / BLOCK_BYTES, blocks(to)).iterator();
         return blocks.decodedAs(() -> numbers.hasNext()
-                ? OpenObject.slice(inflate(in), numbers.next() * BLOCK_BYTES, from, to) : null);
+                ? RangeReader.slice(inflate(in), numbers.next() * BLOCK_BYTES, from, to) : null);
     }
 
     /** Returns where a block begins in the stored bytes; after the last block, where the index begins. */
@@ -46,8 +46,7 @@ public final class BlockCompression {
         if (block == 0 || block == blocks(size)) {
             return block == 0 ? 0 : index;
         }
-        try (OpenObject.RangeReader entry = stored.openRange(index + block * Long.BYTES,
-                index + (block + 1) * Long.BYTES)) {
+        try (RangeReader entry = stored.openRange(index + block * Long.BYTES, index + (block + 1) * Long.BYTES)) {
             return new DataInputStream(entry.stream()).readLong();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

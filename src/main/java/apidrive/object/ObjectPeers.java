@@ -28,7 +28,6 @@ import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.common.wire.NodeId;
-import apidrive.object.read.ObjectLookup;
 
 /** Finds objects on other nodes by their hashes, and forwards deletions to those nodes. Thread-safe. */
 public final class ObjectPeers {
@@ -60,7 +59,7 @@ public final class ObjectPeers {
             Optional<ChunkId> root = ChunkId.parse(text);
             Optional<StoredObject> found = root.isPresent()
                     ? Optional.ofNullable(table.find(root.stream().toList()).get(root.get()))
-                    : ObjectLookup.hash(text).flatMap(table::find);
+                    : ObjectDigests.parseHash(text).flatMap(table::find);
             return found.map(ObjectDocument::of).orElseGet(Document::new);
         });
         PeerRoute delete = route(DELETE, body -> {

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import apidrive.common.wire.Digest;
-import apidrive.object.read.OpenObject;
+import apidrive.object.read.RangeReader;
 import apidrive.object.read.StoredBytes;
 
 /**
@@ -36,7 +36,7 @@ public final class PartList {
 
     /** Reads a decrypted list. */
     public static List<Part> read(StoredBytes stored) {
-        try (OpenObject.RangeReader all = stored.openRange(0, stored.size())) {
+        try (RangeReader all = stored.openRange(0, stored.size())) {
             DataInputStream in = new DataInputStream(all.stream());
             List<Part> parts = new ArrayList<>();
             while (parts.size() < stored.size() / PART_BYTES) {

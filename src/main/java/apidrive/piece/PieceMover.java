@@ -22,7 +22,7 @@ import apidrive.directory.store.PieceSet;
 import apidrive.directory.store.Store;
 import apidrive.directory.store.Stripe;
 import apidrive.object.read.ObjectReader;
-import apidrive.object.read.OpenObject;
+import apidrive.object.read.RangeReader;
 import apidrive.object.read.StoredBytes;
 
 /** Moves objects to stores: from the chunks of the network, or from other stores. Thread-safe. */
@@ -149,7 +149,7 @@ public final class PieceMover {
         private byte[] read() {
             long from = (long) stripe * set.stripeBytes();
             int length = (int) Math.min(set.stripeBytes(), source.size() - from);
-            try (OpenObject.RangeReader range = source.openRange(from, from + length)) {
+            try (RangeReader range = source.openRange(from, from + length)) {
                 byte[] bytes = new byte[length];
                 new DataInputStream(range.stream()).readFully(bytes);
                 return bytes;

@@ -19,7 +19,7 @@ import apidrive.directory.store.PieceSets;
 import apidrive.directory.store.Pieces;
 import apidrive.directory.store.Stripe;
 import apidrive.object.read.MovedObjects;
-import apidrive.object.read.OpenObject;
+import apidrive.object.read.RangeReader;
 import apidrive.object.read.StoredBytes;
 
 /** Reads ranges of the objects that have moved to stores. Thread-safe. */
@@ -53,7 +53,7 @@ public final class PieceReader {
         }
         return sets.active(content, root).map(active -> new StoredBytes(active.size(), (from, to) -> {
             Range range = new Range(active, from, to);
-            return new OpenObject.RangeReader(range::await, range::close, range::next);
+            return new RangeReader(range::await, range::close, range::next);
         }));
     }
 
@@ -98,7 +98,7 @@ public final class PieceReader {
                 long pieceStart = stripeStart + (long) number * pieceBytes;
                 long from = position;
                 blocks.add(CompletableFuture.supplyAsync(
-                        () -> OpenObject.slice(read(stripe, number), pieceStart, from, to), executor));
+                        () -> RangeReader.slice(read(stripe, number), pieceStart, from, to), executor));
                 position = pieceStart + pieceBytes;
             }
         }

@@ -18,9 +18,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 import apidrive.app.launch.WarProcess;
+import apidrive.common.config.ConfigReader;
 import apidrive.common.config.JoinToken;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.Settings;
+import apidrive.common.config.SharedKey;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import org.awaitility.Awaitility;
@@ -43,8 +45,7 @@ class DirectoryRestoreIT {
         byte[] deleted = random(100_000);
         try (TestDatabase lost = TestDatabase.withPartitions(); TestDatabase empty = TestDatabase.migrated()) {
             TestNode first = TestNode.start(lost, settings);
-            String token = new JoinToken(first.uri(""), first.uri(""),
-                    new NodeConfig.Key(Files.readAllBytes(key))).text();
+            String token = new JoinToken(first.uri(""), first.uri(""), new SharedKey(Files.readAllBytes(key))).text();
             try (TestNode second =
                     TestNode.start(Map.of("join", token, "gossip-period", "PT0.5S", "allow-private-peers", "true"))) {
                 TestClient web = TestClient.of(second);
@@ -181,6 +182,6 @@ class DirectoryRestoreIT {
         Map<String, String> environment = new HashMap<>(Map.of("APIDRIVE_JDBC_URL", database.jdbcUrl(),
                 "APIDRIVE_JDBC_USER", TestDatabase.RUNNER, "APIDRIVE_JDBC_OWNER", TestDatabase.OWNER));
         settings.forEach((name, value) -> environment.put("APIDRIVE_" + name.toUpperCase().replace('-', '_'), value));
-        return NodeConfig.of(Settings.of(new Properties(), environment));
+        return ConfigReader.read(Settings.of(new Properties(), environment));
     }
 }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Properties;
 import javax.sql.DataSource;
 
+import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.Settings;
 import apidrive.testing.TestDatabase;
@@ -46,10 +47,9 @@ class NodeDatabaseTest {
     }
 
     private static NodeConfig config(TestDatabase database, String owner) {
-        return NodeConfig.of(Settings.of(new Properties(),
-                Map.of("APIDRIVE_JDBC_URL", database.jdbcUrl(), "APIDRIVE_JDBC_USER",
-                TestDatabase.RUNNER, "APIDRIVE_JDBC_OWNER", owner, "APIDRIVE_DATA",
-                Path.of("target", "no-embedded-database").toString())));
+        return ConfigReader.read(Settings.of(new Properties(),
+                Map.of("APIDRIVE_JDBC_URL", database.jdbcUrl(), "APIDRIVE_JDBC_USER", TestDatabase.RUNNER,
+                "APIDRIVE_JDBC_OWNER", owner, "APIDRIVE_DATA", Path.of("target", "no-embedded-database").toString())));
     }
 
     private static String setting(DataSource source, String name) throws SQLException {

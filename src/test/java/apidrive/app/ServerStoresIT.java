@@ -24,6 +24,7 @@ import java.util.UUID;
 
 import apidrive.chunk.LeaseClock;
 import apidrive.cluster.membership.member.LoadReport;
+import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.Settings;
 import apidrive.common.problem.Problem;
@@ -160,8 +161,8 @@ class ServerStoresIT extends ByteStoreContract {
 
     /** Returns the stores as another WAR on the database of this node would see them now. */
     private static ServerStores storesOf(int node, boolean isClosed) {
-        NodeConfig config = NodeConfig.of(Settings.of(new Properties(), Map.of("APIDRIVE_ZONE", "zone-" + node,
-                "APIDRIVE_ALLOW_PRIVATE_PEERS", "true",
+        NodeConfig config = ConfigReader.read(Settings.of(new Properties(),
+                Map.of("APIDRIVE_ZONE", "zone-" + node, "APIDRIVE_ALLOW_PRIVATE_PEERS", "true",
                 "APIDRIVE_NETWORK_KEY_FILE", isClosed ? keyFile.toString() : "")));
         Database database = new Database(database(node).runner());
         NodeContext context = new NodeContext(config, database, database, new ExternalDisk(),

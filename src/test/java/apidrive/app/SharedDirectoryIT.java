@@ -24,8 +24,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 import apidrive.common.config.JoinToken;
-import apidrive.common.config.NodeConfig;
 import apidrive.common.config.PublicAccess;
+import apidrive.common.config.SharedKey;
 import apidrive.common.wire.Chunk;
 import apidrive.directory.account.Identity;
 import apidrive.http.auth.Forwarded;
@@ -61,7 +61,7 @@ class SharedDirectoryIT {
         settings.put("directory-jdbc-url", first.database().jdbcUrl());
         settings.put("directory-jdbc-user", TestDatabase.RUNNER);
         second = TestNode.start(settings);
-        JoinToken token = new JoinToken(first.uri(""), first.uri(""), new NodeConfig.Key(Files.readAllBytes(key)));
+        JoinToken token = new JoinToken(first.uri(""), first.uri(""), new SharedKey(Files.readAllBytes(key)));
         third = TestNode.start(Map.of("join", token.text(), "gossip-period", "PT0.5S", "allow-private-peers", "true",
                 "cors-origins", "https://app.example"));
         Awaitility.await().until(() -> List.of(first, second, third).stream().allMatch(node -> active(node) == 3));

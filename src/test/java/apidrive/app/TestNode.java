@@ -10,6 +10,7 @@ import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
+import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.Settings;
 import apidrive.http.route.Protocol;
@@ -78,7 +79,7 @@ public final class TestNode implements AutoCloseable {
         }
         settings.forEach((key, value) -> environment.put(  // a key in upper case is the name of a variable
                 key.matches("[A-Z_]+") ? key : "APIDRIVE_" + key.toUpperCase().replace('-', '_'), value));
-        NodeConfig config = NodeConfig.of(Settings.of(new Properties(), environment));
+        NodeConfig config = ConfigReader.read(Settings.of(new Properties(), environment));
         config.protocols().ports().keySet().forEach(this::addConnector);
 
         ServletContextHandler context = new ServletContextHandler();

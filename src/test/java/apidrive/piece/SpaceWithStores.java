@@ -45,6 +45,7 @@ import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
 import apidrive.object.read.ObjectReader;
 import apidrive.object.read.OpenObject;
+import apidrive.object.read.RangeReader;
 import apidrive.piece.server.LocalStores;
 import apidrive.testing.TestDatabase;
 
@@ -182,7 +183,7 @@ final class SpaceWithStores implements AutoCloseable {
     byte[] read(FileVersion file, long from, long to) {
         OpenObject open = objects.open(file.object(), file.encrypted().orElseThrow().encoding(),
                 reader.of(file.content()));
-        try (OpenObject.RangeReader range = open.openRange(from, to)) {
+        try (RangeReader range = open.openRange(from, to)) {
             return readAll(range.stream());
         }
     }

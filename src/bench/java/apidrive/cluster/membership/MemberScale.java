@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 import apidrive.cluster.membership.exchange.MemberExchange;
+import apidrive.cluster.membership.exchange.MemberListComparison;
 import apidrive.cluster.membership.member.Announcement;
 import apidrive.cluster.membership.member.LoadReport;
 import apidrive.cluster.membership.member.MemberTable;
@@ -64,7 +65,7 @@ public final class MemberScale {
         SimNetwork network = new SimNetwork(1, SwimSettings.DEFAULT);
         MemberExchange seed = exchange(network, full, 0);
         MemberTable empty = new MemberTable(Duration.ofMinutes(10), Duration.ofDays(7));
-        MemberExchange.Conversation joining = exchange(network, empty, 1).begin();
+        MemberListComparison joining = exchange(network, empty, 1).begin();
         long bytes = 0;
         for (Optional<byte[]> request = joining.request(); request.isPresent(); request = joining.request()) {
             byte[] answer = seed.answer(request.get(), 0);

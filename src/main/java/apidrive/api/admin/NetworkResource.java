@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
 
 import apidrive.api.admin.auth.AdminAuthFilter;
 import apidrive.api.admin.auth.AdminOnly;
+import apidrive.cluster.membership.JoinResult;
 import apidrive.cluster.membership.Membership;
 import apidrive.cluster.membership.member.AnnouncedState;
 import apidrive.cluster.membership.member.ObservedState;
@@ -82,8 +83,8 @@ public final class NetworkResource {
     @Consumes(Format.JSON_TYPE)
     public Document join(Document body, @Context HttpServletRequest request) {
         List<String> urls = urls(body);
-        List<Membership.JoinResult> joined = actions.run(AdminAuthFilter.actor(request), "join-network",
-                String.join(" ", urls), () -> membership.join(urls));
+        List<JoinResult> joined = actions.run(AdminAuthFilter.actor(request), "join-network", String.join(" ", urls),
+                () -> membership.join(urls));
         return new Document().with("Servers", joined.stream().map(result -> new Document()
                 .with("Url", result.url().toString()).with("Id", result.id().map(NodeId::toString).orElse(null))
                 .with("Failure", result.failure().orElse(null))).toList());

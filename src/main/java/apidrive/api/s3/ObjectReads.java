@@ -11,7 +11,7 @@ import apidrive.directory.FileVersion;
 import apidrive.directory.s3.KeyVersion;
 import apidrive.directory.s3.ObjectKey;
 import apidrive.http.download.ByteRanges;
-import apidrive.object.read.OpenObject;
+import apidrive.object.read.RangeReader;
 import jakarta.servlet.http.HttpServletResponse;
 import org.gaul.s3proxy.S3ErrorCode;
 import org.gaul.s3proxy.S3ProxyException;
@@ -94,7 +94,7 @@ final class ObjectReads implements AutoCloseable {
     /** Waits for the first bytes, so that a failure to read them is still answered with an error. */
     private InputStream open(FileVersion file, ByteRanges.Span span) {
         onClose.add(storage.downloadLimit().acquire()::close);
-        OpenObject.RangeReader bytes = storage.files().open(file).openRange(span.first(), span.last() + 1);
+        RangeReader bytes = storage.files().open(file).openRange(span.first(), span.last() + 1);
         onClose.add(bytes::close);
         return bytes.await().stream();
     }

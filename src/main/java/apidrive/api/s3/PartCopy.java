@@ -16,7 +16,7 @@ import apidrive.directory.s3.ObjectKey;
 import apidrive.http.FileUrl;
 import apidrive.http.download.ByteRanges;
 import apidrive.object.BlockStream;
-import apidrive.object.read.OpenObject;
+import apidrive.object.read.RangeReader;
 import org.gaul.s3proxy.S3ErrorCode;
 import org.gaul.s3proxy.S3ProxyException;
 
@@ -48,7 +48,7 @@ record PartCopy(S3Storage storage, S3Call call) {
         ByteRanges.Span span = header("-range").map(range -> span(range, source.size()))
                 .orElse(new ByteRanges.Span(0, source.size() - 1));
         FileVersion file = source.file().orElseThrow(() -> MALFORMED.because("the source is a folder"));
-        try (OpenObject.RangeReader bytes = storage.files().open(file).openRange(span.first(), span.last() + 1)) {
+        try (RangeReader bytes = storage.files().open(file).openRange(span.first(), span.last() + 1)) {
             return new MultipartUploads(storage, call).store(new BlockStream(() -> {
                 onProgress.run();
                 return bytes.next();

@@ -6,7 +6,7 @@ import java.util.logging.Logger;
 
 import apidrive.app.AdminAccess;
 import apidrive.common.config.ConfigException;
-import apidrive.common.config.NodeConfig;
+import apidrive.common.config.ConfigReader;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
@@ -34,7 +34,7 @@ final class AdminLinkCommand {
         SettingOptions.apply(parsed);
         NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
         try {
-            parsed.commandSpec().commandLine().getOut().println(AdminAccess.link(NodeConfig.ofProcess()));
+            parsed.commandSpec().commandLine().getOut().println(AdminAccess.link(ConfigReader.ofProcess()));
             return CommandLine.ExitCode.OK;
         } catch (ConfigException e) {
             parsed.commandSpec().commandLine().getErr().println(e.getMessage());

@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import apidrive.app.AdminAccess;
 import apidrive.app.postgres.EmbeddedDatabase;
 import apidrive.app.postgres.Tenant;
+import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.Setting;
 import apidrive.common.config.Settings;
@@ -150,7 +151,8 @@ final class DemoNode {
     }
 
     private NodeConfig config() {
-        return NodeConfig.of(Settings.of(new Properties(), Map.of(Setting.DATA.environmentKey(), folder.toString())));
+        return ConfigReader.read(Settings.of(new Properties(),
+                Map.of(Setting.DATA.environmentKey(), folder.toString())));
     }
 
     boolean isReady(HttpClient http) throws InterruptedException {

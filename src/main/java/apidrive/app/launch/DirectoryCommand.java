@@ -6,7 +6,7 @@ import java.util.logging.Logger;
 
 import apidrive.app.DirectoryRestore;
 import apidrive.common.config.ConfigException;
-import apidrive.common.config.NodeConfig;
+import apidrive.common.config.ConfigReader;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
@@ -43,7 +43,7 @@ final class DirectoryCommand {
         NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
         CommandLine command = parsed.commandSpec().commandLine();
         try {
-            command.getOut().println(DirectoryRestore.run(NodeConfig.ofProcess()));
+            command.getOut().println(DirectoryRestore.run(ConfigReader.ofProcess()));
             return CommandLine.ExitCode.OK;
         } catch (ConfigException e) {
             command.getErr().println(e.getMessage());

@@ -4,8 +4,10 @@ import java.net.URI;
 import java.util.Optional;
 
 import apidrive.common.config.ConfigException;
+import apidrive.common.config.ConfigReader;
 import apidrive.common.config.JoinToken;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.config.SharedKey;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
@@ -31,8 +33,8 @@ final class JoinTokenCommand {
         SettingOptions.apply(parsed);
         CommandLine command = parsed.commandSpec().commandLine();
         try {
-            NodeConfig config = NodeConfig.ofProcess();
-            Optional<NodeConfig.Key> key = config.network().key();
+            NodeConfig config = ConfigReader.ofProcess();
+            Optional<SharedKey> key = config.network().key();
             if (key.isEmpty()) {
                 command.getErr()
                         .println("The network of this node is open: nodes join it without a token. To close it, start "

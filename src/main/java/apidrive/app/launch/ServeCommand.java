@@ -8,6 +8,7 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 
 import apidrive.common.config.ConfigException;
+import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.ProtocolName;
 import picocli.CommandLine;
@@ -51,7 +52,7 @@ final class ServeCommand {
         NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
         PATHS.setLevel(Level.SEVERE);
         try {
-            NodeConfig config = NodeConfig.ofProcess();
+            NodeConfig config = ConfigReader.ofProcess();
             JettyServer server = new JettyServer(war, unpacked, config.serve().host(), config.serve().port(),
                     config.protocols().ports().keySet(), config.serve().accessLog());
             server.start();

@@ -28,6 +28,11 @@ final class AccountKey {
         this.publicKey = publicKey.clone();
     }
 
+    static AccountKey generate() {
+        Curve.Pair pair = Curve.generate();
+        return new AccountKey(pair.privateKey(), pair.publicKey());
+    }
+
     /** Opens the envelope of a private key; empty if the secret is wrong, or the public key was replaced. */
     static Optional<AccountKey> open(byte[] publicKey, byte[] envelope, UnlockSecret secret) {
         return salt(envelope).flatMap(salt -> secret.sealer(salt).open(publicKey, from(SALT_END, envelope)))

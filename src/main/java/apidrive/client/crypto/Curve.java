@@ -27,16 +27,19 @@ final class Curve {
     private static final int NUMBER_BYTES = 32;
     private static final byte UNCOMPRESSED = 4;
 
+    record Pair(byte[] privateKey, byte[] publicKey) {
+    }
+
     private Curve() {
     }
 
-    static AccountKey generate() {
+    static Pair generate() {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(P256);
             KeyPair pair = generator.generateKeyPair();
             ECPoint point = ((ECPublicKey) pair.getPublic()).getW();
-            return new AccountKey(bytes(((ECPrivateKey) pair.getPrivate()).getS()),
+            return new Pair(bytes(((ECPrivateKey) pair.getPrivate()).getS()),
                     Bytes.join(new byte[] {UNCOMPRESSED}, bytes(point.getAffineX()), bytes(point.getAffineY())));
         } catch (GeneralSecurityException e) {
             throw Sealer.unsupported(e);

@@ -31,7 +31,7 @@ final class PasswordCommands {
                     """);
             String password = options.firstPassword();
             String recoveryKey = UnlockSecret.newRecoveryKey();
-            AccountKey own = Curve.generate();
+            AccountKey own = AccountKey.generate();
             // Printed first: the server may store the key pair although its answer is lost.
             options.print("""
                     Recovery key of %s at %s:

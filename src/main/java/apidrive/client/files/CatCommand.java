@@ -48,7 +48,7 @@ public final class CatCommand implements Callable<Integer> {
         }
         file.encodingNote().ifPresent(spec.commandLine().getErr()::println);
         MessageDigest sha256 = FileDigest.begin();
-        new RemoteFileReader(files, RETRY_TIMEOUT).read(path, file, 0, bytes -> write(bytes, sha256));
+        files.reader(RETRY_TIMEOUT).read(path, file, 0, bytes -> write(bytes, sha256));
         if (!FileDigest.finish(sha256).equals(file.sha256())) {
             throw new CommandFailure(ExitCode.FAILED, path + ": the bytes that arrived are damaged");
         }

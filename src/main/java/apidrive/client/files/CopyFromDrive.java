@@ -35,7 +35,7 @@ public final class CopyFromDrive {
             addFile(source, file, target);
             return;
         }
-        CpCommand.requireRecursive(isRecursive, source);
+        CopyTasks.requireRecursive(isRecursive, source);
         Files.createDirectories(target);
         files.list(source, true, entry -> addEntry(source.child(entry.name()), entry, target));
     }

@@ -82,4 +82,10 @@ public final class CopyTasks {
         report.addResult(new Document().with("File", task.from()).with("Target", task.to()).with("Bytes", task.bytes())
                 .with("Copied", isCopied));
     }
+
+    static void requireRecursive(boolean isRecursive, Object folder) {
+        if (!isRecursive) {
+            throw new CommandFailure(ExitCode.FAILED, folder + " is a folder; -r copies it with everything in it");
+        }
+    }
 }

@@ -30,7 +30,7 @@ final class CopyToDrive {
             tasks.add(source, target, 0, progress -> driveCopy.copyFile(source, file, target, files.find(target)));
             return;
         }
-        CpCommand.requireRecursive(isRecursive, source);
+        CopyTasks.requireRecursive(isRecursive, source);
         tasks.add(source, target, 0, progress -> {
             driveCopy.copyFolder(source.asFolder(), target.asFolder());
             return true;
@@ -44,7 +44,7 @@ final class CopyToDrive {
             addFile(new LocalFile(source, found), target, files.find(target));
             return;
         }
-        CpCommand.requireRecursive(isRecursive, source);
+        CopyTasks.requireRecursive(isRecursive, source);
         Map<String, DriveFile> existing = files.find(target.asFolder()).isPresent() ? files.listAll(target) : Map.of();
         NavigableMap<String, LocalFile> all = LocalFile.list(source, tasks::addFailure, FileVisitOption.FOLLOW_LINKS);
         all.forEach((name, file) -> {

@@ -84,12 +84,6 @@ public final class CpCommand implements Callable<Integer> {
         return code;
     }
 
-    static void requireRecursive(boolean isRecursive, Object folder) {
-        if (!isRecursive) {
-            throw new CommandFailure(ExitCode.FAILED, folder + " is a folder; -r copies it with everything in it");
-        }
-    }
-
     private void addToDrive(DrivePath target, DriveFiles files, Path unfinished)
             throws IOException, InterruptedException {
         boolean isInto = isInto(target.isFolder(), files.find(target.asFolder()).isPresent(), unfinished);
@@ -112,7 +106,7 @@ public final class CpCommand implements Callable<Integer> {
         Path to = Path.of(target);
         boolean isInto = isInto(target.endsWith("/"), Files.isDirectory(to), unfinished);
         requireFolder(to, isInto);
-        Download download = new Download(new RemoteFileReader(files, transfer.retryTimeout()));
+        Download download = new Download(files.reader(transfer.retryTimeout()));
         CopyFromDrive copy = new CopyFromDrive(files, download, tasks);
         for (String source : sources) {
             DrivePath from = drive.path(source);

@@ -1,6 +1,5 @@
 package apidrive.client.files;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,16 +13,13 @@ import apidrive.client.crypto.SpaceKey;
 import apidrive.common.wire.Document;
 
 /** Turns what a server says about the files of an encrypted space into what the user stored. */
-record Decryption(DriveFiles files, SpaceKey key) {
-    private static final Duration HEADER_RETRY_TIMEOUT = Duration.ofMinutes(1);  // if the server stops answering
-
+record Decryption(RemoteFileReader reader, SpaceKey key) {
     /** Describes the stored file or folder at a path by its plain name and size. */
     DriveFile file(DrivePath path, String name, DriveFile stored) {
         Document document = copy(stored.document()).with("Name", name);
         if (stored.isFolder()) {
             return new DriveFile(document);
         }
-        RemoteFileReader reader = new RemoteFileReader(files, HEADER_RETRY_TIMEOUT);
         EncryptedDownload content = new EncryptedDownload(key, stored.size(),
                 (from, to, sink) -> reader.readStored(path, stored, from, to, sink));
         return new DriveFile(document.with("Size", content.size()), Optional.of(content));

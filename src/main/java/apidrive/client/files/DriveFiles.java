@@ -4,6 +4,7 @@ import java.net.URI;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandler;
+import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -37,12 +38,12 @@ import apidrive.common.wire.Format;
  * does not answer. All paths are plain; this class encrypts those of an encrypted space as it sends them.
  */
 public final class DriveFiles {
-    static final String PUBLIC = "public";
     private static final int MAX_ANSWER_BYTES = 16 << 20;  // room for a page of 1,000 entries with long paths
     private static final int BAD_REQUEST = 400;
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
     private static final int PRECONDITION_FAILED = 412;
+    private static final Duration HEADER_RETRY_TIMEOUT = Duration.ofMinutes(1);  // if the server stops answering
 
     private final Http http;
     private final ServerUrl server;
@@ -78,7 +79,7 @@ public final class DriveFiles {
     }
 
     public boolean isPrivate(DrivePath path) {
-        return !space(path).equals(PUBLIC);
+        return !space(path).equals(DrivePath.PUBLIC);
     }
 
     /**
@@ -217,6 +218,11 @@ public final class DriveFiles {
         return http.slowExchange("PUT", url(path, "?root=" + root), headers(headers), MAX_ANSWER_BYTES);
     }
 
+    /** Returns a reader that resumes for this long after the server stops answering. */
+    public RemoteFileReader reader(Duration retryTimeout) {
+        return new RemoteFileReader(server, this::read, retryTimeout);
+    }
+
     /** Reads a file's bytes. */
     CompletableFuture<ServerResponse> read(DrivePath path, Map<String, String> headers, BodyHandler<byte[]> handler) {
         return http.read(url(path, ""), headers(headers), handler);
@@ -278,7 +284,7 @@ public final class DriveFiles {
     }
 
     private URI url(DrivePath path, String query) {
-        return server.files(space(path), stored(path), query);
+        return server.files(space(path), stored(path).encoded(), query);
     }
 
     /** The path as the server knows it. */
@@ -287,7 +293,7 @@ public final class DriveFiles {
     }
 
     private Optional<Decryption> decryption(DrivePath path) {
-        return key(path).map(key -> new Decryption(this, key));
+        return key(path).map(key -> new Decryption(reader(HEADER_RETRY_TIMEOUT), key));
     }
 
     private Map<String, String> headers(Map<String, String> extra) {

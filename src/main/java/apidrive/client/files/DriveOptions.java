@@ -84,7 +84,7 @@ public final class DriveOptions extends ServerOptions {
      */
     private Supplier<String> defaultSpace() throws InterruptedException {
         if (givenToken().isEmpty()) {
-            Optional<String> own = Login.read().isEmpty() ? Optional.of(DriveFiles.PUBLIC)
+            Optional<String> own = Login.read().isEmpty() ? Optional.of(DrivePath.PUBLIC)
                     : Login.at(server()).map(Login::account);
             return () -> own.orElseThrow(() -> new CommandFailure(ExitCode.USAGE, "your login is not for " + server()
                     + "; log in there, or write drive:@public/ for its public files"));
@@ -93,7 +93,7 @@ public final class DriveOptions extends ServerOptions {
         if (session.text("Name").isEmpty()) {
             throw new CommandFailure(ExitCode.FAILED, server() + " does not accept the token of --token-file");
         }
-        String reported = session.text("Account").orElse(DriveFiles.PUBLIC);
+        String reported = session.text("Account").orElse(DrivePath.PUBLIC);
         if (new Keyring(server()).knowsAnySpace()
                 && Login.at(server()).filter(login -> login.account().equals(reported)).isEmpty()) {
             return () -> {

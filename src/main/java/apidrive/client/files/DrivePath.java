@@ -16,6 +16,7 @@ import apidrive.client.http.ServerUrl;
 public record DrivePath(Optional<String> space, String path) {
     static final DrivePath TOP = new DrivePath(Optional.empty(), "");
     private static final String SCHEME = "drive:";
+    static final String PUBLIC = "public";
 
     /** Whether the text names a path on the drive, and not a local file. */
     public static boolean isOnDrive(String text) {

@@ -1,8 +1,10 @@
 package apidrive.client.files;
 
 import java.io.IOException;
+import java.net.http.HttpResponse.BodyHandler;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 import apidrive.client.cli.CommandFailure;
@@ -11,6 +13,7 @@ import apidrive.client.http.Http;
 import apidrive.client.http.RequestFailure;
 import apidrive.client.http.RetryPolicy;
 import apidrive.client.http.ServerResponse;
+import apidrive.client.http.ServerUrl;
 import apidrive.client.http.StreamedBody;
 
 /** Reads one version of a file in consecutive ranges, and resumes after a broken connection. */
@@ -19,11 +22,19 @@ public final class RemoteFileReader {
     private static final int PARTIAL = 206;
     private static final int CHANGED = 412;
 
-    private final DriveFiles files;
+    /** Sends a GET for a file. */
+    @FunctionalInterface
+    interface Get {
+        CompletableFuture<ServerResponse> send(DrivePath path, Map<String, String> headers, BodyHandler<byte[]> body);
+    }
+
+    private final ServerUrl server;
+    private final Get get;
     private final Duration retryTimeout;
 
-    public RemoteFileReader(DriveFiles files, Duration retryTimeout) {
-        this.files = files;
+    RemoteFileReader(ServerUrl server, Get get, Duration retryTimeout) {
+        this.server = server;
+        this.get = get;
         this.retryTimeout = retryTimeout;
     }
 
@@ -53,7 +64,7 @@ public final class RemoteFileReader {
                 retry.reset();
             }
             if (written < length) {
-                retry.pause(files.server(), failure);
+                retry.pause(server, failure);
             }
         }
     }
@@ -69,7 +80,7 @@ public final class RemoteFileReader {
         Map<String, String> headers = Map.of("Range", "bytes=" + from + "-" + (from + length - 1), "If-Match", tag,
                 "If-Range", tag);
         try {
-            ServerResponse answer = files.read(path, headers, head -> head.statusCode() == PARTIAL ? body
+            ServerResponse answer = get.send(path, headers, head -> head.statusCode() == PARTIAL ? body
                     : Http.collectBody(Http.MAX_CHUNK_ANSWER).apply(head)).get();
             if (answer.status() == CHANGED) {
                 throw new CommandFailure(ExitCode.INCOMPLETE, path + " was changed while it was being read; "

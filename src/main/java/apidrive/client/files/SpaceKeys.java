@@ -23,7 +23,7 @@ final class SpaceKeys {
 
     private final Http http;
     private final ServerUrl server;
-    private final Map<String, Optional<SpaceKey>> keys = new HashMap<>(Map.of(DriveFiles.PUBLIC, Optional.empty()));
+    private final Map<String, Optional<SpaceKey>> keys = new HashMap<>(Map.of(DrivePath.PUBLIC, Optional.empty()));
 
     SpaceKeys(Http http, ServerUrl server) {
         this.http = http;

@@ -10,7 +10,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-import apidrive.client.files.DrivePath;
 import apidrive.common.net.Hosts;
 import apidrive.common.wire.ChunkId;
 
@@ -131,8 +130,8 @@ public record ServerUrl(URI base) {
     }
 
     /** A file or folder of a space; {@code query} is empty or begins with a question mark. */
-    public URI files(String space, DrivePath path, String query) {
-        return at(API + "/files/" + encoded(space) + "/" + path.encoded() + query);
+    public URI files(String space, String encodedPath, String query) {
+        return at(API + "/files/" + encoded(space) + "/" + encodedPath + query);
     }
 
     /** The route that starts a resumable upload; {@code query} is empty or begins with a question mark. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
+import apidrive.cluster.membership.exchange.ExchangeFormat;
 import apidrive.cluster.membership.exchange.MemberExchange;
 import apidrive.cluster.membership.swim.Call;
 import apidrive.cluster.membership.swim.Message;
@@ -50,7 +51,7 @@ final class GossipRoutes {
     List<PeerRoute> all() {
         return List.of(route(PING, Message.MAX_BYTES, this::ping),
                 route(PING_REQUEST, Message.MAX_BYTES, this::relayPing),
-                route(EXCHANGE, MemberExchange.MAX_BYTES, request -> exchange.answer(request, System.nanoTime())));
+                route(EXCHANGE, ExchangeFormat.MAX_BYTES, request -> exchange.answer(request, System.nanoTime())));
     }
 
     private byte[] ping(byte[] request) {

@@ -8,7 +8,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
+import apidrive.cluster.membership.exchange.ExchangeFormat;
 import apidrive.cluster.membership.exchange.MemberExchange;
+import apidrive.cluster.membership.exchange.MemberListComparison;
 import apidrive.cluster.membership.member.Announcement;
 import apidrive.cluster.membership.member.RejectionCounts;
 import apidrive.cluster.transport.PeerClient;
@@ -68,24 +70,24 @@ final class Joiner {
     }
 
     /** Exchanges member lists with the node at this URL. */
-    Membership.JoinResult join(URI url) {
+    JoinResult join(URI url) {
         try {
-            MemberExchange.Conversation conversation = exchange.begin();
+            MemberListComparison conversation = exchange.begin();
             for (int turn = 0; turn < MAX_TURNS; turn++) {
                 Optional<byte[]> request = conversation.request();
                 if (request.isEmpty()) {
                     break;
                 }
                 conversation.receive(client.call(url, GossipRoutes.EXCHANGE, request.get(), EXCHANGE_TIMEOUT,
-                        MemberExchange.MAX_BYTES), System.nanoTime());
+                        ExchangeFormat.MAX_BYTES), System.nanoTime());
             }
-            return new Membership.JoinResult(url, conversation.partner().map(Announcement::id), Optional.empty());
+            return new JoinResult(url, conversation.partner().map(Announcement::id), Optional.empty());
         } catch (PeerFailure | ProblemException failure) {
             if (failure instanceof ProblemException refused && refused.problem() == Problem.PARTITION_MISMATCH) {
                 rejections.reportMismatch(refused.detail());
             }
             LOG.debug("exchange failed url={} cause={}", url, failure.getMessage());
-            return new Membership.JoinResult(url, Optional.empty(), Optional.of(failure.getMessage()));
+            return new JoinResult(url, Optional.empty(), Optional.of(failure.getMessage()));
         }
     }
 

@@ -53,10 +53,6 @@ public final class Membership implements AutoCloseable {
     private static final int BLOCKING_WORKERS = 2;
     private static final int TICKS_PER_PERIOD = 10;
 
-    /** The result of joining through a URL: the node that answered, or the reason for the failure. */
-    public record JoinResult(URI url, Optional<NodeId> id, Optional<String> failure) {
-    }
-
     private final NodeConfig.Network network;
     private final PeerTable store;
     private final PeerClient client;

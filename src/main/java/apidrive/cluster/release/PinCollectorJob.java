@@ -13,7 +13,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import apidrive.chunk.PinOwners;
-import apidrive.cluster.repair.PinSender;
 import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.cluster.replication.replica.ReplicaStore;
 import apidrive.cluster.replication.replica.ReplicaStores;
@@ -44,7 +43,7 @@ public final class PinCollectorJob implements Job {
     private final BooleanSupplier hasMissedRelease;
     /** When each owner was last asked about all of its pins, by the first 8 bytes of its id. */
     private final Map<Long, Instant> checkedAt = new HashMap<>();
-    private UUID after = PinSender.FIRST;
+    private UUID after = PinId.LOWEST;
     private int failures;  // consecutive failures of the current page
 
     /**
@@ -75,7 +74,7 @@ public final class PinCollectorJob implements Job {
         List<UUID> next = pins.after(after, 1);
         if (next.isEmpty()) {
             pins.markReachable(network.reachable().stream().map(NodeId::uuid).toList());
-            after = PinSender.FIRST;
+            after = PinId.LOWEST;
             if (hasMissedRelease.getAsBoolean()) {
                 checkedAt.clear();
             }

@@ -9,6 +9,9 @@ import apidrive.common.wire.NodeId;
  * the only node that may release it. The other 62 bits are random.
  */
 public final class PinId {
+    /** Sorts before every pin, so paging starts here. */
+    public static final UUID LOWEST = new UUID(0, 0);
+
     private PinId() {
     }
 

@@ -29,6 +29,7 @@ import apidrive.chunk.Lease;
 import apidrive.chunk.LocalChunks;
 import apidrive.chunk.Put;
 import apidrive.chunk.PutResult;
+import apidrive.cluster.release.PinId;
 import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.cluster.replication.replica.Futures;
 import apidrive.cluster.replication.replica.HealQueue;
@@ -210,7 +211,7 @@ public final class HealJob implements Job {
 
     /** Fetches all pins of a chunk that may have more than {@link Replica#MAX_PINS}. */
     private void pullPins(ReplicaStore source, ChunkId id) {
-        Set<UUID> page = source.pins(id, PinSender.FIRST);
+        Set<UUID> page = source.pins(id, PinId.LOWEST);
         while (!page.isEmpty()) {
             local.inventory().pin(Map.of(id, page));
             page = page.size() == ReplicaStore.MAX_IDS ? source.pins(id, PinSender.last(page)) : Set.of();

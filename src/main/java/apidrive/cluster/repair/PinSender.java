@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 
 import apidrive.chunk.InventoryEntry;
 import apidrive.chunk.LocalChunks;
+import apidrive.cluster.release.PinId;
 import apidrive.cluster.replication.replica.LeaseInfo;
 import apidrive.cluster.replication.replica.LocalReplicaStore;
 import apidrive.cluster.replication.replica.ReplicaStore;
@@ -19,8 +20,6 @@ import apidrive.common.wire.ChunkId;
 
 /** Sends the leases and pins of chunks to a peer that has the chunks as well. */
 public final class PinSender {
-    /** Sorts before every pin, so paging starts here. */
-    public static final UUID FIRST = new UUID(0, 0);
     private static final int CHUNKS = 64;
     private static final int PINS = ReplicaStore.MAX_IDS / CHUNKS;  // per chunk and call
 
@@ -52,7 +51,7 @@ public final class PinSender {
     Set<ChunkId> send(ReplicaStore replicaStore, Collection<ChunkId> ids) {
         Set<ChunkId> complete = new HashSet<>(ids);
         for (List<ChunkId> batch : LocalReplicaStore.batches(ids, CHUNKS)) {
-            Map<ChunkId, Set<UUID>> first = local.inventory().pins(batch, FIRST, PINS);
+            Map<ChunkId, Set<UUID>> first = local.inventory().pins(batch, PinId.LOWEST, PINS);
             Set<ChunkId> remote = replicaStore.pin(first);
             first.forEach((id, pins) -> {
                 if (!remote.contains(id) || pins.size() == PINS && !sendRest(replicaStore, id, pins)) {

@@ -32,7 +32,7 @@ import apidrive.common.net.DesktopUrl;
 import apidrive.common.net.Hosts;
 
 /** Parses and validates the settings into a {@link NodeConfig}. Collects all errors before it throws. */
-final class ConfigReader {
+public final class ConfigReader {
     private static final String HTTP_URL_RULE =
             "must be an http or https URL with a valid host and no user, query or fragment";
     private static final Pattern JDBC_HOSTS = Pattern.compile("jdbc:postgresql://([^/?]*)");
@@ -62,12 +62,22 @@ final class ConfigReader {
     private final Settings settings;
     private final List<String> errors;
 
-    ConfigReader(Settings settings) {
+    private ConfigReader(Settings settings) {
         this.settings = settings;
         this.errors = new ArrayList<>(settings.errors());
     }
 
-    NodeConfig read() {
+    /** Reads the settings of this process. Throws a {@link ConfigException} that lists all errors. */
+    public static NodeConfig ofProcess() {
+        return read(Settings.ofProcess());
+    }
+
+    /** Parses and validates the settings. Throws a {@link ConfigException} that lists all errors. */
+    public static NodeConfig read(Settings settings) {
+        return new ConfigReader(settings).node();
+    }
+
+    private NodeConfig node() {
         Path data = path(DATA).map(Path::toAbsolutePath).map(Path::normalize).orElse(null);
         int port = (int) number(PORT, 0, MAX_PORT);
         int pool = (int) number(POOL, 4, 200);
@@ -84,7 +94,7 @@ final class ConfigReader {
                 new NodeConfig.Postgres(jdbc(), duration(DATABASE_WAIT, Duration.ZERO, Duration.ofHours(1)), pool);
         NodeConfig.Chunks chunks = new NodeConfig.Chunks(slots,
                 duration(LIFETIME, Duration.ofMinutes(1), Duration.ofDays(3_650)), size(CACHE_BYTES, 1L << 40), store,
-                read(pool - store.writers() - 1));
+                readers(pool - store.writers() - 1));
         NodeConfig.Directory directory = directory(url);
         NodeConfig config = new NodeConfig(data, serve, url, label(ZONE), postgres, directory, chunks, objects(),
                 protocols(url, port), hifadhi(url, port), access(), clients(), members(url, directory),
@@ -96,7 +106,7 @@ final class ConfigReader {
     }
 
     /** Reads the retrieval limits. The pool has {@code max} connections left for readers. */
-    private NodeConfig.Read read(int max) {
+    private NodeConfig.Read readers(int max) {
         int queue = (int) number(READ_QUEUE, 1, 65_536);
         if (settings.text(READERS).isEmpty()) {
             int processors = Math.max(MIN_READERS, Runtime.getRuntime().availableProcessors());
@@ -275,9 +285,9 @@ final class ConfigReader {
         return settings.text(setting).isEmpty() ? Optional.empty() : Optional.of((int) number(setting, 1, MAX_PORT));
     }
 
-    private Optional<NodeConfig.Key> headerKey(Setting setting) {
+    private Optional<SharedKey> headerKey(Setting setting) {
         return optionalText(setting, text -> text.matches("[ -~]+"), "must be printable ASCII")
-                .map(text -> new NodeConfig.Key(text.getBytes(StandardCharsets.UTF_8)));
+                .map(text -> new SharedKey(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     private Optional<String> optionalText(Setting setting, Predicate<String> isValid, String rule) {
@@ -326,7 +336,7 @@ final class ConfigReader {
                     + " is not a valid token, so it " + HTTP_URL_RULE));
         }
         long weight = settings.text(WEIGHT).isEmpty() ? slots : number(WEIGHT, 0, MAX_SLOTS);
-        Optional<NodeConfig.Key> key = key();
+        Optional<SharedKey> key = key();
         return new NodeConfig.Network(label(NETWORK), key, List.copyOf(join), optionalPath(JOIN_FILE),
                 settings.text(ALLOW_PRIVATE_PEERS).isEmpty() ? key.isPresent() : flag(ALLOW_PRIVATE_PEERS),
                 label(GROUP), weight, flag(PREFERRED),
@@ -344,7 +354,7 @@ final class ConfigReader {
         return Long.numberOfTrailingZeros(Math.max(1, partitions));
     }
 
-    private Optional<NodeConfig.Key> key() {
+    private Optional<SharedKey> key() {
         if (settings.text(NETWORK_KEY_FILE).isEmpty()) {
             return token().map(JoinToken::key);
         }
@@ -353,7 +363,7 @@ final class ConfigReader {
         if (key.length < MIN_KEY_BYTES && errors.size() == errorsBefore) {
             reject(NETWORK_KEY_FILE, "names a file of less than " + MIN_KEY_BYTES + " bytes", null);
         }
-        return Optional.of(new NodeConfig.Key(key));
+        return Optional.of(new SharedKey(key));
     }
 
     private long number(Setting setting, long min, long max) {

@@ -16,7 +16,7 @@ import apidrive.common.net.Hosts;
  * @param isHomePage whether {@code /} is Hifadhi's landing page
  * @param url        the node's URL if it is set; otherwise other instances use its IP address and {@code port}
  */
-public record HifadhiConfig(Optional<String> instance, Optional<NodeConfig.Key> key, Optional<NodeConfig.Key> password,
+public record HifadhiConfig(Optional<String> instance, Optional<SharedKey> key, Optional<SharedKey> password,
         Optional<String> gossip, long cacheBytes, boolean isHomePage, Optional<URI> url, int port) {
     private static final Pattern INSTANCE = Pattern.compile("(?!\\.\\.?$)[^@/\\\\\\p{Cc}]{1,128}");
     private static final Pattern ADDRESS = Pattern.compile(

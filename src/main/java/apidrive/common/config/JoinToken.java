@@ -13,7 +13,7 @@ import apidrive.common.net.Hosts;
  * @param node      URL of the node that printed the token
  * @param directory URL of the node that has the files and folders
  */
-public record JoinToken(URI node, URI directory, NodeConfig.Key key) {
+public record JoinToken(URI node, URI directory, SharedKey key) {
     private static final String PREFIX = "apidrive-join-";
     private static final int PARTS = 3;
 
@@ -28,7 +28,7 @@ public record JoinToken(URI node, URI directory, NodeConfig.Key key) {
             if (parts.length < PARTS) {
                 return Optional.empty();
             }
-            NodeConfig.Key key = new NodeConfig.Key(parts[2].getBytes(StandardCharsets.UTF_8));
+            SharedKey key = new SharedKey(parts[2].getBytes(StandardCharsets.UTF_8));
             return Optional.of(new JoinToken(URI.create(parts[0]), URI.create(parts[1]), key))
                     .filter(token -> Hosts.isCanonical(token.node()) && Hosts.isCanonical(token.directory()));
         } catch (IllegalArgumentException e) {

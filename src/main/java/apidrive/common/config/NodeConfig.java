@@ -166,26 +166,8 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
      * @param partitionBits base-2 logarithm of the number of partitions
      * @param repairRate    bytes per second for heal and scrub
      */
-    public record Network(String name, Optional<Key> key, List<URI> join, Optional<Path> joinFile,
+    public record Network(String name, Optional<SharedKey> key, List<URI> join, Optional<Path> joinFile,
             boolean allowPrivatePeers, String group, long weight, boolean preferred, Duration gossipPeriod,
             Duration healDelay, int copies, int ack, int partitionBits, long repairRate) {
-    }
-
-    /** A secret key, which {@link #toString()} hides. */
-    public record Key(byte[] bytes) {
-        @Override
-        public String toString() {
-            return "(secret)";
-        }
-    }
-
-    /** Reads the settings of this process. Throws a {@link ConfigException} that lists all errors. */
-    public static NodeConfig ofProcess() {
-        return of(Settings.ofProcess());
-    }
-
-    /** Parses and validates the settings. Throws a {@link ConfigException} that lists all errors. */
-    public static NodeConfig of(Settings settings) {
-        return new ConfigReader(settings).read();
     }
 }

@@ -4,6 +4,8 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Optional;
 
 /** The hashes of an object's bytes (FIPS 180-4), in lower-case hexadecimal. */
 public record ObjectDigests(String sha1, String sha256, String sha512) {
@@ -27,6 +29,12 @@ public record ObjectDigests(String sha1, String sha256, String sha512) {
     /** Hashes a whole object. */
     static ObjectDigests of(byte[] data) {
         return of(digest("SHA-1", data), digest("SHA-256", data), digest("SHA-512", data));
+    }
+
+    /** Returns the text in lower case if it is a SHA-1, SHA-256 or SHA-512 in hexadecimal digits. */
+    public static Optional<String> parseHash(String text) {
+        return text.matches("([0-9a-fA-F]{40}|[0-9a-fA-F]{64}|[0-9a-fA-F]{128})")
+                ? Optional.of(text.toLowerCase(Locale.ROOT)) : Optional.empty();
     }
 
     private static byte[] digest(String algorithm, byte[] data) {

@@ -1,6 +1,8 @@
 package apidrive.common.tree;
 
 import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.tree.TreeShape.HEADER_BYTES;
+import static apidrive.common.tree.TreeShape.ROOT_HEADER_BYTES;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -29,8 +31,6 @@ import apidrive.common.wire.Digest;
  * <p>The object digests in a root are merely claimed by its creator; everything else can be verified.
  */
 public final class TreeNode {
-    static final int HEADER_BYTES = 32;
-    static final int ROOT_HEADER_BYTES = HEADER_BYTES + ObjectDigests.BYTES;
     private static final long MAGIC = 0x8941_4454_5245_450AL;  // \x89ADTREE\n
     private static final byte VERSION = 1;
 

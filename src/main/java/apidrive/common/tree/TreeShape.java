@@ -11,9 +11,11 @@ import apidrive.common.wire.Digest;
  * trees.
  */
 public record TreeShape(int leafBytes, int fanOut) {
+    static final int HEADER_BYTES = 32;
+    static final int ROOT_HEADER_BYTES = HEADER_BYTES + ObjectDigests.BYTES;
     /** The shape of every object: a full leaf and a full root each fill one chunk. */
     public static final TreeShape STANDARD = new TreeShape(Chunk.MAX_BYTES,
-            (Chunk.MAX_BYTES - TreeNode.ROOT_HEADER_BYTES) / Digest.BYTES);
+            (Chunk.MAX_BYTES - ROOT_HEADER_BYTES) / Digest.BYTES);
     /** The highest level of a root; leaves are level 0. Four levels hold an exbibyte. */
     public static final int MAX_LEVELS = 4;
 

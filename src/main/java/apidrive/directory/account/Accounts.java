@@ -50,6 +50,7 @@ public final class Accounts {
     private static final String ADD_MEMBER = """
             INSERT INTO apidrive.membership (member, group_id) VALUES (?, ?) ON CONFLICT DO NOTHING""";
     private static final String REMOVE_MEMBER = "DELETE FROM apidrive.membership WHERE member = ? AND group_id = ?";
+    private static final String DELETE_LINKS = "DELETE FROM apidrive.credential WHERE account = ? AND kind = 'link'";
 
     /** A new account or group. Without a display name, people see its name. */
     public record Draft(String name, Optional<String> displayName, boolean isGroup, boolean isAdministrator,
@@ -165,7 +166,7 @@ public final class Accounts {
             Account account = lock(connection, name);
             setEmail(connection, account.id(), email);
             if (account.hasPassword()) {
-                Passwords.deleteLinks(connection, account.id());
+                deleteLinks(connection, account.id());
             }
             Audit.recordSuccess(connection, actor, "change-email", account.name());
             return null;
@@ -227,6 +228,10 @@ public final class Accounts {
     private static Account find(Connection connection, String sql, String name) throws SQLException {
         return Sql.first(connection, sql, Accounts::account, Account.parseName(name).orElse(""))
                 .orElseThrow(() -> NOT_FOUND.because("there is no account or group '" + name + "'"));
+    }
+
+    static void deleteLinks(Connection connection, UUID account) throws SQLException {
+        Sql.run(connection, DELETE_LINKS, account);
     }
 
     private static Account account(ResultSet row) throws SQLException {

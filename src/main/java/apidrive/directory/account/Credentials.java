@@ -3,6 +3,7 @@ package apidrive.directory.account;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.NOT_FOUND;
+import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -43,6 +44,7 @@ public final class Credentials {
             WHERE id = ? AND account IS NOT DISTINCT FROM ?::uuid AND kind <> 'password'
             RETURNING name""";
     private static final String DELETE_ENDED = "DELETE FROM apidrive.credential WHERE ends_at <= now()";
+    private static final String LOCK_SESSION = "SELECT id FROM apidrive.session WHERE id = ? FOR KEY SHARE";
 
     private final Database database;
 
@@ -74,7 +76,7 @@ public final class Credentials {
         if (Sql.rows(connection, OF_ACCOUNT, row -> true, draft.account().orElseThrow()).size() >= MAX_PER_ACCOUNT) {
             throw FORBIDDEN.because("you have " + MAX_PER_ACCOUNT + " tokens, app passwords and keys; delete some");
         }
-        Sessions.lock(connection, session);
+        lockSession(connection, session);
         Audit.recordSuccess(connection, actor, "create-" + draft.kind().text(), draft.name());
         return create(connection, draft);
     }
@@ -120,6 +122,13 @@ public final class Credentials {
     private static Optional<String> delete(Connection connection, Optional<UUID> account, UUID id)
             throws SQLException {
         return Sql.first(connection, DELETE, row -> row.getString(1), id, account.orElse(null));
+    }
+
+    /** Keeps a session from being ended before this transaction commits. Throws UNAUTHENTICATED if it has ended. */
+    static void lockSession(Connection connection, UUID id) throws SQLException {
+        if (Sql.first(connection, LOCK_SESSION, row -> true, id).isEmpty()) {
+            throw UNAUTHENTICATED.because("your session has ended; sign in again");
+        }
     }
 
     static Credential credential(ResultSet row) throws SQLException {

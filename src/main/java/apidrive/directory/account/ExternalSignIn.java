@@ -31,7 +31,7 @@ public final class ExternalSignIn {
 
     /** Keeps a session from being ended before the transaction commits. Throws UNAUTHENTICATED if it has ended. */
     public static void lockSession(Connection connection, UUID session) throws SQLException {
-        Sessions.lock(connection, session);
+        Credentials.lockSession(connection, session);
     }
 
     /** Opens a session of a locked account. Throws FORBIDDEN if the account is disabled. */

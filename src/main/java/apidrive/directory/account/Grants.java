@@ -79,7 +79,7 @@ public final class Grants {
             Audit.Actor actor) {
         TokenText code = TokenText.random();
         return database.inTransaction(connection -> {
-            Sessions.lock(connection, person.requireSession());
+            Credentials.lockSession(connection, person.requireSession());
             Sql.run(connection, INSERT, code.id(), person.requireAccount(), application.name(), binding.hash(code),
                     CODE_LIFETIME.toString(), application.id(), scope);
             Sql.run(connection, DELETE_OLDEST, person.requireAccount(), application.id(), MAX_PER_APPLICATION);

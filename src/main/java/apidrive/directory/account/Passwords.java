@@ -39,7 +39,6 @@ public final class Passwords {
     private static final String MOVE_SESSION = "UPDATE apidrive.session SET credential = ? WHERE id = ?";
     private static final String DELETE_OLD = """
             DELETE FROM apidrive.credential WHERE account = ? AND kind IN ('password', 'link') AND id <> ?""";
-    private static final String DELETE_LINKS = "DELETE FROM apidrive.credential WHERE account = ? AND kind = 'link'";
     private static final String DELETE_ALL = "DELETE FROM apidrive.credential WHERE account = ?";
     /** A session from a cloud provider has no credential, whose deletion would end it. */
     private static final String END_PROVIDER_SESSIONS = """
@@ -128,7 +127,7 @@ public final class Passwords {
         String hash = hash(password);
         database.inTransaction(connection -> {
             Account account = Accounts.lock(connection, identity.name());
-            Sessions.lock(connection, identity.session().orElseThrow());
+            Credentials.lockSession(connection, identity.session().orElseThrow());
             UUID id = insert(connection, account, hash);
             Sql.run(connection, MOVE_SESSION, id, identity.session().orElseThrow());
             Sql.run(connection, END_PROVIDER_SESSIONS, account.id());
@@ -147,7 +146,7 @@ public final class Passwords {
                 throw MALFORMED.because("a group has no password");
             }
             Instant end = clock.instant().plus(account.hasPassword() ? RESET_LIFETIME : INVITATION_LIFETIME);
-            deleteLinks(connection, account.id());
+            Accounts.deleteLinks(connection, account.id());
             Audit.recordSuccess(connection, actor, "create-password-link", account.name());
             return new Link(Credentials.create(connection, new Credential.Draft(Optional.of(account.id()),
                     Credential.Kind.LINK, account.name(), false, Optional.of(end))), end);
@@ -184,10 +183,6 @@ public final class Passwords {
                     account.name());
             return open(connection, account, hash, device);
         });
-    }
-
-    static void deleteLinks(Connection connection, UUID account) throws SQLException {
-        Sql.run(connection, DELETE_LINKS, account);
     }
 
     private Optional<Stored> check(String name, String password, String client) {

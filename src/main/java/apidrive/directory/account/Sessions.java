@@ -1,7 +1,5 @@
 package apidrive.directory.account;
 
-import static apidrive.common.problem.Problem.UNAUTHENTICATED;
-
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -42,7 +40,6 @@ public final class Sessions {
             """;
     private static final String BY_ID = SELECT + "AND id = ?";
     private static final String OF_ACCOUNT = SELECT + "AND account = ? ORDER BY used_at DESC LIMIT 1000";
-    private static final String LOCK = "SELECT id FROM apidrive.session WHERE id = ? FOR KEY SHARE";
     private static final String USE = """
             UPDATE apidrive.session SET used_at = now() WHERE id = ? AND used_at < now() - interval '1 minute'""";
     private static final String ROTATE = """
@@ -162,13 +159,6 @@ public final class Sessions {
             }
             return isEnded;
         });
-    }
-
-    /** Keeps a session from being ended before this transaction commits. Throws UNAUTHENTICATED if it has ended. */
-    static void lock(Connection connection, UUID id) throws SQLException {
-        if (Sql.first(connection, LOCK, row -> true, id).isEmpty()) {
-            throw UNAUTHENTICATED.because("your session has ended; sign in again");
-        }
     }
 
     static void signOutAll(Connection connection, UUID account) throws SQLException {

@@ -14,7 +14,6 @@ import apidrive.directory.Directory;
 import apidrive.directory.Entry;
 import apidrive.directory.FilePath;
 import apidrive.directory.PathLookup;
-import apidrive.directory.Trash;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
@@ -72,7 +71,7 @@ public final class Buckets {
             if (!new KeyWalk(change.connection(), bucket, new KeyQuery("", "", "", 1)).withDeleted().isEmpty()) {
                 throw FOLDER_NOT_EMPTY.because("the bucket still has objects, versions or delete markers");
             }
-            Trash.add(change, change.target(path), change.now());  // TrashCleanupJob also deletes empty subfolders
+            change.moveToTrash(change.target(path), change.now());  // TrashCleanupJob also deletes empty subfolders
             MultipartRows.expire(change, bucket.space(), name);
             change.log(bucket.space(), Action.DELETE, path.toString());
         });

@@ -110,7 +110,7 @@ public final class KeyDeletions {
         Optional<KeyHistory.Item> latest =
                 history.find(Optional.empty()).filter(item -> !item.version().isDeleteMarker());
         if (latest.flatMap(KeyHistory.Item::stored).isPresent()) {
-            Trash.add(change, change.target(key.path()), Trash.NO_END);
+            change.moveToTrash(change.target(key.path()), Trash.NO_END);
             insert(change, history, history.entry(), null);
         } else if (latest.isPresent()) {
             history.delete(change, latest.get());  // a folder has no version to keep

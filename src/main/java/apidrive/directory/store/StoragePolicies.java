@@ -59,7 +59,7 @@ public final class StoragePolicies {
 
     /** Returns the policy of a space. Throws NOT_FOUND unless the caller manages the space. */
     public StoragePolicy get(String space, Caller caller) {
-        return of(database.autocommit(connection -> Stores.ownSpace(connection, space, caller)));
+        return of(database.autocommit(connection -> StoreRows.ownSpace(connection, space, caller)));
     }
 
     /**
@@ -69,7 +69,7 @@ public final class StoragePolicies {
     public void set(String space, StoragePolicy policy, Caller caller) {
         Layout layout = policy.layout();
         database.inTransaction(connection -> {
-            int number = Stores.ownSpace(connection, space, caller);
+            int number = StoreRows.ownSpace(connection, space, caller);
             requireStores(connection, number, layout);
             Sql.run(connection, SET, number, layout.location().text(), layout.data(), layout.parity(),
                     policy.minBytes(), policy.minAge().toSeconds());
@@ -82,13 +82,13 @@ public final class StoragePolicies {
     /** Counts the stores in this location that a space may use. Throws NOT_FOUND unless the caller manages it. */
     public int countStores(String space, Location location, Caller caller) {
         return database.autocommit(connection ->
-                StoreRows.usableBy(connection, Stores.ownSpace(connection, space, caller), location).size());
+                StoreRows.usableBy(connection, StoreRows.ownSpace(connection, space, caller), location).size());
     }
 
     /** Throws TOO_FEW_STORES if the space cannot use this layout, and NOT_FOUND unless the caller manages it. */
     public void requireStores(String space, Layout layout, Caller caller) {
         database.autocommit(connection -> {
-            requireStores(connection, Stores.ownSpace(connection, space, caller), layout);
+            requireStores(connection, StoreRows.ownSpace(connection, space, caller), layout);
             return null;
         });
     }

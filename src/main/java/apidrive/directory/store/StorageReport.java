@@ -66,7 +66,7 @@ public record StorageReport(List<Share> stores, List<Layout> layouts, long chunk
     /** Scans the rows of a space. Throws NOT_FOUND unless the caller manages it. */
     public static StorageReport of(Database database, String name, Caller caller) {
         return database.autocommit(connection -> {
-            int space = Stores.ownSpace(connection, name, caller);
+            int space = StoreRows.ownSpace(connection, name, caller);
             long[] bytes = Sql.first(connection, BYTES,
                     row -> new long[] {row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4)}, space, space,
                     Chunk.MAX_BYTES).orElseThrow();

@@ -1,5 +1,6 @@
 package apidrive.directory.store;
 
+import static apidrive.common.problem.Problem.NOT_FOUND;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.sql.Connection;
@@ -15,6 +16,7 @@ import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.directory.right.Caller;
 
 /** Reads rows of {@code store}. The calling method owns the transaction. */
 public final class StoreRows {
@@ -23,6 +25,9 @@ public final class StoreRows {
             "store, kind, settings::text, store.space, name, zone, is_draining, capacity, used, failing_since, error";
     static final int COLUMN_COUNT = 11;
     private static final String SELECT = "SELECT " + COLUMNS + " FROM apidrive.store";
+    private static final String OWN_SPACE = """
+            SELECT space FROM apidrive.space
+             WHERE name = ? AND account IS NOT NULL AND (? OR 'account ' || account = ANY (?))""";
 
     private StoreRows() {
     }
@@ -63,6 +68,14 @@ public final class StoreRows {
         Format.JSON.readDocument(json.getBytes(UTF_8)).members()
                 .forEach((name, value) -> values.put(name, value.toString()));
         return Map.copyOf(values);
+    }
+
+    /** Returns the number of a private space that the caller manages. Throws NOT_FOUND. */
+    static int ownSpace(Connection connection, String name, Caller caller) throws SQLException {
+        String text = name.contains("\0") ? "" : name;  // PostgreSQL refuses text with NUL
+        return Sql.first(connection, OWN_SPACE, row -> row.getInt(1), text, caller.isAdministrator(),
+                caller.subjects(connection))
+                .orElseThrow(() -> NOT_FOUND.because("you have no private space '" + name + "'"));
     }
 
     /** Reads {@link #COLUMNS} from the first columns. */

@@ -30,9 +30,6 @@ import apidrive.directory.secret.MasterKey;
 public final class Stores implements StoreSecrets {
     private static final int MAX_PER_SPACE = 64;  // each store is checked regularly
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N} ._@+-]{0,63}");
-    private static final String OWN_SPACE = """
-            SELECT space FROM apidrive.space
-             WHERE name = ? AND account IS NOT NULL AND (? OR 'account ' || account = ANY (?))""";
     private static final String INSERT = """
             INSERT INTO apidrive.store (store, space, name, kind, zone, settings, secrets)
             VALUES (?, ?, ?, ?, ?, ?::jsonb, ?) ON CONFLICT DO NOTHING""";
@@ -178,14 +175,6 @@ public final class Stores implements StoreSecrets {
         audit(connection, caller, "change-store-credentials", space.orElse("all spaces") + " " + name);
     }
 
-    /** Returns the number of a private space that the caller manages. Throws NOT_FOUND. */
-    static int ownSpace(Connection connection, String name, Caller caller) throws SQLException {
-        String text = name.contains("\0") ? "" : name;  // PostgreSQL refuses text with NUL
-        return Sql.first(connection, OWN_SPACE, row -> row.getInt(1), text, caller.isAdministrator(),
-                caller.subjects(connection))
-                .orElseThrow(() -> NOT_FOUND.because("you have no private space '" + name + "'"));
-    }
-
     static void audit(Connection connection, Caller caller, String action, String subject) throws SQLException {
         Audit.recordSuccess(connection, new Audit.Actor(caller.name(), caller.client()), action, subject);
     }
@@ -195,7 +184,7 @@ public final class Stores implements StoreSecrets {
         if (space.isEmpty() && !caller.isAdministrator()) {
             throw FORBIDDEN.because("only administrators manage shared stores");
         }
-        return space.isEmpty() ? Optional.empty() : Optional.of(ownSpace(connection, space.get(), caller));
+        return space.isEmpty() ? Optional.empty() : Optional.of(StoreRows.ownSpace(connection, space.get(), caller));
     }
 
     /** Counts under the lock of the account, so that concurrent calls cannot remove its last two such stores. */

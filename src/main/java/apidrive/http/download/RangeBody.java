@@ -8,6 +8,7 @@ import java.util.UUID;
 import apidrive.common.batch.Bulkhead;
 import apidrive.http.AbortedResponseFilter;
 import apidrive.object.read.OpenObject;
+import apidrive.object.read.RangeReader;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
@@ -20,7 +21,7 @@ final class RangeBody {
     private final Bulkhead.Permit permit;
     private final HttpServletRequest request;
     private final String boundary = UUID.randomUUID().toString();
-    private final OpenObject.RangeReader first;
+    private final RangeReader first;
 
     /**
      * Waits for the first bytes, and throws if they cannot be read. {@code permit} is released after the last byte.
@@ -53,7 +54,7 @@ final class RangeBody {
             try (permit) {
                 for (ByteRanges.Span span : spans) {
                     out.write(partHeader(span));
-                    try (OpenObject.RangeReader range = span == spans.get(0) ? first : openRange(span)) {
+                    try (RangeReader range = span == spans.get(0) ? first : openRange(span)) {
                         range.writeTo(out);
                     }
                 }
@@ -64,7 +65,7 @@ final class RangeBody {
         });
     }
 
-    private OpenObject.RangeReader openRange(ByteRanges.Span span) {
+    private RangeReader openRange(ByteRanges.Span span) {
         return object.openRange(span.first(), span.last() + 1);
     }
 

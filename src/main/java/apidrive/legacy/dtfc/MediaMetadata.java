@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.wire.ChunkId;
 import apidrive.object.read.OpenObject;
+import apidrive.object.read.RangeReader;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import org.slf4j.Logger;
@@ -112,7 +113,7 @@ final class MediaMetadata {
     }
 
     private static void write(OpenObject object, long from, long to, OutputStream out) throws IOException {
-        try (OpenObject.RangeReader range = object.openRange(from, to)) {
+        try (RangeReader range = object.openRange(from, to)) {
             range.writeTo(out);
         }
     }

@@ -2,10 +2,13 @@ package apidrive.legacy.dtfc;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.Optional;
 
 import apidrive.common.wire.Disposition;
 import apidrive.common.wire.HeaderText;
+import org.apache.hc.client5.http.classic.methods.HttpGet;
+import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.Header;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,31 +18,41 @@ final class PeerDownload extends InputStream {
     private static final Logger LOG = LoggerFactory.getLogger(PeerDownload.class);
     private static final int MAX_RESUMES = 3;
 
+    /** The answer of a server, whose body has a known length. Closing it cancels the rest of the body. */
+    record Reply(HttpGet request, ClassicHttpResponse answer) implements AutoCloseable {
+        @Override
+        public void close() {
+            request.cancel();
+        }
+    }
+
     /** Requests the rest of the file from {@code offset} on; empty if the server does not have it any more. */
     interface Resumer {
-        Optional<PeerReader.Reply> from(long offset) throws IOException;
+        Optional<Reply> from(long offset) throws IOException;
     }
 
     private final Resumer resumer;
-    private final PeerReader.Timeouts timeouts;
+    private final Duration grace;
+    private final long minRate;
     private final String peer;
     private final long length;
     private final Optional<String> fileName;
     private final long startNanos = System.nanoTime();
-    private PeerReader.Reply reply;
+    private Reply reply;
     private InputStream body;
     private long received;
     private int resumes;
 
-    PeerDownload(PeerReader.Reply reply, Resumer resumer, PeerReader.Timeouts timeouts, String peer)
-            throws IOException {
+    /** After {@code grace}, the average speed must be at least {@code minRate} bytes per second. */
+    PeerDownload(Reply reply, Resumer resumer, Duration grace, long minRate, String peer) throws IOException {
         this.reply = reply;
         this.body = reply.answer().getEntity().getContent();
         this.length = reply.answer().getEntity().getContentLength();
         this.fileName = Optional.ofNullable(reply.answer().getFirstHeader("Content-Disposition")).map(Header::getValue)
                 .flatMap(PeerDownload::name);
         this.resumer = resumer;
-        this.timeouts = timeouts;
+        this.grace = grace;
+        this.minRate = minRate;
         this.peer = peer;
     }
 
@@ -94,10 +107,10 @@ final class PeerDownload extends InputStream {
 
     /** Throws if the average speed is too low. */
     private void requireMinRate() throws TooSlowException {
-        double seconds = (System.nanoTime() - startNanos - timeouts.grace().toNanos()) / 1e9;
-        if (seconds > 0 && received < seconds * timeouts.minRate()) {
+        double seconds = (System.nanoTime() - startNanos - grace.toNanos()) / 1e9;
+        if (seconds > 0 && received < seconds * minRate) {
             throw new TooSlowException(peer + " sent only " + received + " bytes in "
-                    + Math.round(seconds + timeouts.grace().toSeconds()) + " s");
+                    + Math.round(seconds + grace.toSeconds()) + " s");
         }
     }
 

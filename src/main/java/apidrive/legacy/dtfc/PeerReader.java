@@ -45,14 +45,6 @@ public final class PeerReader implements AutoCloseable {
         public static final Timeouts DEFAULT = new Timeouts(Duration.ofSeconds(10), Duration.ofSeconds(30), 64L << 10);
     }
 
-    /** The answer of a server, whose body has a known length. Closing it cancels the rest of the body. */
-    record Reply(HttpGet request, ClassicHttpResponse answer) implements AutoCloseable {
-        @Override
-        public void close() {
-            request.cancel();
-        }
-    }
-
     private final PeerAddress addresses;
     private final Timeouts timeouts;
     private final long maxBytes;
@@ -84,10 +76,9 @@ public final class PeerReader implements AutoCloseable {
      * IOException if the server does not answer.
      */
     Optional<PeerDownload> open(URI peer, String sha512) throws IOException {
-        Optional<Reply> reply = fetch(peer, sha512, 0);
-        return reply.isEmpty() ? Optional.empty()
-                : Optional.of(new PeerDownload(reply.get(), from -> fetch(peer, sha512, from), timeouts,
-                        peer.toString()));
+        Optional<PeerDownload.Reply> reply = fetch(peer, sha512, 0);
+        return reply.isEmpty() ? Optional.empty() : Optional.of(new PeerDownload(reply.get(),
+                from -> fetch(peer, sha512, from), timeouts.grace(), timeouts.minRate(), peer.toString()));
     }
 
     @Override
@@ -95,7 +86,7 @@ public final class PeerReader implements AutoCloseable {
         http.close(CloseMode.IMMEDIATE);
     }
 
-    private Optional<Reply> fetch(URI peer, String sha512, long from) throws IOException {
+    private Optional<PeerDownload.Reply> fetch(URI peer, String sha512, long from) throws IOException {
         HttpGet get = new HttpGet(URI.create(peer + "/" + sha512 + LOCAL));
         if (from > 0) {
             get.setHeader("Range", "bytes=" + from + "-");
@@ -108,11 +99,11 @@ public final class PeerReader implements AutoCloseable {
         } catch (PeerFailure refused) {
             throw new IOException(refused.getMessage(), refused);
         }
-        return validate(peer, new Reply(get, answer), from);
+        return validate(peer, new PeerDownload.Reply(get, answer), from);
     }
 
     /** Checks an answer, and closes it unless it is returned. */
-    private Optional<Reply> validate(URI peer, Reply reply, long from) throws IOException {
+    private Optional<PeerDownload.Reply> validate(URI peer, PeerDownload.Reply reply, long from) throws IOException {
         int status = reply.answer().getCode();
         if (status == (from > 0 ? 206 : 200) && reply.answer().getEntity() != null) {
             long length = reply.answer().getEntity().getContentLength();

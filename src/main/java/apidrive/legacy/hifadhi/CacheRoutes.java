@@ -8,7 +8,7 @@ import apidrive.directory.legacy.HifadhiInstances.Instance;
 import apidrive.drive.Files;
 import apidrive.http.Answer;
 import apidrive.legacy.hifadhi.ShardClient.Message;
-import apidrive.object.read.OpenObject;
+import apidrive.object.read.RangeReader;
 
 /** Fills and empties the caches of this instance and of the shard. */
 record CacheRoutes(LocalFiles local, RemoteFiles remote, FileCache cache, Shard shard) {
@@ -72,7 +72,7 @@ record CacheRoutes(LocalFiles local, RemoteFiles remote, FileCache cache, Shard 
 
     /** Reads a file once, which puts its chunks into the node's cache of chunks. */
     private static void loadIntoMemory(Files.Open file) throws IOException {
-        try (OpenObject.RangeReader all = file.object().openRange(0, file.version().object().size())) {
+        try (RangeReader all = file.object().openRange(0, file.version().object().size())) {
             all.writeTo(OutputStream.nullOutputStream());
         }
     }

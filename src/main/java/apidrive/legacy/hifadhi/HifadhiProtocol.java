@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import apidrive.common.config.HifadhiConfig;
-import apidrive.common.config.NodeConfig;
 import apidrive.common.config.ProtocolName;
+import apidrive.common.config.SharedKey;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -134,7 +134,7 @@ final class HifadhiProtocol implements Protocol {
         throw new HifadhiError(401, "Denied");
     }
 
-    private static boolean matches(Optional<NodeConfig.Key> secret, HifadhiRequest request) {
+    private static boolean matches(Optional<SharedKey> secret, HifadhiRequest request) {
         return secret.flatMap(key -> request.header(ShardClient.KEY)
                 .filter(sent -> MessageDigest.isEqual(sent.getBytes(UTF_8), key.bytes()))).isPresent();
     }

@@ -7,7 +7,7 @@ import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
 
-import apidrive.common.config.NodeConfig;
+import apidrive.common.config.SharedKey;
 import apidrive.common.wire.Document;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.config.ConnectionConfig;
@@ -97,7 +97,7 @@ final class ShardClient implements AutoCloseable {
         }
     }
 
-    private final Optional<NodeConfig.Key> key;
+    private final Optional<SharedKey> key;
     private final CloseableHttpClient http = HttpClients.custom().disableRedirectHandling().disableAutomaticRetries()
             .disableCookieManagement().disableContentCompression()
             .setConnectionReuseStrategy((request, response, context) -> false)
@@ -110,7 +110,7 @@ final class ShardClient implements AutoCloseable {
                     .build())
             .build();
 
-    ShardClient(Optional<NodeConfig.Key> key) {
+    ShardClient(Optional<SharedKey> key) {
         this.key = key;
     }
 

@@ -12,15 +12,15 @@ import apidrive.common.wire.Digest;
 /** The chunks of an object. {@code executor} prefetches up to {@code readAhead} leaves for each reader. */
 record ChunkTree(ChunkSource chunks, TreeNode root, TreeWalk.Nodes nodes, int readAhead, Executor executor) {
     /** Starts reading the range [{@code from}, {@code to}). {@code onLeaf} gets each leaf before the reader does. */
-    OpenObject.RangeReader openRange(long from, long to, Consumer<byte[]> onLeaf) {
+    RangeReader openRange(long from, long to, Consumer<byte[]> onLeaf) {
         ReadAhead leaves = new ReadAhead(chunks, leaves(from, to, node -> { }), readAhead, executor);
-        return new OpenObject.RangeReader(leaves::await, leaves::close, () -> {
+        return new RangeReader(leaves::await, leaves::close, () -> {
             ReadAhead.Fetched next = leaves.next();
             if (next == null) {
                 return null;
             }
             onLeaf.accept(next.data());
-            return OpenObject.slice(next.data(), next.leaf().offset(), from, to);
+            return RangeReader.slice(next.data(), next.leaf().offset(), from, to);
         });
     }
 

@@ -1,7 +1,6 @@
 package apidrive.object.read;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 import apidrive.chunk.postgres.ObjectTable;
@@ -17,12 +16,6 @@ public final class ObjectLookup {
     public ObjectLookup(ObjectTable table, ObjectPeers peers) {
         this.table = table;
         this.peers = peers;
-    }
-
-    /** Returns the text in lower case if it is a SHA-1, SHA-256 or SHA-512 in hexadecimal digits. */
-    public static Optional<String> hash(String text) {
-        return text.matches("([0-9a-fA-F]{40}|[0-9a-fA-F]{64}|[0-9a-fA-F]{128})")
-                ? Optional.of(text.toLowerCase(Locale.ROOT)) : Optional.empty();
     }
 
     /** Finds an object by its lower-case SHA-1, SHA-256 or SHA-512. Fails like {@link ObjectPeers#find}. */

@@ -14,6 +14,7 @@ import java.util.function.Function;
 import apidrive.chunk.GetResult;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.Label;
+import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.tree.TreeNode;
 import apidrive.common.tree.TreeShape;
@@ -54,7 +55,7 @@ public final class ObjectReader {
      * text, OBJECT_NOT_FOUND, or any error from reading a chunk.
      */
     public OpenObject open(String text) {
-        Optional<String> hash = ObjectLookup.hash(text);
+        Optional<String> hash = ObjectDigests.parseHash(text);
         if (hash.isPresent()) {
             return openByHash(hash.get()).orElseThrow(() -> OBJECT_NOT_FOUND.because("no object has this hash"));
         }
@@ -114,13 +115,13 @@ public final class ObjectReader {
     }
 
     /** Starts reading the range [{@code from}, {@code to}) of the joined parts. The caller must close the result. */
-    public OpenObject.RangeReader openRange(List<PartList.Part> parts, MovedObjects moved, long from, long to) {
+    public RangeReader openRange(List<PartList.Part> parts, MovedObjects moved, long from, long to) {
         PartSequence sequence = new PartSequence(part -> decode(part.root(), part.encoding(), part.size(), moved),
                 parts, from, to);
-        return new OpenObject.RangeReader(sequence::await, sequence::closePart, sequence::next);
+        return new RangeReader(sequence::await, sequence::closePart, sequence::next);
     }
 
-    private OpenObject.Ranges decode(Digest root, ContentEncoding encoding, long plainSize, MovedObjects moved) {
+    private StoredBytes.Ranges decode(Digest root, ContentEncoding encoding, long plainSize, MovedObjects moved) {
         StoredBytes decrypted = openStored(root, moved).decrypted(encoding.key());
         return switch (encoding.layout()) {
             case PLAIN -> decrypted.ranges();
@@ -153,11 +154,5 @@ public final class ObjectReader {
                 return Label.NONE;
             }
         }));
-    }
-
-    /** Returns the bytes of a tree node; throws if its chunk cannot be read. */
-    public static byte[] node(ChunkSource chunks, Digest digest) {
-        ChunkId id = ChunkId.of(digest);
-        return new RetryingReader(chunks, () -> true).read(List.of(id)).get(id).data();
     }
 }

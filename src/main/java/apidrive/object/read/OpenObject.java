@@ -1,85 +1,26 @@
 package apidrive.object.read;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 import apidrive.common.tree.StoredObject;
 import apidrive.common.tree.TreeWalk;
 import apidrive.common.wire.Digest;
-import apidrive.object.BlockStream;
 import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
 
 /** An object that was found. Gives access to its metadata and bytes. */
 public final class OpenObject {
-    /** A range of the object's bytes that is being read. */
-    public static final class RangeReader implements AutoCloseable {
-        private final Runnable onAwait;
-        private final Runnable onClose;
-        private final Supplier<byte[]> blocks;  // returns null after the last
-
-        public RangeReader(Runnable onAwait, Runnable onClose, Supplier<byte[]> blocks) {
-            this.onAwait = onAwait;
-            this.onClose = onClose;
-            this.blocks = blocks;
-        }
-
-        /** Waits for the first bytes. Throws if they cannot be read. */
-        public RangeReader await() {
-            onAwait.run();
-            return this;
-        }
-
-        /** Returns the next block of bytes; null after the last. */
-        public byte[] next() {
-            return blocks.get();
-        }
-
-        /** Writes the bytes, leaf by leaf. An exception may leave the output incomplete. */
-        public void writeTo(OutputStream out) throws IOException {
-            for (byte[] data = blocks.get(); data != null; data = blocks.get()) {
-                out.write(data);
-            }
-        }
-
-        /** Returns the bytes as a stream, which can be read until this reader is closed. */
-        public InputStream stream() {
-            return new BlockStream(blocks::get);
-        }
-
-        /** Returns a reader of the blocks that {@code decoded} produces from this reader's bytes. */
-        public RangeReader decodedAs(Supplier<byte[]> decoded) {
-            return new RangeReader(onAwait, onClose, decoded);
-        }
-
-        @Override
-        public void close() {
-            onClose.run();
-        }
-    }
-
-    /** Reads ranges of bytes. */
-    @FunctionalInterface
-    public interface Ranges {
-        /** Starts reading the range [{@code from}, {@code to}). The caller must close the result. */
-        RangeReader open(long from, long to);
-    }
-
     private final StoredObject object;
-    private final Ranges ranges;
+    private final StoredBytes.Ranges ranges;
     private final Optional<ChunkTree> tree;  // empty for a private file, which may have moved to other stores
 
     OpenObject(StoredObject object, ChunkTree tree) {
         this(object, (from, to) -> tree.openRange(from, to, leaf -> { }), Optional.of(tree));
     }
 
-    OpenObject(StoredObject object, Ranges ranges, Optional<ChunkTree> tree) {
+    OpenObject(StoredObject object, StoredBytes.Ranges ranges, Optional<ChunkTree> tree) {
         this.object = object;
         this.ranges = ranges;
         this.tree = tree;
@@ -100,7 +41,7 @@ public final class OpenObject {
         ObjectHasher hash = new ObjectHasher();
         StoredBytes plain = bytes().decrypted(key);
         try (RangeReader all = plain.openRange(0, object.size())) {
-            for (byte[] data = all.blocks.get(); data != null; data = all.blocks.get()) {
+            for (byte[] data = all.next(); data != null; data = all.next()) {
                 observer.accept(data);
                 hash.update(data);
             }
@@ -120,13 +61,6 @@ public final class OpenObject {
 
     StoredBytes bytes() {
         return new StoredBytes(object.size(), ranges);
-    }
-
-    /** Returns the part of a block that is in a range. The block begins at {@code offset} in the object. */
-    public static byte[] slice(byte[] block, long offset, long from, long to) {
-        int first = (int) Math.max(0, from - offset);
-        int end = (int) Math.min(block.length, to - offset);
-        return end - first == block.length ? block : Arrays.copyOfRange(block, first, end);
     }
 
     /** Returns all leaves in order. */

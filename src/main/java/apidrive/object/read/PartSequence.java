@@ -8,14 +8,14 @@ import apidrive.object.PartList;
 
 /** Reads a range of the bytes of several parts. Opens one part at a time, and only the parts in the range. */
 final class PartSequence {
-    private final Function<PartList.Part, OpenObject.Ranges> opener;
+    private final Function<PartList.Part, StoredBytes.Ranges> opener;
     private final Iterator<PartList.Part> parts;
     private final long from;
     private final long to;
     private long nextOffset;  // where the next part begins
-    private OpenObject.RangeReader current;  // null while no part is open
+    private RangeReader current;  // null while no part is open
 
-    PartSequence(Function<PartList.Part, OpenObject.Ranges> opener, List<PartList.Part> parts, long from, long to) {
+    PartSequence(Function<PartList.Part, StoredBytes.Ranges> opener, List<PartList.Part> parts, long from, long to) {
         this.opener = opener;
         this.parts = parts.iterator();
         this.from = from;

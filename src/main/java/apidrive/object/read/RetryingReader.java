@@ -17,9 +17,10 @@ import apidrive.chunk.GetResult;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Digest;
 
 /** Retrieves chunks of an object that is being read. Retries for a few seconds if servers are busy or down. */
-final class RetryingReader {
+public final class RetryingReader {
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
     private static final Duration MAX_PAUSE = Duration.ofMillis(500);
@@ -71,6 +72,12 @@ final class RetryingReader {
         } catch (ProblemException refused) {
             return refused;
         }
+    }
+
+    /** Returns the bytes of a tree node; throws if its chunk cannot be read. */
+    public static byte[] node(ChunkSource chunks, Digest digest) {
+        ChunkId id = ChunkId.of(digest);
+        return new RetryingReader(chunks, () -> true).read(List.of(id)).get(id).data();
     }
 
     private static void pause(long millis) {

@@ -34,7 +34,7 @@ final class TreeNodeCache implements TreeWalk.Nodes {
     /** Retrieves a tree node's chunk, bypassing the cache; throws if it cannot be read. */
     @Override
     public byte[] chunk(Digest digest) {
-        return ObjectReader.node(chunks, digest);
+        return RetryingReader.node(chunks, digest);
     }
 
     @Override

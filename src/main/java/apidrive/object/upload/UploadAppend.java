@@ -27,8 +27,8 @@ import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Digest;
 import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
-import apidrive.object.read.ObjectReader;
 import apidrive.object.read.ReadAhead;
+import apidrive.object.read.RetryingReader;
 import apidrive.object.write.ChunkUploader;
 import apidrive.object.write.ObjectChunker;
 import com.github.benmanes.caffeine.cache.Cache;
@@ -183,6 +183,6 @@ public final class UploadAppend {
                 new TreeBuilder(TreeShape.STANDARD, node -> unstoredNodes.put(Digest.of(node), node), state.tree());
         TreeNode root = TreeNode.decodeRoot(TreeShape.STANDARD, tree.root(new ObjectHasher().digests()));
         return new TreeWalk(TreeShape.STANDARD, root, from, to, digest -> unstoredNodes.containsKey(digest)
-                ? unstoredNodes.get(digest) : ObjectReader.node(leafSource.chunks()::retrieve, digest));
+                ? unstoredNodes.get(digest) : RetryingReader.node(leafSource.chunks()::retrieve, digest));
     }
 }

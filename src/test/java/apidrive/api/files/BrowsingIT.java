@@ -27,7 +27,7 @@ import java.util.zip.ZipFile;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.common.config.JoinToken;
-import apidrive.common.config.NodeConfig;
+import apidrive.common.config.SharedKey;
 import apidrive.common.wire.Document;
 import apidrive.directory.secret.Secret;
 import apidrive.drive.Pictures;
@@ -55,7 +55,7 @@ class BrowsingIT {
     static void start() throws IOException {
         Path key = Files.writeString(folder.resolve("key"), "a key that both nodes of this test share");
         first = TestNode.start(TestNetwork.closed(key));
-        JoinToken token = new JoinToken(first.uri(""), first.uri(""), new NodeConfig.Key(Files.readAllBytes(key)));
+        JoinToken token = new JoinToken(first.uri(""), first.uri(""), new SharedKey(Files.readAllBytes(key)));
         forwarding = TestNode.start(Map.of("join", token.text(), "allow-private-peers", "true"));
         admin = administrator(forwarding);
         stranger = TestClient.of(forwarding);

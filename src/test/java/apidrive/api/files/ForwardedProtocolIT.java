@@ -18,7 +18,7 @@ import java.util.Map;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.common.config.JoinToken;
-import apidrive.common.config.NodeConfig;
+import apidrive.common.config.SharedKey;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
@@ -34,7 +34,7 @@ class ForwardedProtocolIT {
 
     @TempDir
     private static Path folder;
-    private static NodeConfig.Key key;
+    private static SharedKey key;
     private static TestNode directory;
     private static TestNode node;
     private static TestClient near;
@@ -43,7 +43,7 @@ class ForwardedProtocolIT {
     @BeforeAll
     static void start() throws Exception {
         Path file = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
-        key = new NodeConfig.Key(Files.readAllBytes(file));
+        key = new SharedKey(Files.readAllBytes(file));
         directory = TestNode.start(TestNetwork.closed(file));
         node = joined(directory);
         near = TestClient.of(directory);

@@ -34,7 +34,7 @@ import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerFailure;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.cluster.transport.RequestSigner;
-import apidrive.common.config.NodeConfig;
+import apidrive.common.config.ConfigReader;
 import apidrive.common.config.Settings;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
@@ -87,7 +87,7 @@ class PeerServletTest {
      */
     private record BehindNodeFilter(PeerServlet servlet, SlowClientFilter filter) implements Filter {
         BehindNodeFilter(PeerServlet servlet) {
-            this(servlet, new SlowClientFilter(NodeConfig.of(Settings.of(new Properties(), Map.of())),
+            this(servlet, new SlowClientFilter(ConfigReader.read(Settings.of(new Properties(), Map.of())),
                     new ClientAddresses(List.of())));
         }
 

@@ -97,7 +97,7 @@ class FormatTest {
         UnlockSecret recovery = UnlockSecret.ofRecoveryKey(text(vectors, "RecoveryKey")).orElseThrow();
 
         assertThat(recipient.unwrap("other", envelope)).isEmpty();
-        assertThat(Curve.generate().unwrap("team", envelope)).isEmpty();
+        assertThat(AccountKey.generate().unwrap("team", envelope)).isEmpty();
         for (int position : List.of(0, 1, 33, 60, 100, envelope.length - 1)) {
             assertThat(recipient.unwrap("team", flipped(envelope, position))).isEmpty();
             assertThat(recipient.unwrap("team", Arrays.copyOf(envelope, position))).isEmpty();

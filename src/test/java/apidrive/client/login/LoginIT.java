@@ -152,7 +152,8 @@ class LoginIT {
     @Test
     void similar_urls_are_not_routes_of_the_server() {
         ServerUrl server = ServerUrl.parse("https://a.example/d");
-        assertThat(server.isRoute(server.files("ada", DrivePath.parse("drive:/..;x/%2e%2e/..."), ""))).isTrue();
+        assertThat(server.isRoute(server.files("ada", DrivePath.parse("drive:/..;x/%2e%2e/...").encoded(), "")))
+                .isTrue();
         assertThat(List.of("http://a.example/d/api/x", "https://a.example:8/d/api/x", "https://a.example/d2/api/x",
                 "https://a.example@b.example/d/api/x", "https://a.example/d/api/../../x",
                 "https://a.example/d/api/%2E./.%2e/x", "https://a.example/d/api/..;/..;/x"))

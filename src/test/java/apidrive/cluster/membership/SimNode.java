@@ -9,6 +9,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 import apidrive.cluster.membership.exchange.MemberExchange;
+import apidrive.cluster.membership.exchange.MemberListComparison;
 import apidrive.cluster.membership.member.AnnouncedState;
 import apidrive.cluster.membership.member.Announcement;
 import apidrive.cluster.membership.member.LoadReport;
@@ -237,7 +238,7 @@ public final class SimNode {
         }
     }
 
-    private void converse(MemberExchange.Conversation conversation, URI url, int run) {
+    private void converse(MemberListComparison conversation, URI url, int run) {
         conversation.request().ifPresent(request -> network.post(this, url, request, Duration.ofSeconds(10),
                 SimNode::serveExchange, answer -> {
                     if (run == currentRun && answer != null) {

@@ -14,6 +14,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 import apidrive.cluster.membership.exchange.MemberExchange;
+import apidrive.cluster.membership.exchange.MemberListComparison;
 import apidrive.cluster.membership.member.AnnouncedState;
 import apidrive.cluster.membership.member.Announcement;
 import apidrive.cluster.membership.member.LoadReport;
@@ -242,7 +243,7 @@ final class GossipView implements View {
                 SETTINGS.exchange().toMillis() * 6 / 5), this::exchange);
     }
 
-    private void runExchange(MemberExchange.Conversation conversation, NodeId other) {
+    private void runExchange(MemberListComparison conversation, NodeId other) {
         conversation.request().ifPresent(request -> post(other, EXCHANGE_TIMEOUT,
                 (view, answer) -> answer.accept(view.exchange.answer(request, view.nanos())), answer -> {
                     if (answer != null) {

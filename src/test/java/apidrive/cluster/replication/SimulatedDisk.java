@@ -20,7 +20,7 @@ import apidrive.chunk.MemoryChunkStore;
 import apidrive.chunk.Put;
 import apidrive.chunk.PutResult;
 import apidrive.chunk.Summary;
-import apidrive.cluster.repair.PinSender;
+import apidrive.cluster.release.PinId;
 import apidrive.cluster.repair.ScrubJob;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.IdPrefix;
@@ -104,7 +104,7 @@ final class SimulatedDisk implements ScrubJob.Cursor {
     }
 
     Set<UUID> pins(ChunkId id) {
-        return chunks.pins(List.of(id), PinSender.FIRST, ALL).getOrDefault(id, Set.of());
+        return chunks.pins(List.of(id), PinId.LOWEST, ALL).getOrDefault(id, Set.of());
     }
 
     /** Whether this node knows that the pin is released. */

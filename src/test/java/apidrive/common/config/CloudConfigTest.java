@@ -33,6 +33,6 @@ class CloudConfigTest {
     }
 
     private static NodeConfig read(Map<String, String> environment) {
-        return NodeConfig.of(Settings.of(new Properties(), environment));
+        return ConfigReader.read(Settings.of(new Properties(), environment));
     }
 }

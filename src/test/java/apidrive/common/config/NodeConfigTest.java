@@ -33,7 +33,7 @@ class NodeConfigTest {
 
     @Test
     void uses_the_defaults_if_nothing_is_set() {
-        NodeConfig config = NodeConfig.of(Settings.of(options, Map.of()));
+        NodeConfig config = ConfigReader.read(Settings.of(options, Map.of()));
 
         assertThat(config.serve().host()).isEqualTo("127.0.0.1");
         assertThat(config.serve().port()).isEqualTo(8080);
@@ -69,7 +69,7 @@ class NodeConfigTest {
         Files.writeString(folder.resolve("apidrive.properties"), "slots = 1\nzone = file\nport = 1001\n");
         options.setProperty("apidrive.port", "1003");
         Settings settings = Settings.of(options, Map.of("APIDRIVE_PORT", "1002", "APIDRIVE_ZONE", "environment"));
-        NodeConfig config = NodeConfig.of(settings);
+        NodeConfig config = ConfigReader.read(settings);
 
         assertThat(config.serve().port()).isEqualTo(1003);
         assertThat(config.zone()).isEqualTo("environment");
@@ -90,7 +90,7 @@ class NodeConfigTest {
                 "APIDRIVE_JDBC_URL", "jdbc:mysql://db", "APIDRIVE_JDBC_PASSWORD_FILE",
                 folder.resolve("none").toString());
 
-        assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, environment)))
+        assertThatThrownBy(() -> ConfigReader.read(Settings.of(options, environment)))
                 .isInstanceOfSatisfying(ConfigException.class, failure -> {
                     assertThat(failure.errors()).hasSize(11);
                     assertThat(failure.getMessage()).contains("colour", "apidrive.shape", "APIDRIVE_SMELL",
@@ -101,62 +101,58 @@ class NodeConfigTest {
 
     @Test
     void refuses_a_repair_rate_that_would_stop_repair() {
-        assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_REPAIR_RATE", "0"))))
+        assertThatThrownBy(() -> ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_REPAIR_RATE", "0"))))
                 .hasMessageContainingAll("APIDRIVE_REPAIR_RATE", "at least 65536 bytes");
-        assertThat(NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_REPAIR_RATE", "64KiB"))).network().repairRate())
-                .isEqualTo(65_536);
+        assertThat(ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_REPAIR_RATE", "64KiB")))
+                .network().repairRate()).isEqualTo(65_536);
     }
 
     @Test
     void validates_the_ranges_of_object_limits() {
         NodeConfig config =
-                NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "64KiB", "APIDRIVE_READ_AHEAD", "2",
-                "APIDRIVE_UPLOADS", "1", "APIDRIVE_DOWNLOADS", "2", "APIDRIVE_UPLOAD_LIFETIME", "PT1S")));
+                ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "64KiB", "APIDRIVE_READ_AHEAD",
+                "2", "APIDRIVE_UPLOADS", "1", "APIDRIVE_DOWNLOADS", "2", "APIDRIVE_UPLOAD_LIFETIME", "PT1S")));
         assertThat(config.objects()).isEqualTo(new NodeConfig.Objects(65_536, 2, 1, 2, Duration.ofSeconds(1)));
 
         assertThatThrownBy(() ->
-                NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "63KiB", "APIDRIVE_READ_AHEAD", "1",
-                "APIDRIVE_UPLOADS", "0", "APIDRIVE_DOWNLOADS", "many", "APIDRIVE_UPLOAD_LIFETIME", "P1Y"))))
+                ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "63KiB", "APIDRIVE_READ_AHEAD",
+                "1", "APIDRIVE_UPLOADS", "0", "APIDRIVE_DOWNLOADS", "many", "APIDRIVE_UPLOAD_LIFETIME", "P1Y"))))
                 .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(5));
-        assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "a lot"))))
+        assertThatThrownBy(() -> ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "a lot"))))
                 .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(1));
     }
 
     @Test
     void parses_and_validates_the_dtfc_settings() {
-        NodeConfig config = NodeConfig.of(Settings.of(options,
-                Map.of("APIDRIVE_DTFC_HTTPS", "true", "APIDRIVE_DTFC_PERMANENT_DELETES", "true",
-                "APIDRIVE_DTFC_TRANSFERS", "0", "APIDRIVE_DTFC_COPIES", "video/*=2, *.log = 1",
-                "APIDRIVE_DTFC_PEER_FILE", "/etc/peers",
-                "APIDRIVE_DTFC_COUCHDB", "https://couch.example.org/db/", "APIDRIVE_ACCESS_LOG",
-                "/var/log/apidrive/yyyy_mm_dd.log")));
+        NodeConfig config = ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_DTFC_HTTPS", "true",
+                "APIDRIVE_DTFC_PERMANENT_DELETES", "true", "APIDRIVE_DTFC_TRANSFERS", "0", "APIDRIVE_DTFC_COPIES",
+                "video/*=2, *.log = 1", "APIDRIVE_DTFC_PEER_FILE", "/etc/peers", "APIDRIVE_DTFC_COUCHDB",
+                "https://couch.example.org/db/", "APIDRIVE_ACCESS_LOG", "/var/log/apidrive/yyyy_mm_dd.log")));
         assertThat(config.protocols().dtfc()).isEqualTo(new NodeConfig.Dtfc(true, true, 0,
                 List.of(new NodeConfig.CopyRule("video/*", 2), new NodeConfig.CopyRule("*.log", 1)),
                 Optional.of(Path.of("/etc/peers")), Optional.of(URI.create("https://couch.example.org/db"))));
         assertThat(config.serve().accessLog()).contains(Path.of("/var/log/apidrive/yyyy_mm_dd.log"));
 
-        assertThatThrownBy(() ->
-                NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_DTFC_COPIES", "*.log,*.txt=9,=1,a b=1",
-                "APIDRIVE_DTFC_COUCHDB", "couch"))))
+        assertThatThrownBy(() -> ConfigReader.read(Settings.of(options,
+                Map.of("APIDRIVE_DTFC_COPIES", "*.log,*.txt=9,=1,a b=1", "APIDRIVE_DTFC_COUCHDB", "couch"))))
                 .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(5));
     }
 
     @Test
     void assigns_protocols_to_ports_and_rejects_unknown_ones() {
-        NodeConfig config =
-                NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_PROTOCOLS", "sos-blob", "APIDRIVE_PORT_PROTOCOLS",
+        NodeConfig config = ConfigReader.read(Settings.of(options,
+                Map.of("APIDRIVE_PROTOCOLS", "sos-blob", "APIDRIVE_PORT_PROTOCOLS",
                 "9991=sos-upload, 9992 = sos-download,3001=sos-blob,9991=sos-blob", "APIDRIVE_SOS_STRICT", "false")));
         assertThat(config.protocols()).isEqualTo(new NodeConfig.Protocols(Set.of(ProtocolName.SOS_BLOB),
                 Map.of(3001, Set.of(ProtocolName.SOS_BLOB),
                 9991, Set.of(ProtocolName.SOS_UPLOAD, ProtocolName.SOS_BLOB), 9992, Set.of(ProtocolName.SOS_DOWNLOAD)),
                 false, Optional.empty(),
                 new NodeConfig.Dtfc(false, false, 32, List.of(), Optional.empty(), Optional.empty())));
-        assertThat(NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_PROTOCOLS", "none"))).protocols()
-                .open()).isEmpty();
+        assertThat(ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_PROTOCOLS", "none"))).protocols().open())
+                .isEmpty();
 
-        assertThatThrownBy(() ->
-                NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_PROTOCOLS", "sos-", "APIDRIVE_PORT_PROTOCOLS",
-                "0=sos,65536=sos,sos,8080=sos,1=ftp,1=", "APIDRIVE_SOS_STRICT", "yes"))))
+        assertThatThrownBy(() -> ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_PROTOCOLS", "sos-",
+                "APIDRIVE_PORT_PROTOCOLS", "0=sos,65536=sos,sos,8080=sos,1=ftp,1=", "APIDRIVE_SOS_STRICT", "yes"))))
                 .isInstanceOfSatisfying(ConfigException.class, failure -> {
                     assertThat(failure.errors()).hasSize(8);
                     assertThat(failure.getMessage())
@@ -167,8 +163,8 @@ class NodeConfigTest {
     @Test
     void reads_a_password_from_a_file_and_hides_it() throws IOException {
         Path file = Files.writeString(folder.resolve("password"), "s3cret\n");
-        NodeConfig config = NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_JDBC_URL", "jdbc:postgresql://db/x",
-                "APIDRIVE_JDBC_PASSWORD_FILE", file.toString())));
+        NodeConfig config = ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_JDBC_URL",
+                "jdbc:postgresql://db/x", "APIDRIVE_JDBC_PASSWORD_FILE", file.toString())));
 
         assertThat(config.postgres().jdbc().orElseThrow().runner().password()).isEqualTo("s3cret");
         assertThat(config.toString()).doesNotContain("s3cret");
@@ -177,7 +173,7 @@ class NodeConfigTest {
     @Test
     void reads_the_network_key_and_the_join_urls() throws IOException {
         Path file = Files.writeString(folder.resolve("key"), "0123456789abcdef\n");
-        NodeConfig config = NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_NETWORK_KEY_FILE", file.toString(),
+        NodeConfig config = ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_NETWORK_KEY_FILE", file.toString(),
                 "APIDRIVE_JOIN", "http://one.example:8080/, https://two.example/drive", "APIDRIVE_WEIGHT", "7")));
 
         assertThat(config.network().key().orElseThrow().bytes()).asString().isEqualTo("0123456789abcdef");
@@ -188,7 +184,7 @@ class NodeConfigTest {
 
         Files.writeString(file, "0123456789abcde\n");
         assertThatThrownBy(() ->
-                NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_NETWORK_KEY_FILE", file.toString(),
+                ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_NETWORK_KEY_FILE", file.toString(),
                 "APIDRIVE_JOIN", "one.example", "APIDRIVE_ALLOW_PRIVATE_PEERS", "yes", "APIDRIVE_NETWORK", "a b"))))
                 .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(4));
     }
@@ -196,40 +192,37 @@ class NodeConfigTest {
     @Test
     void a_join_token_configures_the_network_and_stays_hidden() {
         URI first = URI.create("http://10.0.0.1:8080");
-        String token = new JoinToken(first, first, new NodeConfig.Key("0123456789abcdef\nghi".getBytes(UTF_8))).text();
-        NodeConfig config = NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_JOIN", token)));
+        String token = new JoinToken(first, first, new SharedKey("0123456789abcdef\nghi".getBytes(UTF_8))).text();
+        NodeConfig config = ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_JOIN", token)));
 
         assertThat(config.network().join()).containsExactly(first);
         assertThat(config.network().key().orElseThrow().bytes()).asString().isEqualTo("0123456789abcdef\nghi");
         assertThat(config.network().allowPrivatePeers()).isTrue();
         assertThat(config.directory().node()).contains(first);
-        assertThat(NodeConfig.of(Settings.of(options,
-                Map.of("APIDRIVE_JOIN", token, "APIDRIVE_URL", first.toString())))
-                .directory().node())
-                .isEmpty();
+        assertThat(ConfigReader.read(Settings.of(options,
+                Map.of("APIDRIVE_JOIN", token, "APIDRIVE_URL", first.toString()))).directory().node()).isEmpty();
         assertThat(JoinToken.redact("http://a," + token + ",http://b")).isEqualTo("http://a,apidrive-join-…,http://b");
-        assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_JOIN", "apidrive-join-AAAA"))))
-                .hasMessageContaining("APIDRIVE_JOIN");
+        assertThatThrownBy(() -> ConfigReader.read(Settings.of(options,
+                Map.of("APIDRIVE_JOIN", "apidrive-join-AAAA")))).hasMessageContaining("APIDRIVE_JOIN");
     }
 
     @Test
     void opens_no_port_for_members_unless_one_is_set() {
-        DesktopConfig set = NodeConfig.of(Settings.of(options,
+        DesktopConfig set = ConfigReader.read(Settings.of(options,
                 Map.of("APIDRIVE_MEMBER_TLS_PORT", "8766", "APIDRIVE_URL", "https://[::1]/drive"))).members();
 
-        assertThat(NodeConfig.of(Settings.of(options, Map.of())).members().hasPort()).isFalse();
+        assertThat(ConfigReader.read(Settings.of(options, Map.of())).members().hasPort()).isFalse();
         assertThat(set.urlsFor("other")).hasToString("[ssl://[::1]:8766]");
-        assertThatThrownBy(() -> NodeConfig.of(Settings.of(options, Map.of("APIDRIVE_MEMBER_PORT", "8765",
-                "APIDRIVE_DIRECTORY_NODE", "http://a", "APIDRIVE_MEMBER_URLS", "ssl://a,https://b",
-                "APIDRIVE_MEMBER_KEY_FILE", "key.pem"))))
+        assertThatThrownBy(() -> ConfigReader.read(Settings.of(options,
+                Map.of("APIDRIVE_MEMBER_PORT", "8765", "APIDRIVE_DIRECTORY_NODE",
+                "http://a", "APIDRIVE_MEMBER_URLS", "ssl://a,https://b", "APIDRIVE_MEMBER_KEY_FILE", "key.pem"))))
                 .hasMessageContainingAll("belong on the node that hosts", "ssl://HOST:PORT", "must be set together");
     }
 
     @Test
     void rejects_a_password_in_the_jdbc_url() {
-        assertThatThrownBy(() -> NodeConfig.of(Settings.of(options,
-                Map.of("APIDRIVE_JDBC_URL", "jdbc:postgresql://db/x?password=s3cret"))))
-                .hasMessageContaining("must not contain a password");
+        assertThatThrownBy(() -> ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_JDBC_URL",
+                "jdbc:postgresql://db/x?password=s3cret")))).hasMessageContaining("must not contain a password");
     }
 
     @Test

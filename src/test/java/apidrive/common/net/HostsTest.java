@@ -17,9 +17,10 @@ import apidrive.cluster.transport.PeerAddress;
 import apidrive.cluster.transport.PeerFailure;
 import apidrive.common.config.AddressRange;
 import apidrive.common.config.ConfigException;
+import apidrive.common.config.ConfigReader;
 import apidrive.common.config.JoinToken;
-import apidrive.common.config.NodeConfig;
 import apidrive.common.config.Settings;
+import apidrive.common.config.SharedKey;
 import apidrive.common.manifest.ManifestReader;
 import apidrive.common.problem.ProblemException;
 import org.assertj.core.api.ThrowingConsumer;
@@ -73,7 +74,7 @@ class HostsTest {
     @Test
     void a_join_token_needs_canonical_addresses_and_stays_out_of_the_error() {
         String token = new JoinToken(URI.create("http://127.0.0.1"), URI.create("http://0177.0.0.1"),
-                new NodeConfig.Key("0123456789abcdef".getBytes(UTF_8))).text();
+                new SharedKey("0123456789abcdef".getBytes(UTF_8))).text();
 
         assertThatThrownBy(() -> configure("JOIN", token)).hasMessageContaining("APIDRIVE_JOIN")
                 .hasMessageNotContaining(token);
@@ -85,9 +86,9 @@ class HostsTest {
     }
 
     private void configure(String setting, String value) {
-        NodeConfig.of(Settings.of(new Properties(), Map.of("APIDRIVE_" + setting, value,
-                "APIDRIVE_DATA", folder.toString(), "APIDRIVE_SMTP_FROM", "drive@example.org",
-                "APIDRIVE_HIFADHI_SHARD_KEY", "0123456789abcdef")));
+        ConfigReader.read(Settings.of(new Properties(),
+                Map.of("APIDRIVE_" + setting, value, "APIDRIVE_DATA", folder.toString(), "APIDRIVE_SMTP_FROM",
+                "drive@example.org", "APIDRIVE_HIFADHI_SHARD_KEY", "0123456789abcdef")));
     }
 
     private static void assertOnlyCanonical(Class<?> refusal, ThrowingConsumer<String> reader) {

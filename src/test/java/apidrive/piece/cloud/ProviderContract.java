@@ -19,7 +19,7 @@ import java.util.Properties;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-import apidrive.common.config.NodeConfig;
+import apidrive.common.config.ConfigReader;
 import apidrive.common.config.Settings;
 import apidrive.common.problem.ProblemException;
 import apidrive.directory.secret.Secret;
@@ -203,7 +203,7 @@ abstract class ProviderContract<P extends TestProvider> extends ByteStoreContrac
     }
 
     Providers providers(Map<String, String> settings) {
-        return new Providers(NodeConfig.of(Settings.of(new Properties(), settings)).clouds(), http,
+        return new Providers(ConfigReader.read(Settings.of(new Properties(), settings)).clouds(), http,
                 InstantSource.system());
     }
 

@@ -9,7 +9,6 @@ import apidrive.client.files.Download;
 import apidrive.client.files.DriveFiles;
 import apidrive.client.files.DriveOptions;
 import apidrive.client.files.DrivePath;
-import apidrive.client.files.RemoteFileReader;
 import apidrive.client.files.Upload;
 import apidrive.client.http.Http;
 import picocli.CommandLine.Command;
@@ -86,7 +85,7 @@ public final class SyncCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "without an account, drive:/ is the public space; "
                     + "log in, or write drive:@public/ to sync from there");
         }
-        Download download = new Download(new RemoteFileReader(files, transfer.retryTimeout()));
+        Download download = new Download(files.reader(transfer.retryTimeout()));
         return new SyncFromDrive(drive.path(source), Path.of(target), files, download, report);
     }
 }

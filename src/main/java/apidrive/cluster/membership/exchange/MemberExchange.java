@@ -1,16 +1,21 @@
 package apidrive.cluster.membership.exchange;
 
-import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.cluster.membership.exchange.ExchangeFormat.FORMAT;
+import static apidrive.cluster.membership.exchange.ExchangeFormat.GIVE;
+import static apidrive.cluster.membership.exchange.ExchangeFormat.GREET;
+import static apidrive.cluster.membership.exchange.ExchangeFormat.MAX_ROWS;
+import static apidrive.cluster.membership.exchange.ExchangeFormat.MAX_SPLIT;
+import static apidrive.cluster.membership.exchange.ExchangeFormat.PAGE;
+import static apidrive.cluster.membership.exchange.ExchangeFormat.ROWS;
+import static apidrive.cluster.membership.exchange.ExchangeFormat.SPLIT;
 import static apidrive.common.problem.Problem.MALFORMED;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import apidrive.cluster.membership.member.Announcement;
 import apidrive.cluster.membership.member.AnnouncementPolicy;
 import apidrive.cluster.membership.member.Member;
 import apidrive.cluster.membership.member.MemberDigests;
@@ -32,34 +37,17 @@ import apidrive.common.wire.NodeId;
  * way. Each side verifies the entries it receives. The answering side has no state between requests. Thread-safe.
  */
 public final class MemberExchange {
-    /** The maximum size of a request or answer; callers must not read more. */
-    public static final int MAX_BYTES = 1 << 20;
-    static final int FORMAT = 1;
-    /** Asks whether the lists are the same. */
-    static final int GREET = 1;
-    /** Asks for the digests of the subranges of some ranges. */
-    static final int SPLIT = 2;
-    /** Sends all rows of some ranges; the answer lists the differences. */
-    static final int ROWS = 3;
-    /** Sends the entries that the peer asked for. */
-    static final int GIVE = 4;
-    /** Asks for a page of the whole list. */
-    static final int PAGE = 5;
-    /** The maximum number of rows in a request. */
-    static final int MAX_ROWS = 4_096;
-    /** The maximum number of ranges to split in a request; each costs 2 KiB of digests. */
-    static final int MAX_SPLIT = 16;
     private static final NodeId HIGHEST = new NodeIdRange(1, MemberDigests.RANGES - 1).last();
 
     private final Swim swim;
     private final MemberTable table;
-    private final AnnouncementPolicy policy;
+    private final MemberAdmission admission;
     private final RejectionCounts rejections;
 
     public MemberExchange(Swim swim, MemberTable table, AnnouncementPolicy policy, RejectionCounts rejections) {
         this.swim = swim;
         this.table = table;
-        this.policy = policy;
+        this.admission = new MemberAdmission(swim, table, policy);
         this.rejections = rejections;
     }
 
@@ -72,8 +60,8 @@ public final class MemberExchange {
     }
 
     /** Starts a conversation with a peer or a seed. */
-    public Conversation begin() {
-        return new MemberListComparison(this, swim, table);
+    public MemberListComparison begin() {
+        return new MemberListComparison(admission, swim, table);
     }
 
     /**
@@ -82,7 +70,7 @@ public final class MemberExchange {
      */
     public byte[] answer(byte[] request, long nanos) {
         try {
-            Unpacker in = unpacker(request);
+            Unpacker in = ExchangeFormat.unpacker(request);
             return switch (in.get8()) {
                 case GREET -> answerGreet(in, nanos);
                 case SPLIT -> answerSplit(in);
@@ -99,75 +87,8 @@ public final class MemberExchange {
         }
     }
 
-    /**
-     * The calling side of an exchange. Send each request and pass in its answer until no request is left. Stop at the
-     * first failure; entries received so far remain in the table. Not thread-safe.
-     */
-    public interface Conversation {
-        /** The next request, at most {@link #MAX_BYTES}; empty when the exchange is complete. */
-        Optional<byte[]> request();
-
-        /**
-         * Processes the answer to the last request. May block on DNS. Throws MALFORMED, or FORBIDDEN if the peer's
-         * announcement is rejected.
-         */
-        void receive(byte[] answer, long nanos);
-
-        /** The peer's announcement; empty before the first answer. */
-        Optional<Announcement> partner();
-    }
-
-    static Unpacker unpacker(byte[] body) {
-        Unpacker in = Unpacker.bounded(body, MAX_BYTES);
-        if (in.get8() != FORMAT) {
-            throw MALFORMED.because("the exchange does not have format " + FORMAT);
-        }
-        return in;
-    }
-
-    static Packer newRequest(int kind) {
-        return new Packer().put8(FORMAT).put8(kind);
-    }
-
-    static void pack(List<MemberSummary> rows, Packer out) {
-        out.putCount(rows.size());
-        rows.forEach(row -> out.putId(row.id()).putCount(row.sequence()).put8(row.observed().ordinal()));
-    }
-
-    static List<MemberSummary> rows(Unpacker in) {
-        int count = in.getCount(2 * MAX_ROWS);
-        List<MemberSummary> rows = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            rows.add(new MemberSummary(in.getId(), in.getCount(), in.getOneOf(ObservedState.values())));
-        }
-        return rows;
-    }
-
-    /** Reads and admits the peer's announcement; throws FORBIDDEN if it is rejected. */
-    Announcement admitPeer(Unpacker in, long nanos) {
-        Announcement other = Announcement.of(in.getBytes(Announcement.MAX_BYTES));
-        if (other.sequence() > table.sequence(other.id())) {
-            Announcement admitted = policy.admit(other)
-                    .orElseThrow(() -> FORBIDDEN.because("the announcement of " + other.id() + " is refused"));
-            swim.learn(List.of(new MemberEntry(admitted, ObservedState.ALIVE, Duration.ZERO)), true, nanos);
-        }
-        return other;
-    }
-
-    /** Verifies the entries that are new and adds them to the table. */
-    void learn(List<MemberEntry> entries, boolean spread, long nanos) {
-        List<MemberEntry> admitted = new ArrayList<>();
-        for (MemberEntry entry : entries) {
-            if (entry.announcement().sequence() > table.sequence(entry.announcement().id())) {
-                policy.admit(entry.announcement()).ifPresent(announcement ->
-                        admitted.add(new MemberEntry(announcement, entry.observed(), entry.since())));
-            }
-        }
-        swim.learn(admitted, spread, nanos);
-    }
-
     private byte[] answerGreet(Unpacker in, long nanos) {
-        admitPeer(in, nanos);
+        admission.admitPeer(in, nanos);
         in.getCount();
         long[] digests = table.digests();
         Packer out = new Packer().put8(FORMAT).putBytes(swim.self().packed()).putCount(table.size());
@@ -194,7 +115,7 @@ public final class MemberExchange {
 
     private byte[] answerRows(Unpacker in, long nanos) {
         List<NodeIdRange> ranges = ranges(in);
-        List<MemberSummary> theirs = rows(in);
+        List<MemberSummary> theirs = ExchangeFormat.rows(in);
         Map<NodeId, MemberSummary> missing = new HashMap<>();
         theirs.forEach(row -> missing.put(row.id(), row));
         List<MemberSummary> differing = new ArrayList<>();
@@ -220,7 +141,7 @@ public final class MemberExchange {
         }
         swim.compare(theirs, nanos);
         Packer out = new Packer().put8(FORMAT);
-        pack(differing, out);
+        ExchangeFormat.pack(differing, out);
         List<NodeId> wanted = missing.values().stream().filter(row -> row.observed() != ObservedState.FORGOTTEN)
                 .map(MemberSummary::id).sorted().toList();
         out.putCount(wanted.size());
@@ -230,7 +151,7 @@ public final class MemberExchange {
     }
 
     private byte[] answerGive(Unpacker in, long nanos) {
-        learn(MemberPageCodec.unpack(in), true, nanos);
+        admission.learn(MemberPageCodec.unpack(in), true, nanos);
         return new byte[] {FORMAT};
     }
 

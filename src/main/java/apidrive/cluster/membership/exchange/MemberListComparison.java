@@ -24,8 +24,11 @@ import apidrive.common.wire.NodeId;
  * The calling side of a member exchange. If the greeting shows that the peer knows far more members, pages through its
  * list. Otherwise finds the id ranges that differ, sends their rows, and trades the newer entries. The rounds are
  * limited, so ranges are compared in random order and later exchanges cover the rest.
+ *
+ * <p>Send each request and pass in its answer until no request is left. Stop at the first failure; entries received so
+ * far remain in the table. Not thread-safe.
  */
-final class MemberListComparison implements MemberExchange.Conversation {
+public final class MemberListComparison {
     /** If either side has more members than this, ranges are split before rows are sent. */
     private static final int SPLIT_ABOVE = 16_384;
     /** If the peer has this many times more members, its whole list is fetched in pages. */
@@ -36,11 +39,11 @@ final class MemberListComparison implements MemberExchange.Conversation {
     /** Protects against a peer that sends an endless list. */
     private static final int MAX_PAGES = 8_192;
 
-    private final MemberExchange exchange;
+    private final MemberAdmission admission;
     private final Swim swim;
     private final MemberTable table;
     private final SplittableRandom random;
-    private int requestKind = MemberExchange.GREET;
+    private int requestKind = ExchangeFormat.GREET;
     private byte[] request;
     private Announcement partner;
     /** Differing ranges that wait for their round. They are split first if {@code splits} is set. */
@@ -52,40 +55,43 @@ final class MemberListComparison implements MemberExchange.Conversation {
     private NodeId pageAfter = NodeId.LOWEST;
     private int pages;
 
-    MemberListComparison(MemberExchange exchange, Swim swim, MemberTable table) {
-        this.exchange = exchange;
+    MemberListComparison(MemberAdmission admission, Swim swim, MemberTable table) {
+        this.admission = admission;
         this.swim = swim;
         this.table = table;
         this.random = new SplittableRandom(swim.nextSeed());
-        this.request = MemberExchange.newRequest(MemberExchange.GREET).putBytes(swim.self().packed())
+        this.request = ExchangeFormat.newRequest(ExchangeFormat.GREET).putBytes(swim.self().packed())
                 .putCount(table.size()).put64(MemberDigests.root(table.digests())).toBytes();
     }
 
-    @Override
+    /** The next request, at most {@link ExchangeFormat#MAX_BYTES}; empty when the exchange is complete. */
     public Optional<byte[]> request() {
         return Optional.ofNullable(request);
     }
 
-    @Override
+    /** The peer's announcement; empty before the first answer. */
     public Optional<Announcement> partner() {
         return Optional.ofNullable(partner);
     }
 
-    @Override
+    /**
+     * Processes the answer to the last request. May block on DNS. Throws MALFORMED, or FORBIDDEN if the peer's
+     * announcement is rejected.
+     */
     public void receive(byte[] answer, long nanos) {
         request = null;
-        Unpacker in = MemberExchange.unpacker(answer);
+        Unpacker in = ExchangeFormat.unpacker(answer);
         switch (requestKind) {
-            case MemberExchange.GREET -> onGreetAnswer(in, nanos);
-            case MemberExchange.SPLIT -> onSplitAnswer(in);
-            case MemberExchange.ROWS -> onRowsAnswer(in, nanos);
-            case MemberExchange.PAGE -> onPageAnswer(in, nanos);
+            case ExchangeFormat.GREET -> onGreetAnswer(in, nanos);
+            case ExchangeFormat.SPLIT -> onSplitAnswer(in);
+            case ExchangeFormat.ROWS -> onRowsAnswer(in, nanos);
+            case ExchangeFormat.PAGE -> onPageAnswer(in, nanos);
             default -> nextRound();
         }
     }
 
     private void onGreetAnswer(Unpacker in, long nanos) {
-        partner = exchange.admitPeer(in, nanos);
+        partner = admission.admitPeer(in, nanos);
         long members = in.getCount();
         if (in.get8() == 0) {
             return;
@@ -117,11 +123,11 @@ final class MemberListComparison implements MemberExchange.Conversation {
     }
 
     private void requestSplit() {
-        requestKind = MemberExchange.SPLIT;
-        int count = Math.min(MemberExchange.MAX_SPLIT, differing.size());
+        requestKind = ExchangeFormat.SPLIT;
+        int count = Math.min(ExchangeFormat.MAX_SPLIT, differing.size());
         splitting = differing.subList(0, count);
         differing = differing.subList(count, differing.size());
-        Packer out = MemberExchange.newRequest(requestKind).putCount(splitting.size());
+        Packer out = ExchangeFormat.newRequest(requestKind).putCount(splitting.size());
         splitting.forEach(range -> out.put8(range.prefix()));
         request = out.toBytes();
     }
@@ -145,13 +151,13 @@ final class MemberListComparison implements MemberExchange.Conversation {
 
     /** Prepares a request with the rows of as many ranges as fit; returns the remaining ranges. */
     private List<NodeIdRange> sendRows(int bytes, List<NodeIdRange> ranges) {
-        requestKind = MemberExchange.ROWS;
+        requestKind = ExchangeFormat.ROWS;
         List<MemberSummary> rows = new ArrayList<>();
         Packer prefixes = new Packer();
         int count = 0;
         for (NodeIdRange range : ranges) {
-            List<MemberEntry> mine = table.entries(range.after(), range.last(), MemberExchange.MAX_ROWS);
-            if (rows.size() + mine.size() > MemberExchange.MAX_ROWS || count == MemberExchange.MAX_ROWS) {
+            List<MemberEntry> mine = table.entries(range.after(), range.last(), ExchangeFormat.MAX_ROWS);
+            if (rows.size() + mine.size() > ExchangeFormat.MAX_ROWS || count == ExchangeFormat.MAX_ROWS) {
                 break;
             }
             mine.forEach(entry -> rows.add(MemberSummary.of(entry)));
@@ -160,28 +166,28 @@ final class MemberListComparison implements MemberExchange.Conversation {
         }
         sentIds = new HashSet<>();
         rows.forEach(row -> sentIds.add(row.id()));
-        Packer out = MemberExchange.newRequest(requestKind).putCount(bytes).putCount(count).putRaw(prefixes.toBytes());
-        MemberExchange.pack(rows, out);
+        Packer out = ExchangeFormat.newRequest(requestKind).putCount(bytes).putCount(count).putRaw(prefixes.toBytes());
+        ExchangeFormat.pack(rows, out);
         request = count == 0 ? null : out.toBytes();
         return ranges.subList(count, ranges.size());
     }
 
     private void onRowsAnswer(Unpacker in, long nanos) {
-        List<MemberSummary> differingRows = MemberExchange.rows(in);
-        int count = in.getCount(MemberExchange.MAX_ROWS);
+        List<MemberSummary> differingRows = ExchangeFormat.rows(in);
+        int count = in.getCount(ExchangeFormat.MAX_ROWS);
         List<NodeId> wanted = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             wanted.add(in.getId());
         }
-        exchange.learn(MemberPageCodec.unpack(in), true, nanos);
+        admission.learn(MemberPageCodec.unpack(in), true, nanos);
         swim.compare(differingRows, nanos);
         List<MemberEntry> entries = new ArrayList<>();
         for (NodeId id : wanted) {
             table.entry(id).filter(entry -> sentIds.contains(id)).ifPresent(entries::add);
         }
         if (!entries.isEmpty()) {
-            requestKind = MemberExchange.GIVE;
-            Packer out = MemberExchange.newRequest(requestKind);
+            requestKind = ExchangeFormat.GIVE;
+            Packer out = ExchangeFormat.newRequest(requestKind);
             MemberPageCodec.pack(MemberPageCodec.fitting(entries), out);
             request = out.toBytes();
         } else {
@@ -190,8 +196,8 @@ final class MemberListComparison implements MemberExchange.Conversation {
     }
 
     private void requestPage() {
-        requestKind = MemberExchange.PAGE;
-        request = MemberExchange.newRequest(requestKind).putId(pageAfter).toBytes();
+        requestKind = ExchangeFormat.PAGE;
+        request = ExchangeFormat.newRequest(requestKind).putId(pageAfter).toBytes();
     }
 
     private void onPageAnswer(Unpacker in, long nanos) {
@@ -200,7 +206,7 @@ final class MemberListComparison implements MemberExchange.Conversation {
         if (last.compareTo(pageAfter) <= 0) {
             throw MALFORMED.because("the page does not advance beyond the previous one");
         }
-        exchange.learn(entries, false, nanos);
+        admission.learn(entries, false, nanos);
         pageAfter = last;
         pages++;
         if (last.high() != -1 && pages < MAX_PAGES) {

@@ -23,7 +23,7 @@ import apidrive.cluster.membership.member.Unpacker;
 final class MemberPageCodec {
     static final int MAX_ENTRIES = 4_096;
     /** The uncompressed size at which a page is full: half the body limit. */
-    static final int FULL_BYTES = MemberExchange.MAX_BYTES / 2;
+    static final int FULL_BYTES = ExchangeFormat.MAX_BYTES / 2;
     private static final int MAX_PLAIN_BYTES = 2 * FULL_BYTES;
 
     private MemberPageCodec() {
@@ -64,7 +64,7 @@ final class MemberPageCodec {
         byte[][] packed = new byte[in.getCount(MAX_ENTRIES)][];
         Unpacker proofs = new Unpacker(in.getRaw(packed.length * Announcement.PROOF_BYTES));
         int plainBytes = in.getCount(MAX_PLAIN_BYTES);
-        Unpacker plain = new Unpacker(inflate(in.getBytes(MemberExchange.MAX_BYTES), plainBytes));
+        Unpacker plain = new Unpacker(inflate(in.getBytes(ExchangeFormat.MAX_BYTES), plainBytes));
         ObservedState[] observed = new ObservedState[packed.length];
         Duration[] since = new Duration[packed.length];
         for (int i = 0; i < packed.length; i++) {

@@ -22,8 +22,8 @@ import apidrive.chunk.LocalChunks;
 import apidrive.chunk.PutResult;
 import apidrive.chunk.StoredChunk;
 import apidrive.chunk.Summary;
+import apidrive.cluster.release.PinId;
 import apidrive.cluster.release.PinReleaseJob;
-import apidrive.cluster.repair.PinSender;
 import apidrive.common.placement.Placement;
 import apidrive.common.problem.Problem;
 import apidrive.common.tree.StoredObject;
@@ -102,7 +102,7 @@ public final class LocalReplicaStore implements ReplicaStore {
     /** Attaches the local pins to each chunk, and the object's metadata to each root. */
     public static Map<ChunkId, Replica> withPins(Map<ChunkId, Replica> found, LocalChunks local) {
         Map<ChunkId, StoredObject> objects = local.inventory().objects(found.keySet());
-        local.inventory().pins(found.keySet(), PinSender.FIRST, Replica.MAX_PINS).forEach((id, pins) -> found
+        local.inventory().pins(found.keySet(), PinId.LOWEST, Replica.MAX_PINS).forEach((id, pins) -> found
                 .computeIfPresent(id, (same, replica) -> replica.with(pins, Optional.ofNullable(objects.get(id)))));
         return found;
     }

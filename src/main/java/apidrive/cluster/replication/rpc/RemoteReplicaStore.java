@@ -1,5 +1,6 @@
 package apidrive.cluster.replication.rpc;
 
+import static apidrive.cluster.replication.rpc.ReplicaEncoder.FRAME;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.nio.ByteBuffer;
@@ -22,7 +23,6 @@ import apidrive.cluster.replication.replica.Replica;
 import apidrive.cluster.replication.replica.ReplicaStore;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
-import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.IdPrefix;
 
@@ -48,8 +48,6 @@ public final class RemoteReplicaStore implements ReplicaStore {
         }
     }
 
-    private static final int FRAME = 256;  // maximum overhead in bytes of a chunk, and of a body
-    private static final int OBJECT = 2_048;  // bytes of the fields of an object, at most
     private static final int ENTRY = 48;  // bytes of an id with its lease, or of a summary, at most
     private static final int MAX_SUMMARIES = 1 << 18;
 
@@ -79,13 +77,13 @@ public final class RemoteReplicaStore implements ReplicaStore {
     @Override
     public Map<ChunkId, Replica> fetch(Collection<ChunkId> ids, boolean forClient) {
         return decodeRequested(ids, call.post(ReplicaRpc.FETCH, new ReplicaEncoder().flag(forClient).ids(ids).parts(),
-                maxBytes(ids.size())));
+                ReplicaEncoder.maxBytes(ids.size())));
     }
 
     @Override
     public CompletableFuture<Map<ChunkId, Replica>> fetchAsync(Collection<ChunkId> ids, boolean forClient) {
         return call.send(ReplicaRpc.FETCH, new ReplicaEncoder().flag(forClient).ids(ids).parts(),
-                maxBytes(ids.size())).thenApply(answer -> decodeRequested(ids, answer));
+                ReplicaEncoder.maxBytes(ids.size())).thenApply(answer -> decodeRequested(ids, answer));
     }
 
     @Override
@@ -148,11 +146,6 @@ public final class RemoteReplicaStore implements ReplicaStore {
         byte[] answer = call.post(ReplicaRpc.RELEASED, new ReplicaEncoder().pins(pins).parts(),
                 pins.size() * ENTRY + FRAME);
         return new HashSet<>(new ReplicaDecoder(answer).pins(pins.size()));
-    }
-
-    /** Returns the maximum size in bytes of a body with this many replicas. */
-    static int maxBytes(int replicas) {
-        return replicas * (Chunk.MAX_BYTES + Replica.MAX_PINS * 2 * Long.BYTES + OBJECT + FRAME) + FRAME;
     }
 
     private static Map<ChunkId, Replica> decodeRequested(Collection<ChunkId> ids, byte[] answer) {

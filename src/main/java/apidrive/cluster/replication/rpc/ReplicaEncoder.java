@@ -25,6 +25,7 @@ import apidrive.cluster.replication.replica.LeaseInfo;
 import apidrive.cluster.replication.replica.Replica;
 import apidrive.common.problem.Problem;
 import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.IdPrefix;
 
@@ -38,6 +39,8 @@ final class ReplicaEncoder {
     static final int CONTINUES = 0x80;
     static final int VARINT_BITS = 7;
     private static final int SMALL = 1_024;  // bytes: chunks of this size and more are sent without copying them
+    static final int FRAME = 256;  // maximum overhead in bytes of a chunk, and of a body
+    static final int OBJECT = 2_048;  // bytes of the fields of an object, at most
 
     private final List<ByteBuffer> parts = new ArrayList<>();
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(SMALL);  // not yet added to parts
@@ -183,5 +186,10 @@ final class ReplicaEncoder {
         bytes.write(encoded.length >>> Byte.SIZE);
         bytes.write(encoded.length);
         bytes.writeBytes(encoded);
+    }
+
+    /** Returns the maximum size in bytes of a body with this many replicas. */
+    static int maxBytes(int replicas) {
+        return replicas * (Chunk.MAX_BYTES + Replica.MAX_PINS * 2 * Long.BYTES + OBJECT + FRAME) + FRAME;
     }
 }

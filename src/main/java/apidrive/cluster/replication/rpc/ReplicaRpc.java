@@ -27,7 +27,7 @@ import apidrive.common.wire.NodeId;
  * that of the answer.
  */
 public enum ReplicaRpc {
-    STORE(RemoteReplicaStore.maxBytes(ReplicaStore.MAX_CHUNKS), body -> {
+    STORE(ReplicaEncoder.maxBytes(ReplicaStore.MAX_CHUNKS), body -> {
         List<Replica> replicas = body.replicas(ReplicaStore.MAX_CHUNKS);
         return replicaStore -> new ReplicaEncoder().answers(replicaStore.store(replicas));
     }),

@@ -162,13 +162,13 @@ class MemberExchangeTest {
         MemberExchange b = MemberScale.exchange(unsigned, right, 1);
         int conversations = 0;
         while (!Arrays.equals(left.digests(), right.digests()) && conversations++ < 60) {
-            MemberExchange.Conversation conversation = (conversations % 2 == 0 ? a : b).begin();
+            MemberListComparison conversation = (conversations % 2 == 0 ? a : b).begin();
             MemberExchange other = conversations % 2 == 0 ? b : a;
             for (Optional<byte[]> request = conversation.request(); request.isPresent();
                     request = conversation.request()) {
                 byte[] answer = other.answer(request.get(), 0);
                 assertThat(Math.max(request.get().length, answer.length))
-                        .isLessThanOrEqualTo(MemberExchange.MAX_BYTES);
+                        .isLessThanOrEqualTo(ExchangeFormat.MAX_BYTES);
                 conversation.receive(answer, 0);
             }
         }
@@ -191,7 +191,7 @@ class MemberExchangeTest {
     @Test
     void rejects_a_node_of_another_network() {
         SingleNode host = new SingleNode(1, 2, 3);
-        byte[] greeting = MemberExchange.newRequest(MemberExchange.GREET)
+        byte[] greeting = ExchangeFormat.newRequest(ExchangeFormat.GREET)
                 .putBytes(Announcement.sign(SimKeys.get(0), "other",
                 SimNode.profile(0), 1).toBytes()).putCount(1).put64(0).toBytes();
 
@@ -206,7 +206,7 @@ class MemberExchangeTest {
         List<byte[]> bodies = new ArrayList<>();
         SingleNode a = new SingleNode(0, 1, 2, 3);
         SingleNode b = new SingleNode(1, 0, 4, 5);
-        MemberExchange.Conversation conversation = a.exchange.begin();
+        MemberListComparison conversation = a.exchange.begin();
         for (Optional<byte[]> request = conversation.request(); request.isPresent();
                 request = conversation.request()) {
             bodies.add(request.get());
@@ -214,8 +214,8 @@ class MemberExchangeTest {
             bodies.add(answer);
             conversation.receive(answer, 0);
         }
-        bodies.add(MemberExchange.newRequest(MemberExchange.SPLIT).putCount(2).put8(3).put8(4).toBytes());
-        bodies.add(MemberExchange.newRequest(MemberExchange.PAGE).putId(id(0)).toBytes());
+        bodies.add(ExchangeFormat.newRequest(ExchangeFormat.SPLIT).putCount(2).put8(3).put8(4).toBytes());
+        bodies.add(ExchangeFormat.newRequest(ExchangeFormat.PAGE).putId(id(0)).toBytes());
         SplittableRandom random = new SplittableRandom(1);
         for (int i = 0; i < 5_000; i++) {
             byte[] changed = bodies.get(i % bodies.size()).clone();
@@ -232,7 +232,7 @@ class MemberExchangeTest {
 
     @Test
     void rejects_a_decompression_bomb() {
-        Packer bomb = MemberExchange.newRequest(MemberExchange.GIVE).putCount(0).putCount(1L << 40)
+        Packer bomb = ExchangeFormat.newRequest(ExchangeFormat.GIVE).putCount(0).putCount(1L << 40)
                 .putBytes(new byte[100]);
 
         assertThatThrownBy(() -> new SingleNode(1).exchange.answer(bomb.toBytes(), 0)).isInstanceOfSatisfying(

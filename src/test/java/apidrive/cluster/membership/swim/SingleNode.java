@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import apidrive.cluster.membership.SimKeys;
 import apidrive.cluster.membership.SimNode;
 import apidrive.cluster.membership.exchange.MemberExchange;
+import apidrive.cluster.membership.exchange.MemberListComparison;
 import apidrive.cluster.membership.member.Announcement;
 import apidrive.cluster.membership.member.AnnouncementPolicy;
 import apidrive.cluster.membership.member.LoadReport;
@@ -112,7 +113,7 @@ public final class SingleNode {
 
     /** Runs a complete member exchange; returns the bytes sent both ways. */
     public long exchangeWith(SingleNode other) {
-        MemberExchange.Conversation conversation = exchange.begin();
+        MemberListComparison conversation = exchange.begin();
         long bytes = 0;
         for (Optional<byte[]> request = conversation.request(); request.isPresent();
                 request = conversation.request()) {

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.common.config.JoinToken;
-import apidrive.common.config.NodeConfig;
+import apidrive.common.config.SharedKey;
 import apidrive.common.wire.Document;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
@@ -53,8 +53,8 @@ class OAuthTest {
     static void start(@TempDir Path folder) throws IOException {
         Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
         directory = TestNode.start(TestNetwork.closed(key));
-        node = TestNode.start(Map.of("allow-private-peers", "true", "join", new JoinToken(directory.uri(""),
-                directory.uri(""), new NodeConfig.Key(Files.readAllBytes(key))).text()));
+        node = TestNode.start(Map.of("allow-private-peers", "true", "join",
+                new JoinToken(directory.uri(""), directory.uri(""), new SharedKey(Files.readAllBytes(key))).text()));
         stranger = TestClient.of(node);
         admin = administrator(node);
         maker = createUser(admin, "maker");
