@@ -16,14 +16,10 @@ import apidrive.app.TestNode;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The first line of the admin page, what needs attention, and the shares of all people. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OverviewPageIT {
     private static final String HEALTHY = " of 66 MB · 1 file · 1 copy · healthy";
     @TempDir
@@ -85,15 +81,19 @@ class OverviewPageIT {
     }
 
     @Test
-    @Order(Integer.MAX_VALUE)  // the node reports a full disk for some minutes
     void lists_a_full_disk() {
-        node.database().execute("""
-                CREATE FUNCTION apidrive.fail() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE disk_full; END';
-                CREATE TRIGGER fail BEFORE INSERT ON apidrive.chunk EXECUTE FUNCTION apidrive.fail()""");
-        assertThat(mara.write(FILES + "mara/more.txt", "more")).isEqualTo(507);
+        try (TestNode full = TestNode.start()) {  // a node reports a full disk for some minutes
+            full.database().execute("""
+                    CREATE FUNCTION apidrive.fail() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE disk_full; END';
+                    CREATE TRIGGER fail BEFORE INSERT ON apidrive.chunk EXECUTE FUNCTION apidrive.fail()""");
+            assertThat(TestClient.of(full).write(FILES + "public/more.txt", "more")).isEqualTo(507);
 
-        browser.show("overview");
-        browser.awaitText("The disk of this server is full");
+            browser.signIn(full);
+            browser.show("overview");
+            browser.awaitText("The disk of this server is full");
+        } finally {
+            browser.signIn(node);
+        }
     }
 
     @Test

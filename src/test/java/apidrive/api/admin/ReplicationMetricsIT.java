@@ -24,13 +24,9 @@ import apidrive.testing.TestClient;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /** The replication status in views and metrics, while a real network loses its servers. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReplicationMetricsIT {
     private static final int CHUNKS = 30;
     private static TestNetwork network;
@@ -55,8 +51,14 @@ class ReplicationMetricsIT {
     }
 
     @Test
-    @Order(1)
-    void no_chunk_is_at_risk_while_all_servers_are_up() throws SQLException {
+    void views_and_metrics_follow_a_network_that_loses_its_servers() throws Exception {
+        noChunkIsAtRiskWhileAllServersAreUp();
+        allPartitionsAreCompleteAfterSync();
+        allChunksAreAtRiskOnTheLastServer();
+        everyExportedMetricIsDocumented();
+    }
+
+    private static void noChunkIsAtRiskWhileAllServersAreUp() throws SQLException {
         long alone = one.database().number("SELECT count(*) FROM apidrive.chunk WHERE copies = 1");
         soon(() -> {
             refreshStatus();
@@ -74,9 +76,7 @@ class ReplicationMetricsIT {
         assertThat(metric("apidrive_replication_status_age_seconds")).isBetween(0.0, 40.0);
     }
 
-    @Test
-    @Order(2)
-    void all_partitions_are_complete_after_a_sync() throws SQLException {
+    private static void allPartitionsAreCompleteAfterSync() throws SQLException {
         soon(() -> {
             admin.post("network/sync");
             refreshStatus();
@@ -92,9 +92,7 @@ class ReplicationMetricsIT {
                 .containsExactly(Long.toString(one.database().number("SELECT count(*) FROM apidrive.chunk")));
     }
 
-    @Test
-    @Order(3)
-    void all_chunks_are_at_risk_on_the_last_server() throws SQLException {
+    private static void allChunksAreAtRiskOnTheLastServer() throws SQLException {
         long kept = one.database().number("SELECT count(*) FROM apidrive.chunk");
         network.stop(1);
         network.stop(2);
@@ -114,9 +112,7 @@ class ReplicationMetricsIT {
                 .contains("\"Away\":0", "\"Id\":\"" + id + "\",\"Chunks\":" + kept + "}");
     }
 
-    @Test
-    @Order(4)
-    void documents_every_metric_and_no_other() throws Exception {
+    private static void everyExportedMetricIsDocumented() throws Exception {
         Set<String> exported = metrics().stream().filter(line -> line.startsWith("# TYPE apidrive_"))
                 .map(line -> line.split(" ")[2])
                 .filter(name -> !name.endsWith("_max")).collect(Collectors.toCollection(TreeSet::new));

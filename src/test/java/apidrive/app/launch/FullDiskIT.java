@@ -21,14 +21,10 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node with its embedded PostgreSQL on a small file system that really fills up. Each test continues the last. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+/** A node with its embedded PostgreSQL on a small file system that really fills up. */
 class FullDiskIT {
     private static final String FILES = "/api/drive/files/public/";
     private static final String SECRET = "0123456789abcdef".repeat(4);
@@ -61,8 +57,15 @@ class FullDiskIT {
     }
 
     @Test
-    @Order(1)
-    void refuses_uploads_before_they_fill_the_disk() throws Exception {
+    void a_node_keeps_its_files_and_recovers_whenever_its_disk_fills_up() throws Exception {
+        refusesUploadsBeforeTheyFillTheDisk();
+        acceptsUploadsAfterFilesAreDeleted();
+        recoversAfterAnotherProgramFillsTheDisk();
+        startsAfterCrashWithoutFreeSpace();
+        restoresItsReserveWhenTheDiskIsEnlarged();
+    }
+
+    private static void refusesUploadsBeforeTheyFillTheDisk() throws Exception {
         AtomicInteger next = new AtomicInteger();
         soon().untilAsserted(() -> {  // a checkpoint may free some space after the first refusal
             Reply answer;
@@ -80,15 +83,11 @@ class FullDiskIT {
         assertReadable(0);
     }
 
-    @Test
-    @Order(2)
-    void accepts_uploads_again_after_files_are_deleted() {
+    private static void acceptsUploadsAfterFilesAreDeleted() {
         replace(1, 2);
     }
 
-    @Test
-    @Order(3)
-    void deletes_and_uploads_after_another_program_fills_the_disk() throws Exception {
+    private static void recoversAfterAnotherProgramFillsTheDisk() throws Exception {
         node.signal("STOP");  // or the other program might use up the reserve too
         fillDisk();
         node.signal("CONT");
@@ -98,9 +97,7 @@ class FullDiskIT {
         replace(3, 4);
     }
 
-    @Test
-    @Order(4)
-    void starts_after_a_crash_on_a_disk_without_a_free_byte() throws Exception {
+    private static void startsAfterCrashWithoutFreeSpace() throws Exception {
         node.kill();
         Path pidFile = disk.resolve("data/pgdata-15/postmaster.pid");
         run("kill", "-QUIT", Files.readAllLines(pidFile).get(0));  // ends without a checkpoint
@@ -114,9 +111,7 @@ class FullDiskIT {
         replace(5, 6);
     }
 
-    @Test
-    @Order(5)
-    void restores_its_reserve_when_the_disk_is_enlarged() throws Exception {
+    private static void restoresItsReserveWhenTheDiskIsEnlarged() throws Exception {
         assertThat(run("mount", "-o", "remount,size=1g", disk.toString())).isZero();
 
         soon().untilAsserted(() -> {
