@@ -26,6 +26,7 @@ import apidrive.cluster.membership.member.LoadReport;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.job.JobRunner;
+import apidrive.common.sql.DatabaseClock;
 import apidrive.common.sql.Schema;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
@@ -129,6 +130,11 @@ public final class Node implements AutoCloseable {
     /** The protocols besides the native API. */
     List<Protocol> protocols() {
         return drive.protocols();
+    }
+
+    /** The node's time, which it takes from its database. */
+    DatabaseClock clock() {
+        return context.clock();
     }
 
     /** The JAX-RS resources and providers. */

@@ -62,6 +62,11 @@ public final class NodeListener implements ServletContextListener {
         return filter;
     }
 
+    /** Returns null until the node has started. */
+    Node node() {
+        return node;
+    }
+
     @Override
     public void contextInitialized(ServletContextEvent event) {
         ServletContext context = event.getServletContext();

@@ -3,6 +3,7 @@ package apidrive.app;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ public final class TestNode implements AutoCloseable {
     private final TestDatabase database;
     private final boolean ownsDatabase;
     private final Server server;
+    private final NodeListener listener;
     private final NodeFilter filter;
     private final Map<String, LongAdder> requests = new ConcurrentHashMap<>();
 
@@ -50,6 +52,11 @@ public final class TestNode implements AutoCloseable {
     /** Starts a node with its own {@link TestDatabase#durable} database, so that the admin page can be "healthy". */
     public static TestNode startDurable(Map<String, String> settings) {
         return new TestNode(TestDatabase.durable(), true, settings, true);
+    }
+
+    /** Starts a node with its own database, whose clock {@link #advanceClock} moves. */
+    public static TestNode startWithMovableClock(Map<String, String> settings) {
+        return new TestNode(TestDatabase.withPartitions().withMovableClock(), true, settings, true);
     }
 
     /** Starts a node on a database that other nodes may share. Closing the node does not drop it. */
@@ -87,7 +94,7 @@ public final class TestNode implements AutoCloseable {
         context.getServletHandler().setDecodeAmbiguousURIs(true);
         context.setBaseResourceAsPath(Path.of("webapp").toAbsolutePath());
         context.setInitParameter(NodeListener.FAIL_FAST, Boolean.toString(isFailFast));
-        NodeListener listener = new NodeListener(() -> config, Duration.ofSeconds(1));
+        listener = new NodeListener(() -> config, Duration.ofSeconds(1));
         context.addEventListener(listener);
         filter = listener.filter();
         context.addServlet(DefaultServlet.class, "/");
@@ -133,6 +140,17 @@ public final class TestNode implements AutoCloseable {
     /** Returns the number of requests for this path that the node has answered. */
     public long requests(String path) {
         return requests.getOrDefault(path, new LongAdder()).sum();
+    }
+
+    /** Returns the time on the node's clock. */
+    public Instant now() {
+        return listener.node().clock().instant();
+    }
+
+    /** Lets time pass for the node and its SQL statements. Leases do not age: their clock ignores jumps. */
+    public void advanceClock(Duration by) {
+        database.advanceClock(by);
+        listener.node().clock().measure();
     }
 
     public TestDatabase database() {

@@ -1,11 +1,11 @@
 package apidrive.chunk;
 
+import static apidrive.testing.HangGuard.MAX_WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 import apidrive.common.sql.Database;
@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 class LeaseClockTest {
     private static final Duration YEAR = Duration.ofDays(365);
 
+    private final Instant start = Instant.now();
     private final TestDatabase tenant = TestDatabase.migrated();
     private final Database database = new Database(tenant.runner());
     private final LeaseClock clock = new LeaseClock(database);
@@ -27,10 +28,10 @@ class LeaseClockTest {
 
     @Test
     void shows_real_time_initially_and_after_a_restart() {
-        assertThat(clock.instant()).isCloseTo(Instant.now(), within(5, ChronoUnit.SECONDS));
+        assertThat(clock.instant()).isBetween(start, start.plus(MAX_WAIT));
         moveBack(Duration.ofMinutes(1));
         assertThat(new LeaseClock(database).instant()).as("a short pause counts")
-                .isCloseTo(Instant.now().plusSeconds(60), within(5, ChronoUnit.SECONDS));
+                .isBetween(start.plusSeconds(60), start.plusSeconds(60).plus(MAX_WAIT));
     }
 
     @Test
@@ -39,10 +40,10 @@ class LeaseClockTest {
         moveBack(YEAR);
         LeaseClock after = new LeaseClock(database);
 
-        assertThat(after.instant()).isCloseTo(before, within(5, ChronoUnit.SECONDS));
+        assertThat(after.instant()).isCloseTo(before, within(MAX_WAIT));
         after.tick();
-        assertThat(after.instant()).as("goes on from there").isCloseTo(before, within(5, ChronoUnit.SECONDS));
-        assertThat(after.toRealTime(after.instant())).isCloseTo(Instant.now(), within(5, ChronoUnit.SECONDS));
+        assertThat(after.instant()).as("goes on from there").isCloseTo(before, within(MAX_WAIT));
+        assertThat(after.toRealTime(after.instant())).isCloseTo(Instant.now(), within(MAX_WAIT));
     }
 
     @Test
@@ -51,8 +52,8 @@ class LeaseClockTest {
         for (Duration jump : List.of(YEAR, YEAR.negated())) {
             moveBack(jump);
             clock.tick();
-            assertThat(clock.instant()).isCloseTo(before, within(5, ChronoUnit.SECONDS));
-            assertThat(clock.toRealTime(clock.instant())).isCloseTo(Instant.now(), within(5, ChronoUnit.SECONDS));
+            assertThat(clock.instant()).isCloseTo(before, within(MAX_WAIT));
+            assertThat(clock.toRealTime(clock.instant())).isCloseTo(Instant.now(), within(MAX_WAIT));
         }
     }
 
@@ -60,13 +61,13 @@ class LeaseClockTest {
     void views_show_real_times_before_and_after_downtime() {
         tenant.execute("UPDATE apidrive.running_period SET starts_at = starts_at - interval '1 h', real_start = "
                 + "real_start - interval '1 h'");
-        Instant stored = clock.instant().minusSeconds(1);
+        Instant stored = clock.instant().minusSeconds(1_800);
         moveBack(YEAR);
         new LeaseClock(database);
 
         assertThat(real(stored)).isEqualTo(stored.minus(YEAR));
-        assertThat(real(stored.plusSeconds(10)))
-                .isCloseTo(Instant.now().plusSeconds(10), within(5, ChronoUnit.SECONDS));
+        assertThat(real(stored.plusSeconds(2_400)))
+                .isCloseTo(Instant.now().plusSeconds(600), within(MAX_WAIT));
     }
 
     /** Moves the recorded real times back, to simulate downtime. */

@@ -1,7 +1,5 @@
 package apidrive.testing;
 
-import java.time.Instant;
-
 import apidrive.api.admin.auth.AdminLink;
 import apidrive.app.TestNode;
 import apidrive.common.sql.Database;
@@ -23,7 +21,7 @@ public final class TestAdmin {
 
     /** Returns the token of a fresh link to the admin page. */
     public static String linkToken(TestNode node) {
-        String url = AdminLink.create(new Database(node.database().runner()), node.uri(""), "test", Instant::now);
+        String url = AdminLink.create(new Database(node.database().runner()), node.uri(""), "test", node::now);
         return url.substring(url.indexOf('#') + 1);
     }
 

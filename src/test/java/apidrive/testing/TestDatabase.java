@@ -41,6 +41,11 @@ public final class TestDatabase implements AutoCloseable {
     private static final Logger QUIET = Logger.getLogger("io.zonky");
     private static final AtomicInteger COUNT = new AtomicInteger();
     private static final String MIGRATED = "apidrive_template";
+    private static final String CLOCK = """
+            CREATE OR REPLACE FUNCTION clock.now() RETURNS timestamptz STABLE
+                RETURN pg_catalog.now() + interval '%1$d ms';
+            CREATE OR REPLACE FUNCTION clock.clock_timestamp() RETURNS timestamptz
+                RETURN pg_catalog.clock_timestamp() + interval '%1$d ms'""";
     private static final Instant BEGIN = Instant.now();
     private static final Lease LEASE = new Lease(Duration.ofDays(30));  // the default
     private static final Map<Instant, String> OPENED = new HashMap<>();
@@ -50,6 +55,7 @@ public final class TestDatabase implements AutoCloseable {
     private final EmbeddedPostgres server;
     private final String name;
     private HikariDataSource runner;
+    private Duration ahead = Duration.ZERO;
 
     private TestDatabase(EmbeddedPostgres server, String name) {
         this.server = server;
@@ -125,6 +131,27 @@ public final class TestDatabase implements AutoCloseable {
     /** Runs one statement as superuser. */
     public void execute(String sql) {
         execute(superuser(), sql);
+    }
+
+    /**
+     * Moves this database's clock, from which a node takes all its time. Connections use the moved clock only if
+     * they were opened after {@link #withMovableClock}; views and intervals of jobs stay on real time.
+     */
+    public synchronized void advanceClock(Duration by) {
+        ahead = ahead.plus(by);
+        execute(CLOCK.formatted(ahead.toMillis()));
+    }
+
+    /** Hides PostgreSQL's clock functions, also in the defaults of columns, behind those of {@link #advanceClock}. */
+    public TestDatabase withMovableClock() {
+        execute("CREATE SCHEMA clock; GRANT USAGE ON SCHEMA clock TO PUBLIC");
+        advanceClock(Duration.ZERO);
+        execute(String.join(";", texts("""
+                SELECT format('ALTER TABLE %s ALTER %I SET DEFAULT clock.now()', adrelid::regclass, attname)
+                  FROM pg_attrdef JOIN pg_attribute ON attrelid = adrelid AND attnum = adnum
+                 WHERE pg_get_expr(adbin, adrelid) = 'now()'""")));
+        execute("ALTER DATABASE " + name + " SET search_path = public, clock, pg_catalog");
+        return this;
     }
 
     /** Simulates data loss: deletes a chunk and its pins. */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 import apidrive.common.problem.ProblemException;
 import org.slf4j.Logger;
@@ -31,7 +32,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GroupCommit.class);
     private static final Duration RETRY = Duration.ofSeconds(1);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
-    private static final Duration LINGER = Duration.ofMillis(5);  // twice what a flush takes
+    private static final long LINGER_NANOS = 5_000_000;  // twice what a flush takes
     private static final int MAX_LINGER_FACTOR = 3;  // how much slow transactions can extend the linger time
 
     /**
@@ -51,7 +52,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
     private final Limits limits;
     private final long maxWaitNanos;
     private final int capacity;
-    private final long lingerNanos;
+    private final LongSupplier clock;
     private final Deque<QueuedWrite<W, R>> queue = new ArrayDeque<>();
     private final List<Thread> writers = new ArrayList<>();
     private int inFlight;
@@ -67,22 +68,18 @@ public final class GroupCommit<W, R> implements AutoCloseable {
      */
     public GroupCommit(String name, Function<List<W>, List<R>> transaction, Limits limits, int capacity,
             Duration maxWait) {
-        this(name, transaction, limits, capacity, maxWait, LINGER);
+        this(name, transaction, limits, capacity, maxWait, System::nanoTime);
     }
 
-    /**
-     * Starts the threads with a given linger time: how long to wait for more writes after a transaction ends. If the
-     * transaction took longer than {@code linger}, the wait is as long as the transaction, up to three times
-     * {@code linger}.
-     */
+    /** Starts the threads, which read the time in nanoseconds from the monotonic {@code clock}. */
     GroupCommit(String name, Function<List<W>, List<R>> transaction, Limits limits, int capacity, Duration maxWait,
-            Duration linger) {
+            LongSupplier clock) {
         this.transaction = transaction;
         this.limits = limits;
         this.maxWaitNanos = maxWait.toNanos();
         this.capacity = capacity;
-        this.lingerNanos = linger.toNanos();
-        this.expectedUntil = System.nanoTime();
+        this.clock = clock;
+        this.expectedUntil = clock.getAsLong();
         for (int i = 0; i < limits.writers(); i++) {
             Thread writer = new Thread(this::write, "apidrive-" + name + "-" + i);
             writer.setDaemon(true);
@@ -148,7 +145,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
         if (stopping || queue.size() >= capacity) {
             throw busy(stopping ? "the node is stopping" : "too many writes are waiting");
         }
-        QueuedWrite<W, R> waiting = new QueuedWrite<>(write, System.nanoTime(), new CompletableFuture<>());
+        QueuedWrite<W, R> waiting = new QueuedWrite<>(write, clock.getAsLong(), new CompletableFuture<>());
         queue.add(waiting);
         return waiting.result();
     }
@@ -186,7 +183,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
     private synchronized List<QueuedWrite<W, R>> awaitBatch() throws InterruptedException {
         while (!isBatchReady() && !stopping) {
             boolean isLingering = inFlight == 0 && !queue.isEmpty();
-            wait(isLingering ? Math.max(1, TimeUnit.NANOSECONDS.toMillis(expectedUntil - System.nanoTime())) : 0);
+            wait(isLingering ? Math.max(1, TimeUnit.NANOSECONDS.toMillis(expectedUntil - clock.getAsLong())) : 0);
         }
         List<QueuedWrite<W, R>> group = new ArrayList<>(Math.min(queue.size(), limits.maxBatch()));
         while (!queue.isEmpty() && group.size() < limits.maxBatch()) {
@@ -204,7 +201,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
         if (inFlight > 0) {
             return queue.size() >= (int) Math.min(limits.maxBatch(), Math.pow(limits.goodBatch(), inFlight));
         }
-        boolean isLingering = System.nanoTime() - expectedUntil < 0;
+        boolean isLingering = clock.getAsLong() - expectedUntil < 0;
         return queue.size() >= (isLingering ? expected : 1);
     }
 
@@ -214,8 +211,8 @@ public final class GroupCommit<W, R> implements AutoCloseable {
      */
     private synchronized void expect(int written, long tookNanos) {
         expected = Math.min(Math.min(limits.goodBatch(), limits.maxBatch()), written + queue.size());
-        expectedUntil = System.nanoTime()
-                + Math.max(lingerNanos, Math.min(tookNanos, MAX_LINGER_FACTOR * lingerNanos));
+        expectedUntil = clock.getAsLong()
+                + Math.max(LINGER_NANOS, Math.min(tookNanos, MAX_LINGER_FACTOR * LINGER_NANOS));
     }
 
     private synchronized void finishTransaction() {
@@ -224,7 +221,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
     }
 
     private boolean failIfTimedOut(QueuedWrite<W, R> waiting) {
-        boolean late = System.nanoTime() - waiting.sinceNanos() > maxWaitNanos;
+        boolean late = clock.getAsLong() - waiting.sinceNanos() > maxWaitNanos;
         if (late) {
             waiting.result().completeExceptionally(busy("the write waited too long in the queue"));
         }
@@ -235,9 +232,9 @@ public final class GroupCommit<W, R> implements AutoCloseable {
         if (group.isEmpty()) {
             return;
         }
-        long start = System.nanoTime();
+        long start = clock.getAsLong();
         List<R> results = transaction.apply(group.stream().map(QueuedWrite::write).toList());
-        expect(group.size(), System.nanoTime() - start);
+        expect(group.size(), clock.getAsLong() - start);
         for (int i = 0; i < group.size(); i++) {
             group.get(i).result().complete(results.get(i));
         }

@@ -6,6 +6,7 @@ import static apidrive.testing.TestAdmin.linkToken;
 import static apidrive.testing.TestAdmin.signIn;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +29,7 @@ class SignInTest {
 
     @BeforeAll
     static void start() {
-        node = TestNode.start(Map.of("trusted-proxies", "127.0.0.1"));
+        node = TestNode.startWithMovableClock(Map.of("trusted-proxies", "127.0.0.1"));
     }
 
     @AfterAll
@@ -118,7 +119,7 @@ class SignInTest {
         assertThat(browser.get(GUARDED).status()).isEqualTo(401);
 
         TestClient idle = adminSession(node);
-        node.database().execute("UPDATE apidrive.session SET used_at = used_at - interval '121 minutes'");
+        node.advanceClock(Duration.ofMinutes(121));
         assertThat(idle.get(GUARDED).status()).isEqualTo(401);
 
         TestClient old = adminSession(node);
@@ -171,7 +172,7 @@ class SignInTest {
         assertThat(Long.parseLong(locked.headers().firstValue("Retry-After").orElseThrow())).isBetween(800L, 901L);
         assertThat(locked.document().text("type")).contains("urn:apidrive:problem:locked-out");
         assertThat(signInFrom("192.0.2.67", good).status()).isEqualTo(200);
-        node.database().execute("UPDATE apidrive.sign_in_failure SET failed_at = failed_at - interval '16 minutes'");
+        node.advanceClock(Duration.ofMinutes(16));
         assertThat(signInFrom("192.0.2.66", linkToken(node)).status()).isEqualTo(200);
     }
 

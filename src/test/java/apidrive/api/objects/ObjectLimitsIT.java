@@ -117,7 +117,7 @@ class ObjectLimitsIT {
                 }
             };
             Future<Integer> put = thread.submit(() -> web.stream("PUT", PATH, counted).status());
-            Awaitility.await().until(() -> isStable(sent));
+            Awaitility.await().until(() -> sent.get() >= 1L << 20 && isStable(sent));
             assertThat(sent.get()).as("bytes buffered in the node and sockets").isBetween(1L << 20, 24L << 20);
             connection.rollback();
             assertThat(put.get()).isEqualTo(201);
@@ -161,11 +161,11 @@ class ObjectLimitsIT {
         }
     }
 
-    /** Whether the number is positive and does not change for a second. */
+    /** Whether the number does not change for a second. */
     private static boolean isStable(AtomicLong number) throws InterruptedException {
         long before = number.get();
         TimeUnit.SECONDS.sleep(1);
-        return before > 0 && number.get() == before;
+        return number.get() == before;
     }
 
     private interface Task<T> {

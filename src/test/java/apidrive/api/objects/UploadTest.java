@@ -1,6 +1,8 @@
 package apidrive.api.objects;
 
+import static apidrive.testing.HangGuard.MAX_WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import java.io.OutputStream;
 import java.net.Socket;
@@ -353,14 +355,14 @@ class UploadTest {
 
     @Test
     void an_upload_expires_unless_it_makes_progress() {
-        try (TestNode brief = TestNode.start(Map.of("upload-lifetime", "PT5S"))) {
+        try (TestNode brief = TestNode.startWithMovableClock(Map.of("upload-lifetime", "PT5H"))) {
             TestClient web = TestClient.of(brief);
             Reply created = web.post(PATH, new byte[0], "Tus-Resumable", "1.0.0", "Upload-Length", "10");
             Instant first = expires(created);
-            assertThat(Duration.between(Instant.now(), first)).isBetween(Duration.ofSeconds(2), Duration.ofSeconds(6));
-            Awaitility.await().pollDelay(Duration.ofSeconds(1)).until(() -> true);
+            assertThat(first).isCloseTo(brief.now().plus(Duration.ofHours(5)), within(MAX_WAIT));
+            brief.advanceClock(Duration.ofHours(4));
             assertThat(expires(web.call("PATCH", created.header("Location"), new byte[2], headers(0)))).isAfter(first);
-            brief.database().execute("UPDATE apidrive.upload SET expires_at = now() - interval '1 second'");
+            brief.advanceClock(Duration.ofHours(5).plusSeconds(1));
             assertThat(web.head(created.header("Location"), "Tus-Resumable", "1.0.0").status()).isEqualTo(404);
             assertThat(web.call("PATCH", created.header("Location"), new byte[2], headers(2)).status()).isEqualTo(404);
         }

@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 import apidrive.chunk.BlockingChunkStore;
@@ -33,6 +35,7 @@ class GroupCommitTest {
 
     private final MemoryChunkStore memory = new MemoryChunkStore(10_000);
     private final BlockingChunkStore store = new BlockingChunkStore(memory);
+    private final AtomicLong nanos = new AtomicLong();
     private GroupCommit<Put, PutResult> commits;
 
     @AfterEach
@@ -88,7 +91,7 @@ class GroupCommitTest {
 
     @Test
     void waits_for_as_many_writers_as_were_recently_active() throws Exception {
-        start(2, 64, LONG_WAIT, LONG_WAIT);
+        start(2, 64, LONG_WAIT, nanos::get);
         store.hold();
         List<CompletableFuture<PutResult>> stored = new ArrayList<>(List.of(commits.submit(put(chunk("first")))));
         store.awaitPut();
@@ -105,7 +108,7 @@ class GroupCommitTest {
 
     @Test
     void waits_only_briefly_for_more_writers() throws Exception {
-        start(2, 64, LONG_WAIT, Duration.ofMillis(50));
+        start(2, 64, LONG_WAIT);
         store.hold();
         List<CompletableFuture<PutResult>> stored = new ArrayList<>(List.of(commits.submit(put(chunk("first")))));
         store.awaitPut();
@@ -118,16 +121,18 @@ class GroupCommitTest {
 
     @Test
     void waits_longer_for_more_writers_after_slow_transactions() throws Exception {
-        start(2, 64, LONG_WAIT, Duration.ofSeconds(1));
+        start(2, 64, LONG_WAIT, nanos::get);
         store.hold();
         List<CompletableFuture<PutResult>> stored = new ArrayList<>(List.of(commits.submit(put(chunk("first")))));
         store.awaitPut();
         stored.addAll(commits.submit(List.of(put(chunk("second")), put(chunk("third")))));
-        await().during(Duration.ofSeconds(3)).until(() -> commits.waiting() == 2);
+        advanceMillis(100);
         store.letThrough(1);
         stored.get(0).get();
-        await().during(Duration.ofMillis(1500)).until(() -> commits.waiting() == 2);
+        advanceMillis(14);
+        await().during(Duration.ofMillis(200)).until(() -> commits.waiting() == 2);
 
+        advanceMillis(1);
         store.letAllThrough();
         awaitAll(stored);
         assertThat(store.puts()).containsExactly(1, 2);
@@ -135,7 +140,7 @@ class GroupCommitTest {
 
     @Test
     void a_single_writer_never_waits_for_others() throws Exception {
-        start(2, 64, LONG_WAIT, LONG_WAIT);
+        start(2, 64, LONG_WAIT, nanos::get);
         for (int number = 0; number < 3; number++) {
             awaitAll(List.of(commits.submit(put(chunk("alone " + number)))));
         }
@@ -227,13 +232,17 @@ class GroupCommitTest {
         return Put.leased(chunk, 3, List.of());
     }
 
-    private void start(int writers, int capacity, Duration maxWait) {
-        start(writers, capacity, maxWait, Duration.ofMillis(1));
+    private void advanceMillis(int millis) {
+        nanos.addAndGet(Duration.ofMillis(millis).toNanos());
     }
 
-    private void start(int writers, int capacity, Duration maxWait, Duration linger) {
+    private void start(int writers, int capacity, Duration maxWait) {
+        start(writers, capacity, maxWait, System::nanoTime);
+    }
+
+    private void start(int writers, int capacity, Duration maxWait, LongSupplier clock) {
         commits = new GroupCommit<>("store", puts -> store.put(puts, MONTH.from(NOON)),
-                new GroupCommit.Limits(ChunkStore.MAX_PUT, 4, writers), capacity, maxWait, linger);
+                new GroupCommit.Limits(ChunkStore.MAX_PUT, 4, writers), capacity, maxWait, clock);
     }
 
     private static void assertBusy(ThrowingCallable call) {

@@ -9,8 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 
 import apidrive.app.TestNode;
@@ -34,7 +36,7 @@ class PurgeTest {
 
     @BeforeEach
     void start() {
-        node = TestNode.start();
+        node = TestNode.startWithMovableClock(Map.of());
         web = TestClient.of(node);
         admin = adminSession(node);
         token = createToken(admin, "token");
@@ -48,7 +50,7 @@ class PurgeTest {
     @Test
     void reports_untracked_files_and_deletes_them_only_on_request() {
         List<String> hashes = store(6);
-        age("P30D");
+        node.advanceClock(Duration.ofDays(30));
         String tracked = hashes.get(0) + "\n" + hashes.get(3).toUpperCase() + "\n\n" + hashes.get(3) + "\n"
                 + "f".repeat(128) + "\n";
         Document report = purge("", tracked);
@@ -73,7 +75,7 @@ class PurgeTest {
     void keeps_files_that_were_stored_recently() {
         List<String> hashes = store(3);
         assertThat(purge("?limit=10", "").number("Untracked")).hasValue(0);
-        age("P8D");
+        node.advanceClock(Duration.ofDays(8));
         byte[] again = random(1_001);
         assertThat(web.put("/file1.txt", again).status()).isEqualTo(200);
         assertThat(purge("?age=P9D", "").number("Untracked")).hasValue(0);
@@ -86,7 +88,7 @@ class PurgeTest {
         storeObject(web, random(5_000));
         List<String> hashes = store(1);
         admin.json("PUT", "dtfc/tombstones/" + hashes.get(0), "Status", 403);
-        age("P30D");
+        node.advanceClock(Duration.ofDays(30));
         assertThat(purge("?limit=10", "").number("Untracked")).hasValue(0);
         assertThat(web.get("/" + Sha512.of(random(5_000))).status()).isEqualTo(200);
         assertThat(web.get("/" + hashes.get(0)).status()).isEqualTo(403);
@@ -95,7 +97,7 @@ class PurgeTest {
     @Test
     void streams_a_list_of_any_length() {
         List<String> hashes = store(2);
-        age("P30D");
+        node.advanceClock(Duration.ofDays(30));
         TreeSet<String> many = new TreeSet<>(hashes);
         for (int i = 0; i < 30_000; i++) {
             many.add(String.format("%08x", i * 140_000L).repeat(16));
@@ -110,7 +112,7 @@ class PurgeTest {
     @ValueSource(strings = {"UNSORTED", "not a hash\n", "LONG"})
     void an_invalid_list_removes_nothing(String list) {
         List<String> hashes = store(3);
-        age("P30D");
+        node.advanceClock(Duration.ofDays(30));
         String body = list.equals("UNSORTED") ? "f".repeat(128) + "\n" + hashes.get(0) + "\n"
                 : list.equals("LONG") ? "a".repeat(1_000) : list;
         Reply refused = call("?limit=10", body);
@@ -123,7 +125,7 @@ class PurgeTest {
     @Test
     void a_hash_followed_by_a_path_is_refused() {
         List<String> hashes = store(1);
-        age("P30D");
+        node.advanceClock(Duration.ofDays(30));
 
         assertThat(call("?limit=10", hashes.get(0) + "/data\n").status()).isEqualTo(400);
         assertThat(readable(hashes)).hasSize(1);
@@ -132,7 +134,7 @@ class PurgeTest {
     @Test
     void a_truncated_list_removes_nothing() throws IOException {
         List<String> hashes = store(3);
-        age("P30D");
+        node.advanceClock(Duration.ofDays(30));
         try (Socket socket = new Socket("127.0.0.1", node.uri("/").getPort())) {
             socket.getOutputStream()
                     .write(("POST " + PURGE + "?limit=10 HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer " + token
@@ -163,15 +165,6 @@ class PurgeTest {
             hashes.add(Sha512.of(data));
         }
         return List.copyOf(hashes);
-    }
-
-    /** Makes all files older by this duration. */
-    private void age(String duration) {
-        for (String table : List.of("entry", "version")) {
-            node.database().execute("UPDATE apidrive." + table + " SET modified_at = modified_at - interval '"
-                    + duration
-                    + "'");
-        }
     }
 
     private List<String> readable(List<String> hashes) {

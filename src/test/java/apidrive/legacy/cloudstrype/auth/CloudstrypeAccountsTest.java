@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +56,8 @@ class CloudstrypeAccountsTest {
         smtp = new GreenMail(setup);
         smtp.start();
         smtp.setUser("drive@example.org", "secret");
-        node = TestNode.start(Map.of("registration", "true", "public-access", "none", "url", "https://drive.example",
+        node = TestNode.startWithMovableClock(Map.of("registration", "true",
+                "public-access", "none", "url", "https://drive.example",
                 "smtp-url", "smtp://drive%40example.org@127.0.0.1:" + setup.getPort(), "smtp-from",
                 "drive@example.org",
                 "smtp-password-file", Files.writeString(folder.resolve("password"), "secret").toString()));
@@ -174,7 +176,7 @@ class CloudstrypeAccountsTest {
         expect(key, 400, CHANGE, "new_password1", NEW, "new_password2", PASSWORD);
         expect(key, 200, CHANGE, "new_password1", NEW, "new_password2", NEW);
         expect(jwt, 401, "GET /api/auth/me");
-        node.database().texts("UPDATE apidrive.session SET created_at = now() - interval '6 min' RETURNING id");
+        node.advanceClock(Duration.ofMinutes(6));
         assertThat(expect(key, 400, CHANGE, "new_password1", NEW, "new_password2", NEW)).containsKey("old_password");
         expect(key, 200, CHANGE, "new_password1", PASSWORD, "new_password2", PASSWORD, "old_password", NEW);
     }
