@@ -7,11 +7,12 @@ import apidrive.testing.TestClient;
 import org.junit.jupiter.api.Test;
 
 class TestNodeTest {
+    @SharedNode
+    private static TestNode node;
+
     @Test
     void a_node_is_ready_when_it_has_started() {
-        try (TestNode node = TestNode.start()) {
-            Reply ready = TestClient.of(node).get("/health/ready");
-            assertThat(ready.status()).as(ready.text()).isEqualTo(200);
-        }
+        Reply ready = TestClient.of(node).get("/health/ready");
+        assertThat(ready.status()).as(ready.text()).isEqualTo(200);
     }
 }

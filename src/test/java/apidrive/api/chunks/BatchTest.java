@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
+import apidrive.app.SharedNode;
 import apidrive.app.TestNode;
 import apidrive.common.wire.BsonSequence;
 import apidrive.common.wire.Chunk;
@@ -16,24 +17,18 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Many chunks in one request. */
 class BatchTest {
+    @SharedNode
     private static TestNode node;
     private static TestClient caller;
 
     @BeforeAll
     static void start() {
-        node = TestNode.start();
         caller = TestClient.of(node);
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
     }
 
     @Test

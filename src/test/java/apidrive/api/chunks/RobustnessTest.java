@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Random;
 
+import apidrive.app.SharedNode;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
@@ -25,30 +26,31 @@ class RobustnessTest {
         "/api/drive/batch/store", "/api/drive/batch/retrieve", "/api/drive/batch/renew"};
     private static final String[] TYPES = {"application/json", "application/bson", "text/json"};
 
+    @SharedNode
+    private static TestNode node;
+
     @Test
     void random_bodies_never_cause_a_server_error() {
         long seed = Long.getLong("apidrive.seed", System.nanoTime());
         Random random = new Random(seed);
-        try (TestNode node = TestNode.start()) {
-            TestClient caller = TestClient.of(node);
-            for (int i = 0; i < CASES; i++) {
-                String route = ROUTES[random.nextInt(ROUTES.length)];
-                String type = TYPES[random.nextInt(TYPES.length)];
-                byte[] body = mutated(valid(random, type), random);
-                String method = random.nextInt(4) == 0 && route.endsWith("chunk") ? "PUT" : "POST";
-                String path = method.equals("PUT") && random.nextBoolean() ? route + "/" + Chunk.of(body).id() : route;
-                Reply answer = caller.call(method, path, body, "Content-Type", type);
+        TestClient caller = TestClient.of(node);
+        for (int i = 0; i < CASES; i++) {
+            String route = ROUTES[random.nextInt(ROUTES.length)];
+            String type = TYPES[random.nextInt(TYPES.length)];
+            byte[] body = mutated(valid(random, type), random);
+            String method = random.nextInt(4) == 0 && route.endsWith("chunk") ? "PUT" : "POST";
+            String path = method.equals("PUT") && random.nextBoolean() ? route + "/" + Chunk.of(body).id() : route;
+            Reply answer = caller.call(method, path, body, "Content-Type", type);
 
-                assertThat(answer.status()).as("seed %d case %d: %s %s %s", seed, i, route, type,
-                        HexFormat.of().formatHex(body, 0, Math.min(body.length, 300))).isLessThan(500);
-                if (answer.status() >= 400) {
-                    Format format = type.endsWith("bson") ? Format.BSON : Format.JSON;
-                    assertThat(format.readDocument(answer.bytes()).get("Message"))
-                            .as("seed %d case %d", seed, i).isPresent();
-                }
+            assertThat(answer.status()).as("seed %d case %d: %s %s %s", seed, i, route, type,
+                    HexFormat.of().formatHex(body, 0, Math.min(body.length, 300))).isLessThan(500);
+            if (answer.status() >= 400) {
+                Format format = type.endsWith("bson") ? Format.BSON : Format.JSON;
+                assertThat(format.readDocument(answer.bytes()).get("Message"))
+                        .as("seed %d case %d", seed, i).isPresent();
             }
-            assertThat(caller.postJson("/api/drive/store", "{\"Data\":\"AQID\"}").status()).isEqualTo(200);
         }
+        assertThat(caller.postJson("/api/drive/store", "{\"Data\":\"AQID\"}").status()).isEqualTo(200);
     }
 
     private static byte[] valid(Random random, String type) {

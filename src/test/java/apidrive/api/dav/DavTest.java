@@ -30,10 +30,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 import apidrive.api.s3.TestS3;
+import apidrive.app.SharedNode;
 import apidrive.app.TestNode;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,6 +41,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 
 /** WebDAV at one node. Each test has a folder in Ada's space, which contains {@code a.txt}. */
 class DavTest {
+    @SharedNode
     private static TestNode node;
     private static TestClient admin;
     private static TestClient browser;
@@ -53,16 +54,10 @@ class DavTest {
 
     @BeforeAll
     static void start() {
-        node = TestNode.start();
         admin = administrator(node);
         browser = invite(admin, "ada");
         ada = davClient(browser);
         bob = davClient(invite(admin, "bob"));
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
     }
 
     @BeforeEach

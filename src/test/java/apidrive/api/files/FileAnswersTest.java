@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.Stream;
 
+import apidrive.app.SharedNode;
 import apidrive.app.TestNode;
 import apidrive.testing.OpenApi;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -19,18 +19,13 @@ class FileAnswersTest {
     private static final byte[] DATA = {1, 2, 3};
     private static final String SECRET = "a-secret-that-is-long-enough-for-this-test-0";
 
+    @SharedNode
     private static TestNode node;
     private static TestClient web;
 
     @BeforeAll
     static void start() {
-        node = TestNode.start();
         web = TestClient.of(node);
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
     }
 
     @Test

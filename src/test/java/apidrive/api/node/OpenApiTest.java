@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import apidrive.api.peer.PeerServlet;
+import apidrive.app.SharedNode;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
@@ -22,24 +23,18 @@ import jakarta.servlet.ServletException;
 import jakarta.ws.rs.Path;
 import org.glassfish.jersey.server.model.Resource;
 import org.glassfish.jersey.server.model.ResourceMethod;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The OpenAPI description is valid, and matches the real routes and their answers. */
 class OpenApiTest {
+    @SharedNode
     private static TestNode node;
     private static TestClient caller;
 
     @BeforeAll
     static void start() {
-        node = TestNode.start();
         caller = TestClient.of(node);
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
     }
 
     @Test

@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
+import apidrive.app.SharedNode;
 import apidrive.app.TestNode;
 import apidrive.testing.OpenApi;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -22,18 +22,13 @@ class ObjectAnswersTest {
     private static final String OBJECT = "/api/drive/object";
     private static final String UPLOAD = "/api/drive/upload";
     private static final String[] TUS = {"Tus-Resumable", "1.0.0"};
+    @SharedNode
     private static TestNode node;
     private static TestClient web;
 
     @BeforeAll
     static void start() {
-        node = TestNode.start();
         web = TestClient.of(node);
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
     }
 
     @Test
