@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 
 import apidrive.api.dav.DavProtocol;
 import apidrive.api.files.FileRoutes;
-import apidrive.api.files.FilesServlet;
-import apidrive.api.files.LinkServlet;
+import apidrive.api.files.FilesHandler;
+import apidrive.api.files.LinkHandler;
 import apidrive.api.files.ZipDownloads;
 import apidrive.api.s3.S3Protocol;
 import apidrive.api.s3.S3Storage;
@@ -92,8 +92,8 @@ final class DriveModule implements AutoCloseable {
         FileRoutes.Parts parts = new FileRoutes.Parts(files, directory, listing, new Trash(directory, database),
                 objects.responder(), chunks, access.authenticator(),
                 new ZipDownloads(files, listing, objects.downloadLimit()), new Thumbnails());
-        this.servlets = List.of(new FilesServlet(parts, traffic.metrics(), rateLimit),
-                new LinkServlet(parts, new Links(database, clock), traffic.metrics(), rateLimit));
+        this.servlets = List.of(new FilesHandler(parts, traffic.metrics(), rateLimit),
+                new LinkHandler(parts, new Links(database, clock), traffic.metrics(), rateLimit));
         this.blobs = new Blobs(new Blobs.Services(files, directory, listing, objects.writer(), objects.reader(),
                 objects.responder(), chunks, traffic.addresses()), objects.downloadLimit(), rateLimit,
                 config.protocols().sosStrict());

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
-import apidrive.api.peer.PeerServlet;
+import apidrive.api.peer.PeerHandler;
 import apidrive.cluster.membership.Membership;
 import apidrive.cluster.membership.PeerTable;
 import apidrive.cluster.membership.member.AnnouncedState;
@@ -140,13 +140,13 @@ final class MembershipModule implements AutoCloseable {
     }
 
     /** Creates the servlet that peers call, with the membership routes and {@code otherRoutes}. */
-    PeerServlet servlet(List<PeerRoute> otherRoutes, ClientTraffic traffic) {
+    PeerHandler servlet(List<PeerRoute> otherRoutes, ClientTraffic traffic) {
         List<PeerRoute> routes = new ArrayList<>(membership.routes());
         routes.addAll(otherRoutes);
         if (isClosed()) {
             routes.add(dumps);
         }
-        return new PeerServlet(signer, routes, membership::isMember, membership.rejections(), traffic.metrics(),
+        return new PeerHandler(signer, routes, membership::isMember, membership.rejections(), traffic.metrics(),
                 traffic.rateLimit());
     }
 

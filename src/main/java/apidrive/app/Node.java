@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 import apidrive.api.chunks.BatchResource;
-import apidrive.api.chunks.RawChunkServlet;
+import apidrive.api.chunks.RawChunkHandler;
 import apidrive.api.node.HealthResource;
 import apidrive.api.node.NetworkInfoResource;
 import apidrive.api.node.NodeLoad;
@@ -44,7 +44,7 @@ import apidrive.http.route.ApiPathFilter;
 import apidrive.http.route.ExactPathFilter;
 import apidrive.http.route.Protocol;
 import apidrive.http.route.ProtocolFilter;
-import apidrive.legacy.original.StoreRetrieveServlet;
+import apidrive.legacy.original.StoreRetrieveHandler;
 import jakarta.servlet.Filter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -236,8 +236,8 @@ public final class Node implements AutoCloseable {
         peerRoutes.addAll(objects.routes());
         peerRoutes.addAll(stores.peerRoutes());
         List<ApiServlet> all = new ArrayList<>(drive.servlets());
-        all.add(new StoreRetrieveServlet(replication.chunks(), traffic.metrics(), traffic.rateLimit()));
-        all.add(new RawChunkServlet(replication.chunks(), traffic.metrics(), traffic.rateLimit()));
+        all.add(new StoreRetrieveHandler(replication.chunks(), traffic.metrics(), traffic.rateLimit()));
+        all.add(new RawChunkHandler(replication.chunks(), traffic.metrics(), traffic.rateLimit()));
         all.add(network.servlet(peerRoutes, traffic));
         return all;
     }

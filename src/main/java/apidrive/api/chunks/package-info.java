@@ -2,8 +2,8 @@
  * The native API: {@code /api/drive/*}, {@code /health/*} and {@code /metrics}. It translates HTTP into calls of
  * {@link apidrive.chunk.ChunkService} and decides nothing.
  *
- * <p>{@link apidrive.legacy.original.StoreRetrieveServlet} serves the two routes of the original API Drive,
- * {@link apidrive.api.chunks.RawChunkServlet} serves raw bytes, and {@link apidrive.api.chunks.BatchResource} serves
+ * <p>{@link apidrive.legacy.original.StoreRetrieveHandler} serves the two routes of the original API Drive,
+ * {@link apidrive.api.chunks.RawChunkHandler} serves raw bytes, and {@link apidrive.api.chunks.BatchResource} serves
  * many chunks in one request. {@link apidrive.api.node.NodeResource} reports capacity and load.
  *
  * <p>A busy node serves single chunks thousands of times a second, so those routes are servlets

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-import apidrive.api.peer.PeerServlet;
+import apidrive.api.peer.PeerHandler;
 import apidrive.app.SharedNode;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
@@ -98,7 +98,7 @@ class OpenApiTest {
     private static TreeSet<String> routes() throws ServletException {
         TreeSet<String> routes = new TreeSet<>();
         for (Object resource : node.resources()) {
-            if (resource instanceof PeerServlet) {
+            if (resource instanceof PeerHandler) {
                 continue;  // peer routes are not a public API
             }
             if (resource instanceof ApiServlet servlet) {

@@ -33,7 +33,7 @@ import jakarta.servlet.http.HttpServletResponse;
  * Serves shared links: {@code /s/{secret}} is the shared file or folder, and {@code /s/{secret}/{path}} is something
  * in the folder. No answer contains older versions, or the names of the folders above the shared one.
  */
-public final class LinkServlet extends FileRoutes {
+public final class LinkHandler extends FileRoutes {
     private static final long serialVersionUID = 1L;
     private static final String PATH = "/s";
     private static final String COOKIE = "apidrive_link";
@@ -41,7 +41,7 @@ public final class LinkServlet extends FileRoutes {
 
     private final transient Links links;
 
-    public LinkServlet(Parts parts, Links links, RequestMetrics requestMetrics, UploadRateLimit rateLimit) {
+    public LinkHandler(Parts parts, Links links, RequestMetrics requestMetrics, UploadRateLimit rateLimit) {
         super(parts, requestMetrics, rateLimit);
         this.links = links;
     }

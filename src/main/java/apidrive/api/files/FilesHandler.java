@@ -30,10 +30,10 @@ import apidrive.http.limit.UploadRateLimit;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Serves files and folders by their paths. */
-public final class FilesServlet extends FileRoutes {
+public final class FilesHandler extends FileRoutes {
     private static final long serialVersionUID = 1L;
 
-    public FilesServlet(Parts parts, RequestMetrics requestMetrics, UploadRateLimit rateLimit) {
+    public FilesHandler(Parts parts, RequestMetrics requestMetrics, UploadRateLimit rateLimit) {
         super(parts, requestMetrics, rateLimit);
     }
 

@@ -27,7 +27,7 @@ import jakarta.servlet.http.HttpServletResponse;
  * Stores and returns chunks with the request bodies of the original API Drive. Bodies: {@link apidrive.common.wire};
  * examples: the documentation page "API".
  */
-public final class StoreRetrieveServlet extends ApiServlet {
+public final class StoreRetrieveHandler extends ApiServlet {
     private static final long serialVersionUID = 1L;
     private static final String STORE = "/api/drive/store";
     private static final String RETRIEVE = "/api/drive/retrieve";
@@ -36,7 +36,7 @@ public final class StoreRetrieveServlet extends ApiServlet {
 
     private final transient ReplicatedChunks chunks;
 
-    public StoreRetrieveServlet(ReplicatedChunks chunks, RequestMetrics requestMetrics, UploadRateLimit rateLimit) {
+    public StoreRetrieveHandler(ReplicatedChunks chunks, RequestMetrics requestMetrics, UploadRateLimit rateLimit) {
         super(requestMetrics, rateLimit);
         this.chunks = chunks;
     }

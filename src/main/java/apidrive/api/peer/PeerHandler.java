@@ -30,7 +30,7 @@ import apidrive.http.limit.UploadRateLimit;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Receives calls from peers. This is the only place that authorizes a call to a {@link PeerRoute}. */
-public final class PeerServlet extends ApiServlet {
+public final class PeerHandler extends ApiServlet {
     private static final long serialVersionUID = 1L;
     private static final String TYPE = "application/octet-stream";
 
@@ -40,7 +40,7 @@ public final class PeerServlet extends ApiServlet {
     private final transient RejectionCounts rejections;
 
     /** {@code members} tests whether a node is in the member list. */
-    public PeerServlet(RequestSigner signer, Collection<PeerRoute> routes, Predicate<NodeId> members,
+    public PeerHandler(RequestSigner signer, Collection<PeerRoute> routes, Predicate<NodeId> members,
             RejectionCounts rejections, RequestMetrics requestMetrics, UploadRateLimit rateLimit) {
         super(requestMetrics, rateLimit);
         this.signer = signer;

@@ -59,7 +59,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the peer servlet and the peer client over a real connection. */
-class PeerServletTest {
+class PeerHandlerTest {
     private static final NodeKey SERVER = NodeKey.generate(new SecureRandom());
     private static final NodeKey MEMBER = NodeKey.generate(new SecureRandom());
     private static final NodeKey STRANGER = NodeKey.generate(new SecureRandom());
@@ -85,8 +85,8 @@ class PeerServletTest {
      * Runs the servlet as a node does: behind the filter that reads the body of a refused call. Without it, Jetty
      * closes the connection while the client is still sending, and the client may miss the refusal.
      */
-    private record BehindNodeFilter(PeerServlet servlet, SlowClientFilter filter) implements Filter {
-        BehindNodeFilter(PeerServlet servlet) {
+    private record BehindNodeFilter(PeerHandler servlet, SlowClientFilter filter) implements Filter {
+        BehindNodeFilter(PeerHandler servlet) {
             this(servlet, new SlowClientFilter(ConfigReader.read(Settings.of(new Properties(), Map.of())),
                     new ClientAddresses(List.of())));
         }
@@ -120,7 +120,7 @@ class PeerServletTest {
                 }), new Route("/api/peer/broken", true, body -> {
                     throw new IllegalStateException("a secret of the node");
                 }));
-        PeerServlet servlet = new PeerServlet(new RequestSigner("net", 10, KEY, SERVER, InstantSource.system()),
+        PeerHandler servlet = new PeerHandler(new RequestSigner("net", 10, KEY, SERVER, InstantSource.system()),
                 routes,
                 id -> id.equals(SERVER.id()) || id.equals(MEMBER.id()), rejections,
                 new RequestMetrics(new SimpleMeterRegistry()), null);  // these routes need no rate limit

@@ -30,7 +30,7 @@ import apidrive.http.limit.UploadRateLimit;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Stores and returns chunks as raw bytes for ordinary HTTP tools, with strong ETags, conditions and ranges. */
-public final class RawChunkServlet extends ApiServlet {
+public final class RawChunkHandler extends ApiServlet {
     private static final long serialVersionUID = 1L;
     private static final String PATH = "/api/drive/chunk";
     private static final String OCTETS = "application/octet-stream";
@@ -39,7 +39,7 @@ public final class RawChunkServlet extends ApiServlet {
 
     private final transient ReplicatedChunks chunks;
 
-    public RawChunkServlet(ReplicatedChunks chunks, RequestMetrics requestMetrics, UploadRateLimit rateLimit) {
+    public RawChunkHandler(ReplicatedChunks chunks, RequestMetrics requestMetrics, UploadRateLimit rateLimit) {
         super(requestMetrics, rateLimit);
         this.chunks = chunks;
     }
