@@ -27,9 +27,7 @@ import apidrive.api.admin.ObjectAdminResource;
 import apidrive.api.admin.ReleaseResource;
 import apidrive.api.admin.RepairResource;
 import apidrive.api.admin.StorageResource;
-import apidrive.api.admin.auth.AdminAuthFilter;
 import apidrive.api.admin.auth.AdminLink;
-import apidrive.api.admin.auth.NoStoreFilter;
 import apidrive.api.admin.auth.SessionResource;
 import apidrive.api.admin.auth.TokenResource;
 import apidrive.api.node.NodeResource;
@@ -123,7 +121,7 @@ final class AdminModule implements AutoCloseable {
     }
 
     private List<Object> authResources(Authenticator authenticator) {
-        return List.of(new AdminAuthFilter(authenticator), new NoStoreFilter(), new DocumentReader(),
+        return List.of(new DocumentReader(),
                 new SessionResource(authenticator, new Sessions(database), throttle, audit),
                 new TokenResource(database, config.url(), clock));
     }

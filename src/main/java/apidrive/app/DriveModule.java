@@ -42,10 +42,10 @@ import apidrive.directory.share.Links;
 import apidrive.drive.Files;
 import apidrive.drive.PartJoiner;
 import apidrive.drive.Thumbnails;
-import apidrive.http.ApiServlet;
 import apidrive.http.forward.DirectoryProxy;
 import apidrive.http.forward.ForwardedProtocol;
 import apidrive.http.limit.UploadRateLimit;
+import apidrive.http.route.Handler;
 import apidrive.http.route.Protocol;
 import apidrive.legacy.cloudstrype.files.FilesProtocol;
 import apidrive.legacy.hifadhi.HifadhiModule;
@@ -63,7 +63,7 @@ final class DriveModule implements AutoCloseable {
     private final Listing listing;
     private final Files files;
     private final Contents contents;
-    private final List<ApiServlet> servlets;
+    private final List<Handler> handlers;
     private final Blobs blobs;
     private final DtfcModule dtfc;
     private final HifadhiModule hifadhi;
@@ -92,8 +92,8 @@ final class DriveModule implements AutoCloseable {
         FileRoutes.Parts parts = new FileRoutes.Parts(files, directory, listing, new Trash(directory, database),
                 objects.responder(), chunks, access.authenticator(),
                 new ZipDownloads(files, listing, objects.downloadLimit()), new Thumbnails());
-        this.servlets = List.of(new FilesHandler(parts, traffic.metrics(), rateLimit),
-                new LinkHandler(parts, new Links(database, clock), traffic.metrics(), rateLimit));
+        this.handlers = List.of(new FilesHandler(parts, rateLimit),
+                new LinkHandler(parts, new Links(database, clock), rateLimit));
         this.blobs = new Blobs(new Blobs.Services(files, directory, listing, objects.writer(), objects.reader(),
                 objects.responder(), chunks, traffic.addresses()), objects.downloadLimit(), rateLimit,
                 config.protocols().sosStrict());
@@ -155,8 +155,8 @@ final class DriveModule implements AutoCloseable {
         return contents;
     }
 
-    List<ApiServlet> servlets() {
-        return servlets;
+    List<Handler> handlers() {
+        return handlers;
     }
 
     Blobs blobs() {

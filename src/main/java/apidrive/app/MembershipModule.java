@@ -139,15 +139,14 @@ final class MembershipModule implements AutoCloseable {
         requireUniqueIdentity();
     }
 
-    /** Creates the servlet that peers call, with the membership routes and {@code otherRoutes}. */
-    PeerHandler servlet(List<PeerRoute> otherRoutes, ClientTraffic traffic) {
+    /** Creates the handler that peers call, with the membership routes and {@code otherRoutes}. */
+    PeerHandler handler(List<PeerRoute> otherRoutes) {
         List<PeerRoute> routes = new ArrayList<>(membership.routes());
         routes.addAll(otherRoutes);
         if (isClosed()) {
             routes.add(dumps);
         }
-        return new PeerHandler(signer, routes, membership::isMember, membership.rejections(), traffic.metrics(),
-                traffic.rateLimit());
+        return new PeerHandler(signer, routes, membership::isMember, membership.rejections());
     }
 
     @Override

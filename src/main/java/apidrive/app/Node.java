@@ -32,7 +32,6 @@ import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.Digest;
 import apidrive.http.AbortedResponseFilter;
-import apidrive.http.ApiServlet;
 import apidrive.http.ContentNegotiation;
 import apidrive.http.DocumentWriter;
 import apidrive.http.ProblemMapper;
@@ -40,8 +39,9 @@ import apidrive.http.auth.AccessFilter;
 import apidrive.http.auth.CorsFilter;
 import apidrive.http.connection.SlowClientFilter;
 import apidrive.http.forward.ForwardingFilter;
-import apidrive.http.route.ApiPathFilter;
+import apidrive.http.route.Dispatcher;
 import apidrive.http.route.ExactPathFilter;
+import apidrive.http.route.Handler;
 import apidrive.http.route.Protocol;
 import apidrive.http.route.ProtocolFilter;
 import apidrive.legacy.original.StoreRetrieveHandler;
@@ -71,7 +71,7 @@ public final class Node implements AutoCloseable {
     private final AdminModule admin;
     private final NodeMetrics metrics;
     private final Set<Object> resources;
-    private final List<ApiServlet> servlets;
+    private final List<Handler> handlers;
     private final List<Filter> filters;
     private boolean stopped;
 
@@ -113,16 +113,16 @@ public final class Node implements AutoCloseable {
         this.admin = new AdminModule(context, storage, stores.localPieces(), jobs, version);
         this.metrics = new NodeMetrics(context.metrics(), readiness);
         this.resources = createResources(load, readiness);
-        this.servlets = createServlets();
+        this.handlers = createHandlers();
         this.filters = createFilters();
     }
 
-    /** The servlets of the routes that are not JAX-RS resources. */
-    List<ApiServlet> servlets() {
-        return servlets;
+    /** The handlers of the routes that are not JAX-RS resources. */
+    List<Handler> handlers() {
+        return handlers;
     }
 
-    /** The filters that a request passes, in order, before it reaches a servlet or resource. */
+    /** The filters that a request passes, in order, before it reaches a JAX-RS resource. */
     List<Filter> filters() {
         return filters;
     }
@@ -231,14 +231,14 @@ public final class Node implements AutoCloseable {
         return all;
     }
 
-    private List<ApiServlet> createServlets() {
+    private List<Handler> createHandlers() {
         List<PeerRoute> peerRoutes = new ArrayList<>(replication.routes());
         peerRoutes.addAll(objects.routes());
         peerRoutes.addAll(stores.peerRoutes());
-        List<ApiServlet> all = new ArrayList<>(drive.servlets());
-        all.add(new StoreRetrieveHandler(replication.chunks(), traffic.metrics(), traffic.rateLimit()));
-        all.add(new RawChunkHandler(replication.chunks(), traffic.metrics(), traffic.rateLimit()));
-        all.add(network.servlet(peerRoutes, traffic));
+        List<Handler> all = new ArrayList<>(drive.handlers());
+        all.add(new StoreRetrieveHandler(replication.chunks(), traffic.rateLimit()));
+        all.add(new RawChunkHandler(replication.chunks(), traffic.rateLimit()));
+        all.add(network.handler(peerRoutes));
         return all;
     }
 
@@ -249,14 +249,13 @@ public final class Node implements AutoCloseable {
         all.add(new ExactPathFilter());
         all.add(access.forwardedVerifier());
         ProtocolFilter protocols = new ProtocolFilter(drive.protocols(), context.config().protocols(),
-                PageFilter::isNative, access.authenticator(), traffic.metrics());
-        all.add(new CorsFilter(context.config().access().corsOrigins(), protocols::isOpenToAllOrigins,
-                traffic.metrics()));
+                PageFilter::wantsPage, access.authenticator(), traffic.metrics());
+        all.add(new CorsFilter(context.config().access().corsOrigins(), protocols::route, traffic.metrics()));
         all.add(protocols);
         all.add(new PageFilter());
         access.proxy().ifPresent(proxy -> all.add(new ForwardingFilter(proxy, traffic.metrics())));
         all.add(new AccessFilter(access.authenticator(), traffic.metrics()));
-        all.add(new ApiPathFilter());
+        all.add(new Dispatcher(handlers, traffic.metrics()));
         return all;
     }
 

@@ -10,9 +10,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
-import apidrive.api.pages.PageFilter;
 import apidrive.common.wire.Format;
-import apidrive.http.ApiServlet;
 import apidrive.http.ContentNegotiation;
 import apidrive.http.PlainTypeFilter;
 import apidrive.http.ProblemAnswers;
@@ -24,12 +22,11 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletRequestWrapper;
 import jakarta.servlet.http.HttpServletResponse;
 import org.glassfish.jersey.servlet.ServletContainer;
 
 /**
- * Passes every request through the filters and servlets of the node, and answers 503 until there is a node. A
+ * Passes every request through the filters of the node, and answers 503 until there is a node. A
  * container accepts filters only while it starts the web application, but the node may start later, when its database
  * answers.
  */
@@ -54,7 +51,7 @@ final class NodeFilter implements Filter {
         reason = text;
     }
 
-    /** Returns the servlets, protocols, resources and providers that answer requests. */
+    /** Returns the handlers, protocols, resources and providers that answer requests. */
     List<Object> parts() {
         return parts;
     }
@@ -86,14 +83,14 @@ final class NodeFilter implements Filter {
         if (node == null || config == null) {
             return;
         }
-        DriveApplication application = new DriveApplication(node.resources(), PageFilter.folders());
+        DriveApplication application = new DriveApplication(node.resources());
         ServletContainer resources = new ServletContainer(application);
         List<Filter> filters = new ArrayList<>(node.filters());
-        filters.addAll(List.of(new Servlets(node.servlets()), new PlainTypeFilter(), resources));
+        filters.addAll(List.of(new PlainTypeFilter(), resources));
         for (Filter filter : filters) {
             filter.init(config);
         }
-        parts.addAll(node.servlets());
+        parts.addAll(node.handlers());
         parts.addAll(node.protocols());
         parts.addAll(application.getInstances());
         all = filters;
@@ -118,48 +115,6 @@ final class NodeFilter implements Filter {
             } else {
                 ((HttpServletResponse) response).sendError(HttpServletResponse.SC_NOT_FOUND);
             }
-        }
-    }
-
-    /** Passes each request to the servlet of its path, if there is one. */
-    private record Servlets(List<ApiServlet> servlets) implements Filter {
-        @Override
-        public void doFilter(ServletRequest request, ServletResponse response, FilterChain rest)
-                throws IOException, ServletException {
-            String path = RequestPath.of((HttpServletRequest) request);
-            for (ApiServlet servlet : servlets) {
-                for (String served : servlet.paths()) {
-                    boolean isBelow = servlet.subPath().isPresent() && path.startsWith(served + "/");
-                    if (isBelow || path.equals(served)) {
-                        String below = isBelow ? path.substring(served.length()) : null;
-                        servlet.service(new MappedRequest((HttpServletRequest) request, served, below), response);
-                        return;
-                    }
-                }
-            }
-            rest.doFilter(request, response);
-        }
-    }
-
-    /** A request with the servlet path and path info that a container would set. */
-    private static final class MappedRequest extends HttpServletRequestWrapper {
-        private final String servletPath;
-        private final String pathInfo;
-
-        MappedRequest(HttpServletRequest request, String servletPath, String pathInfo) {
-            super(request);
-            this.servletPath = servletPath;
-            this.pathInfo = pathInfo;
-        }
-
-        @Override
-        public String getServletPath() {
-            return servletPath;
-        }
-
-        @Override
-        public String getPathInfo() {
-            return pathInfo;
         }
     }
 }

@@ -82,13 +82,13 @@ public final class ProblemAnswers {
                 .with("status", problem.status()).with("detail", detail).with("Message", detail);
     }
 
-    static ProblemException noRoute(HttpServletRequest request) {
+    public static ProblemException noRoute(HttpServletRequest request) {
         return NOT_FOUND.because("No HTTP resource was found that matches the request URI '"
                 + request.getRequestURL() + "'.");
     }
 
     /** {@code allowed} lists the HTTP methods of the route, separated by commas. */
-    static ProblemException wrongMethod(HttpServletRequest request, String allowed) {
+    public static ProblemException wrongMethod(HttpServletRequest request, String allowed) {
         return METHOD_NOT_ALLOWED.because("The requested resource does not support http method '"
                 + request.getMethod() + "'.").with("Allow", allowed);
     }

@@ -5,7 +5,7 @@ import java.util.Set;
 
 import jakarta.servlet.http.HttpServletRequest;
 
-/** The decoded path of a request below the context path. */
+/** The path of a request below the context path. */
 public final class RequestPath {
     private RequestPath() {
     }
@@ -16,7 +16,12 @@ public final class RequestPath {
                 || path.startsWith(route) && path.charAt(route.length()) == '/');
     }
 
-    /** Returns the path with a leading slash; it is the same in every filter and servlet. */
+    /** Returns the path as the client sent it: not decoded, and with any dot segments. */
+    public static String literal(HttpServletRequest request) {
+        return request.getRequestURI().substring(request.getContextPath().length());
+    }
+
+    /** Returns the decoded path with a leading slash; it is the same in every filter. */
     public static String of(HttpServletRequest request) {
         return request.getServletPath() + Objects.requireNonNullElse(request.getPathInfo(), "");
     }

@@ -6,8 +6,6 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 
-import apidrive.api.admin.auth.AdminAuthFilter;
-import apidrive.api.admin.auth.AdminOnly;
 import apidrive.api.files.FileDocuments;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -16,6 +14,7 @@ import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Passwords;
 import apidrive.http.Fields;
+import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
@@ -30,7 +29,6 @@ import jakarta.ws.rs.core.Context;
 /** Accounts, groups, and the quotas of spaces. */
 @Path("/api/admin")
 @Produces(Format.JSON_TYPE)
-@AdminOnly
 public final class AccountAdminResource {
     private final Accounts accounts;
     private final Passwords passwords;
@@ -63,7 +61,7 @@ public final class AccountAdminResource {
         Fields fields = new Fields(body);
         Account account = accounts.create(new Accounts.Draft(fields.required("Name"), fields.text("DisplayName"),
                 fields.flag("IsGroup").orElse(false), fields.flag("IsAdministrator").orElse(false), Optional.empty()),
-                AdminAuthFilter.actor(request));
+                AccessFilter.actor(request));
         return account.isGroup() ? new Document().with("Name", account.name()).with("Url", null).with("EndsAt", null)
                 : passwordLink(account.name(), request);
     }
@@ -74,19 +72,19 @@ public final class AccountAdminResource {
     public void update(@PathParam("name") String name, Document body, @Context HttpServletRequest request) {
         Fields fields = new Fields(body);
         accounts.update(name, new Accounts.Update(fields.text("DisplayName"), fields.flag("IsAdministrator"),
-                fields.flag("IsDisabled")), AdminAuthFilter.actor(request));
+                fields.flag("IsDisabled")), AccessFilter.actor(request));
     }
 
     @DELETE
     @Path("accounts/{name}")
     public void delete(@PathParam("name") String name, @Context HttpServletRequest request) {
-        accounts.delete(name, AdminAuthFilter.actor(request));
+        accounts.delete(name, AccessFilter.actor(request));
     }
 
     @POST
     @Path("accounts/{name}/password-link")
     public Document passwordLink(@PathParam("name") String name, @Context HttpServletRequest request) {
-        Passwords.Link link = passwords.createLink(name, AdminAuthFilter.actor(request));
+        Passwords.Link link = passwords.createLink(name, AccessFilter.actor(request));
         return new Document().with("Name", name).with("Url", url + "/account/#" + link.token().text())
                 .with("EndsAt", link.endsAt());
     }
@@ -95,14 +93,14 @@ public final class AccountAdminResource {
     @Path("accounts/{name}/members/{member}")
     public void addMember(@PathParam("name") String group, @PathParam("member") String member,
             @Context HttpServletRequest request) {
-        accounts.setMember(group, member, true, AdminAuthFilter.actor(request));
+        accounts.setMember(group, member, true, AccessFilter.actor(request));
     }
 
     @DELETE
     @Path("accounts/{name}/members/{member}")
     public void removeMember(@PathParam("name") String group, @PathParam("member") String member,
             @Context HttpServletRequest request) {
-        accounts.setMember(group, member, false, AdminAuthFilter.actor(request));
+        accounts.setMember(group, member, false, AccessFilter.actor(request));
     }
 
     @GET
@@ -119,6 +117,6 @@ public final class AccountAdminResource {
         if (!new Fields(body).has("Quota")) {
             throw MALFORMED.because("Quota is missing; send null to remove the quota");
         }
-        spaces.setQuota(name, new Fields(body).number("Quota", 0, Long.MAX_VALUE), AdminAuthFilter.actor(request));
+        spaces.setQuota(name, new Fields(body).number("Quota", 0, Long.MAX_VALUE), AccessFilter.actor(request));
     }
 }

@@ -2,7 +2,6 @@ package apidrive.api.admin;
 
 import java.util.List;
 
-import apidrive.api.admin.auth.AdminOnly;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.account.Audit;
@@ -15,7 +14,6 @@ import jakarta.ws.rs.QueryParam;
 /** Lists the audit log. */
 @Path("/api/admin/audit")
 @Produces(Format.JSON_TYPE)
-@AdminOnly
 public final class AuditResource {
     private final Audit audit;
 

@@ -2,13 +2,12 @@ package apidrive.api.admin;
 
 import java.util.List;
 
-import apidrive.api.admin.auth.AdminAuthFilter;
-import apidrive.api.admin.auth.AdminOnly;
 import apidrive.cluster.replication.ChunkBlocker;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.account.Audit;
+import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
@@ -23,7 +22,6 @@ import jakarta.ws.rs.core.Context;
 /** The block list: chunks that no node stores or serves. An object is blocked by its root chunk. */
 @Path("/api/admin/blocks")
 @Produces(Format.JSON_TYPE)
-@AdminOnly
 public final class BlockResource {
     private final ChunkTable table;
     private final ChunkBlocker blocker;
@@ -65,7 +63,7 @@ public final class BlockResource {
     }
 
     private void change(String action, ChunkId id, boolean isBlocked, HttpServletRequest request) {
-        actions.run(AdminAuthFilter.actor(request), action, id.toString(), () -> {
+        actions.run(AccessFilter.actor(request), action, id.toString(), () -> {
             blocker.change(id, isBlocked);
             return id;
         });

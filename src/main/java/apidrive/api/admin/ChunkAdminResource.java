@@ -8,14 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-import apidrive.api.admin.auth.AdminAuthFilter;
-import apidrive.api.admin.auth.AdminOnly;
 import apidrive.chunk.ChunkProblems;
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.account.Audit;
+import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -29,7 +28,6 @@ import jakarta.ws.rs.core.Context;
 /** Lists the chunks of this node by id and extends their leases. */
 @Path("/api/admin/chunks")
 @Produces(Format.JSON_TYPE)
-@AdminOnly
 public final class ChunkAdminResource {
     private final ChunkTable table;
     private final ReplicatedChunks chunks;
@@ -64,7 +62,7 @@ public final class ChunkAdminResource {
     @Path("{id}/renew")
     public Document renew(@PathParam("id") String id, @Context HttpServletRequest request) {
         ChunkId chunk = QueryParameters.chunk(id);
-        Map<ChunkId, Instant> renewed = actions.run(AdminAuthFilter.actor(request), "renew-chunk", chunk.toString(),
+        Map<ChunkId, Instant> renewed = actions.run(AccessFilter.actor(request), "renew-chunk", chunk.toString(),
                 () -> chunks.renew(List.of(chunk)));
         if (!renewed.containsKey(chunk)) {
             throw ChunkProblems.of(CHUNK_NOT_FOUND, chunk);

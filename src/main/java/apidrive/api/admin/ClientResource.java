@@ -7,12 +7,11 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.OptionalLong;
 
-import apidrive.api.admin.auth.AdminAuthFilter;
-import apidrive.api.admin.auth.AdminOnly;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.account.Audit;
+import apidrive.http.auth.AccessFilter;
 import apidrive.http.limit.ClientAddresses;
 import apidrive.http.limit.ClientLimits;
 import apidrive.http.limit.UploadQuota;
@@ -30,7 +29,6 @@ import jakarta.ws.rs.core.Context;
 /** Shows how much each client stores, and changes the limits of clients. */
 @Path("/api/admin")
 @Produces(Format.JSON_TYPE)
-@AdminOnly
 public final class ClientResource {
     private static final int MAX_ROWS = 100;
 
@@ -81,7 +79,7 @@ public final class ClientResource {
         }
         database.inTransaction(connection -> {
             limits.set(connection, client, chunks);
-            Audit.recordSuccess(connection, AdminAuthFilter.actor(request), "set-limit", client + " to "
+            Audit.recordSuccess(connection, AccessFilter.actor(request), "set-limit", client + " to "
                     + (chunks.isPresent() ? chunks.getAsLong() + " chunks" : "no limit"));
             return null;
         });
@@ -98,7 +96,7 @@ public final class ClientResource {
             if (!limits.clear(connection, client)) {
                 throw NOT_FOUND.because(client + " has no limit of its own");
             }
-            Audit.recordSuccess(connection, AdminAuthFilter.actor(request), "clear-limit", client);
+            Audit.recordSuccess(connection, AccessFilter.actor(request), "clear-limit", client);
             return null;
         });
         limits.refresh();

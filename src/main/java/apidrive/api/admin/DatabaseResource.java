@@ -1,6 +1,5 @@
 package apidrive.api.admin;
 
-import apidrive.api.admin.auth.AdminOnly;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -11,7 +10,6 @@ import jakarta.ws.rs.Produces;
 /** Shows the statistics of the node's database. */
 @Path("/api/admin/database")
 @Produces(Format.JSON_TYPE)
-@AdminOnly
 public final class DatabaseResource {
     private final DatabaseStatistics statistics;
 

@@ -4,8 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-import apidrive.api.admin.auth.AdminAuthFilter;
-import apidrive.api.admin.auth.AdminOnly;
 import apidrive.api.files.FileDocuments;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
@@ -16,6 +14,7 @@ import apidrive.directory.FilePath;
 import apidrive.directory.Listing;
 import apidrive.directory.Precondition;
 import apidrive.directory.account.Audit;
+import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
@@ -29,7 +28,6 @@ import jakarta.ws.rs.core.Context;
 /** The spaces of the directory, with their files and folders. */
 @Path("/api/admin")
 @Produces(Format.JSON_TYPE)
-@AdminOnly
 public final class FileAdminResource {
     private static final String NAMES = "SELECT name FROM apidrive.space ORDER BY name";
     private static final String USAGE = "SELECT name, files, bytes, in_trash FROM apidrive_view.spaces ORDER BY name";
@@ -80,7 +78,7 @@ public final class FileAdminResource {
     public Document page(@PathParam("space") String space, @QueryParam("path") @DefaultValue("") String path,
             @QueryParam("after") @DefaultValue("") String after, @QueryParam("limit") @DefaultValue("50") String limit,
             @Context HttpServletRequest request) {
-        Listing.Page page = listing.page(FilePath.parse(space, path), AdminAuthFilter.caller(request),
+        Listing.Page page = listing.page(FilePath.parse(space, path), AccessFilter.admin(request),
                 new Listing.Query("", after, QueryParameters.limit(limit), false));
         return new Document().with("Entries", page.entries().stream().map(FileDocuments::entry).toList())
                 .with("Next", page.next().orElse(null));
@@ -91,8 +89,8 @@ public final class FileAdminResource {
     @Path("files/{space}")
     public void delete(@PathParam("space") String space, @QueryParam("path") @DefaultValue("") String path,
             @Context HttpServletRequest request) {
-        actions.run(AdminAuthFilter.actor(request), "delete-file", space + "/" + path, () -> {
-            directory.delete(FilePath.parse(space, path), AdminAuthFilter.caller(request), Precondition.NONE, true);
+        actions.run(AccessFilter.actor(request), "delete-file", space + "/" + path, () -> {
+            directory.delete(FilePath.parse(space, path), AccessFilter.admin(request), Precondition.NONE, true);
             return null;
         });
     }

@@ -5,8 +5,6 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import java.util.List;
 import java.util.Map;
 
-import apidrive.api.admin.auth.AdminAuthFilter;
-import apidrive.api.admin.auth.AdminOnly;
 import apidrive.common.fsck.Check;
 import apidrive.common.fsck.Finding;
 import apidrive.common.problem.ProblemException;
@@ -14,6 +12,7 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.account.Audit;
+import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -25,7 +24,6 @@ import org.slf4j.LoggerFactory;
 /** Checks files, objects, chunks and slots, one page per call, and repairs what it can. */
 @Path("/api/admin/fsck")
 @Produces(Format.JSON_TYPE)
-@AdminOnly
 public final class FsckResource {
     private static final Logger LOG = LoggerFactory.getLogger(FsckResource.class);
 
@@ -53,7 +51,7 @@ public final class FsckResource {
         Check.Page page = check.check(body.text("After").orElse(""));
         List<Document> findings = page.findings().stream()
                 .map(finding -> describe(finding)
-                        .with("Repaired", shouldRepair && tryRepair(finding, AdminAuthFilter.actor(request))))
+                        .with("Repaired", shouldRepair && tryRepair(finding, AccessFilter.actor(request))))
                 .toList();
         return new Document().with("Part", part).with("Checked", page.checked()).with("Unknown", page.unknown())
                 .with("Findings", findings).with("Next", page.next().orElse(null))

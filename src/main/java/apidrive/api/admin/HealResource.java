@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.api.admin.auth.AdminOnly;
 import apidrive.cluster.status.ReplicationStatus;
 import apidrive.cluster.status.ReplicationStatusCollector;
 import apidrive.common.wire.ChunkId;
@@ -24,7 +23,6 @@ import jakarta.ws.rs.QueryParam;
 /** Lists the missing copies, and counts the chunks that would be lost if a server left. */
 @Path("/api/admin/network")
 @Produces(Format.JSON_TYPE)
-@AdminOnly
 public final class HealResource {
     private static final String SEPARATOR = ".";  // between the chunk id and the node id of a cursor
     private static final int ID_LENGTH = 36;

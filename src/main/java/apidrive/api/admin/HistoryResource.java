@@ -8,7 +8,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-import apidrive.api.admin.auth.AdminOnly;
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -24,7 +23,6 @@ import org.slf4j.LoggerFactory;
 
 /** Serves the metric samples of the last hour, and streams new ones. */
 @Path("/api/admin")
-@AdminOnly
 public final class HistoryResource {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryResource.class);
     private static final int MAX_STREAMS = 16;  // each holds a thread

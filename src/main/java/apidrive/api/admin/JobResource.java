@@ -5,13 +5,12 @@ import static apidrive.common.problem.Problem.NOT_FOUND;
 import java.time.Duration;
 import java.util.List;
 
-import apidrive.api.admin.auth.AdminAuthFilter;
-import apidrive.api.admin.auth.AdminOnly;
 import apidrive.common.job.JobRunner;
 import apidrive.common.job.Progress;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.account.Audit;
+import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -23,7 +22,6 @@ import jakarta.ws.rs.core.Context;
 /** Lists and triggers the background jobs of this WAR. */
 @Path("/api/admin/jobs")
 @Produces(Format.JSON_TYPE)
-@AdminOnly
 public final class JobResource {
     private final JobRunner jobs;
     private final Audit audit;
@@ -52,7 +50,7 @@ public final class JobResource {
         if (!jobs.runNow(name)) {
             throw NOT_FOUND.because("there is no job " + name);
         }
-        audit.add(AdminAuthFilter.actor(request), "run-job", name, Audit.DONE);
+        audit.add(AccessFilter.actor(request), "run-job", name, Audit.DONE);
     }
 
     private static Document describe(Progress progress) {

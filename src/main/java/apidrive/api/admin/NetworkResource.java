@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
 
-import apidrive.api.admin.auth.AdminAuthFilter;
-import apidrive.api.admin.auth.AdminOnly;
 import apidrive.cluster.membership.JoinResult;
 import apidrive.cluster.membership.Membership;
 import apidrive.cluster.membership.member.AnnouncedState;
@@ -21,6 +19,7 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.account.Audit;
+import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
@@ -35,7 +34,6 @@ import jakarta.ws.rs.core.Context;
 /** Shows and changes this node's membership in the network. */
 @Path("/api/admin/network")
 @Produces(Format.JSON_TYPE)
-@AdminOnly
 public final class NetworkResource {
     private static final int MAX_URLS = 16;  // each URL can take as long as a full member list exchange
 
@@ -83,7 +81,7 @@ public final class NetworkResource {
     @Consumes(Format.JSON_TYPE)
     public Document join(Document body, @Context HttpServletRequest request) {
         List<String> urls = urls(body);
-        List<JoinResult> joined = actions.run(AdminAuthFilter.actor(request), "join-network", String.join(" ", urls),
+        List<JoinResult> joined = actions.run(AccessFilter.actor(request), "join-network", String.join(" ", urls),
                 () -> membership.join(urls));
         return new Document().with("Servers", joined.stream().map(result -> new Document()
                 .with("Url", result.url().toString()).with("Id", result.id().map(NodeId::toString).orElse(null))
@@ -106,7 +104,7 @@ public final class NetworkResource {
             throw FORBIDDEN.because("this server has the directory of all files, which other servers cannot take over "
                     + "while it runs. To replace it, stop it and run 'apidrive directory restore' on the new server");
         }
-        actions.run(AdminAuthFilter.actor(request), "set-state", state, () -> {
+        actions.run(AccessFilter.actor(request), "set-state", state, () -> {
             membership.declare(declared);
             return null;
         });
@@ -118,7 +116,7 @@ public final class NetworkResource {
     @Path("servers/{id}")
     public void forget(@PathParam("id") String text, @Context HttpServletRequest request) {
         NodeId id = NodeId.parse(text).orElseThrow(() -> MALFORMED.because("'" + text + "' is not a server's id"));
-        boolean isForgotten = actions.run(AdminAuthFilter.actor(request), "forget-server", id.toString(),
+        boolean isForgotten = actions.run(AccessFilter.actor(request), "forget-server", id.toString(),
                 () -> membership.forget(id));
         if (!isForgotten) {
             throw NOT_FOUND.because("there is no server " + id + " that is dead or has left");

@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-import apidrive.api.admin.auth.AdminOnly;
 import apidrive.api.node.NodeResource;
 import apidrive.chunk.ChunkService;
 import apidrive.chunk.Slots;
@@ -22,7 +21,6 @@ import jakarta.ws.rs.Produces;
 /** Describes this node: its identity, its slots and their expiry, and its settings with their origins. */
 @Path("/api/admin")
 @Produces(Format.JSON_TYPE)
-@AdminOnly
 public final class NodeAdminResource {
     private final NodeResource.Identity identity;
     private final Instant startedAt;

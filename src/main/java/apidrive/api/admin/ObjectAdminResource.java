@@ -10,8 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-import apidrive.api.admin.auth.AdminAuthFilter;
-import apidrive.api.admin.auth.AdminOnly;
 import apidrive.cluster.replication.read.ReplicaLocator;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.tree.TreeWalk;
@@ -21,6 +19,7 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.account.Audit;
+import apidrive.http.auth.AccessFilter;
 import apidrive.object.ObjectDocument;
 import apidrive.object.ObjectPeers;
 import apidrive.object.ObjectPins;
@@ -40,7 +39,6 @@ import jakarta.ws.rs.core.Context;
 /** The objects of the whole network. */
 @Path("/api/admin/objects")
 @Produces(Format.JSON_TYPE)
-@AdminOnly
 public final class ObjectAdminResource {
     private static final int LEAVES_PER_PAGE = 1_024;  // 64 MiB of the object
 
@@ -113,7 +111,7 @@ public final class ObjectAdminResource {
     @Path("{id}")
     public void delete(@PathParam("id") String id, @Context HttpServletRequest request) {
         ChunkId root = reader.open(id).object().id();
-        actions.run(AdminAuthFilter.actor(request), "delete-object", root.toString(), () -> {
+        actions.run(AccessFilter.actor(request), "delete-object", root.toString(), () -> {
             peers.delete(root, List.of(), true);
             return null;
         });

@@ -3,8 +3,6 @@ package apidrive.api.admin;
 import java.time.InstantSource;
 import java.util.List;
 
-import apidrive.api.admin.auth.AdminAuthFilter;
-import apidrive.api.admin.auth.AdminOnly;
 import apidrive.chunk.Releases;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
@@ -12,6 +10,7 @@ import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.account.Audit;
+import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -22,7 +21,6 @@ import jakarta.ws.rs.core.Context;
 /** Releases the chunks of deleted files early, and lists unreachable servers that have chunks pinned here. */
 @Path("/api/admin/network")
 @Produces(Format.JSON_TYPE)
-@AdminOnly
 public final class ReleaseResource {
     private static final String UNREACHABLE_OWNERS = """
             SELECT owner::text, url, since, chunks FROM apidrive_view.unreachable_owners
@@ -48,7 +46,7 @@ public final class ReleaseResource {
     @Path("release")
     public void release(@Context HttpServletRequest request) {
         releases.expedite(clock.instant());
-        audit.add(AdminAuthFilter.actor(request), "release-now", "network", Audit.DONE);
+        audit.add(AccessFilter.actor(request), "release-now", "network", Audit.DONE);
     }
 
     /** Returns the unreachable servers whose files and objects still have chunks pinned on this node. */

@@ -12,8 +12,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
-import apidrive.api.admin.auth.AdminAuthFilter;
-import apidrive.api.admin.auth.AdminOnly;
 import apidrive.chunk.Inventory;
 import apidrive.chunk.LeaseClock;
 import apidrive.chunk.Summary;
@@ -30,6 +28,7 @@ import apidrive.common.wire.Format;
 import apidrive.common.wire.IdPrefix;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.account.Audit;
+import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -40,7 +39,6 @@ import jakarta.ws.rs.core.Context;
 /** Shows this node's view of replication: missing copies, repair progress, and complete copies per partition. */
 @Path("/api/admin/network")
 @Produces(Format.JSON_TYPE)
-@AdminOnly
 public final class RepairResource {
     private static final int MAX_ROW_BITS = 10;  // the partition list has at most 2^10 rows
 
@@ -170,7 +168,7 @@ public final class RepairResource {
     public void sync(@Context HttpServletRequest request) {
         repair.sync().requestRound();
         jobs.runNow(repair.sync().name());
-        audit.add(AdminAuthFilter.actor(request), "sync-now", "network", Audit.DONE);
+        audit.add(AccessFilter.actor(request), "sync-now", "network", Audit.DONE);
     }
 
     /** Restarts the scrub from the first chunk. */
@@ -179,7 +177,7 @@ public final class RepairResource {
     public void scrub(@Context HttpServletRequest request) {
         repair.scrub().requestPass();
         jobs.runNow(repair.scrub().name());
-        audit.add(AdminAuthFilter.actor(request), "scrub-now", "network", Audit.DONE);
+        audit.add(AccessFilter.actor(request), "scrub-now", "network", Audit.DONE);
     }
 
     private static int indexOf(NodeId id, Map<NodeId, Integer> indexes) {

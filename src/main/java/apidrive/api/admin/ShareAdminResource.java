@@ -3,7 +3,6 @@ package apidrive.api.admin;
 import java.util.Optional;
 
 import apidrive.api.accounts.ShareDocuments;
-import apidrive.api.admin.auth.AdminOnly;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.share.Shares;
@@ -17,7 +16,6 @@ import jakarta.ws.rs.QueryParam;
 /** Lists the shares of all people, without the secrets of their links. */
 @Path("/api/admin/shares")
 @Produces(Format.JSON_TYPE)
-@AdminOnly
 public final class ShareAdminResource {
     private final Shares shares;
 

@@ -2,7 +2,6 @@ package apidrive.api.admin;
 
 import java.util.function.Supplier;
 
-import apidrive.api.admin.auth.AdminOnly;
 import apidrive.cluster.status.Capacity;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Disk;
@@ -17,7 +16,6 @@ import jakarta.ws.rs.Produces;
 /** Reports the room for files in the whole network, and the state of the data on this node. */
 @Path("/api/admin/storage")
 @Produces(Format.JSON_TYPE)
-@AdminOnly
 public final class StorageResource {
     private final Supplier<Capacity> capacity;
     private final CachedQuery<Long> damaged;

@@ -1,6 +1,5 @@
 package apidrive.api.admin;
 
-import apidrive.api.admin.auth.AdminOnly;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.store.StoreProblemsJob;
@@ -11,7 +10,6 @@ import jakarta.ws.rs.Produces;
 /** The failing stores and the incomplete stripes of all spaces. */
 @Path("/api/admin/store-problems")
 @Produces(Format.JSON_TYPE)
-@AdminOnly
 public final class StoreProblemsResource {
     private static final int MAX_LISTED = 20;
 

@@ -7,6 +7,7 @@ import static apidrive.common.problem.Problem.PRECONDITION_FAILED;
 
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -19,51 +20,38 @@ import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.DriveRequest;
 import apidrive.http.Answer;
-import apidrive.http.ApiServlet;
 import apidrive.http.Bodies;
 import apidrive.http.Conditions;
 import apidrive.http.ContentNegotiation;
-import apidrive.http.RequestMetrics;
+import apidrive.http.RequestPath;
 import apidrive.http.UploadRequest;
 import apidrive.http.download.ByteRange;
 import apidrive.http.limit.UploadRateLimit;
+import apidrive.http.route.Handler;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Stores and returns chunks as raw bytes for ordinary HTTP tools, with strong ETags, conditions and ranges. */
-public final class RawChunkHandler extends ApiServlet {
-    private static final long serialVersionUID = 1L;
+public final class RawChunkHandler implements Handler {
     private static final String PATH = "/api/drive/chunk";
     private static final String OCTETS = "application/octet-stream";
     /** A chunk never changes, but only reads that reach a node renew its lease, so caches keep it for just a day. */
     private static final String CACHE_CONTROL = "max-age=86400, immutable, no-transform";
 
-    private final transient ReplicatedChunks chunks;
+    private final ReplicatedChunks chunks;
+    private final UploadRateLimit rateLimit;
 
-    public RawChunkHandler(ReplicatedChunks chunks, RequestMetrics requestMetrics, UploadRateLimit rateLimit) {
-        super(requestMetrics, rateLimit);
+    public RawChunkHandler(ReplicatedChunks chunks, UploadRateLimit rateLimit) {
+        this.rateLimit = rateLimit;
         this.chunks = chunks;
     }
 
     @Override
-    public Set<String> paths() {
-        return Set.of(PATH);
+    public Map<String, Set<String>> methods() {
+        return Map.of(PATH, Set.of("PUT", "POST"), PATH + "/{id}", Set.of("GET", "HEAD", "PUT"));
     }
 
     @Override
-    public Optional<String> subPath() {
-        return Optional.of("/{id}");
-    }
-
-    @Override
-    public Set<String> methods(String path, String rest) {
-        if (rest == null) {
-            return Set.of("PUT", "POST");
-        }
-        return rest.indexOf('/', 1) < 0 ? Set.of("GET", "HEAD", "PUT") : Set.of();
-    }
-
-    @Override
-    protected Answer answer(HttpServletRequest request) throws IOException {
+    public Answer answer(HttpServletRequest request) throws IOException {
         return switch (request.getMethod()) {
             case "GET" -> get(request);
             case "HEAD" -> head(request);
@@ -107,7 +95,7 @@ public final class RawChunkHandler extends ApiServlet {
      */
     private Answer put(HttpServletRequest request) throws IOException {
         UploadRequest.requireUnencoded(request);
-        Optional<ChunkId> wanted = request.getPathInfo() == null ? Optional.empty() : Optional.of(id(request));
+        Optional<ChunkId> wanted = RequestPath.of(request).equals(PATH) ? Optional.empty() : Optional.of(id(request));
         boolean mustBeNew = wanted.isPresent() && "*".equals(request.getHeader("If-None-Match"));
         if (mustBeNew && chunks.info(wanted.get()).isPresent()) {
             throw PRECONDITION_FAILED.because("chunk " + wanted.get() + " already exists");
@@ -116,7 +104,7 @@ public final class RawChunkHandler extends ApiServlet {
         if (wanted.isPresent() && !chunk.id().equals(wanted.get())) {
             throw DIGEST_MISMATCH.because("these bytes have the id " + chunk.id() + ", not " + wanted.get());
         }
-        admit(request);
+        rateLimit.admit(request);
         return ReplicaHeader.storeAnswer(chunks, chunks.store(chunk, writeConcern(request)),
                 ContentNegotiation.type(request));
     }
@@ -137,7 +125,7 @@ public final class RawChunkHandler extends ApiServlet {
     }
 
     private static ChunkId id(HttpServletRequest request) {
-        String text = request.getPathInfo().substring(1);
+        String text = RequestPath.of(request).substring(PATH.length() + 1);
         return ChunkId.parse(text).orElseThrow(() -> MALFORMED.because("'" + text + "' is not a GUID"));
     }
 

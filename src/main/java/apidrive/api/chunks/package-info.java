@@ -7,7 +7,7 @@
  * many chunks in one request. {@link apidrive.api.node.NodeResource} reports capacity and load.
  *
  * <p>A busy node serves single chunks thousands of times a second, so those routes are servlets
- * ({@link apidrive.http.ApiServlet}); all others are JAX-RS resources. JAX-RS took half the time of a read from
+ * ({@link apidrive.http.route.Handler}); all others are JAX-RS resources. JAX-RS took half the time of a read from
  * the cache (98 instead of 53 µs), and a seventh of a read from the database.
  */
 package apidrive.api.chunks;

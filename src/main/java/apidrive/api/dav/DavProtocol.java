@@ -67,11 +67,6 @@ public final class DavProtocol implements Protocol {
         return ProtocolName.DAV;
     }
 
-    @Override
-    public boolean authenticatesItself() {
-        return true;
-    }
-
     /** Windows requests {@code /dav} without a slash. {@code PUT /dav} is a dtfc upload. */
     @Override
     public boolean claims(String method, String path) {

@@ -28,39 +28,34 @@ import apidrive.drive.Files;
 import apidrive.drive.Thumbnail;
 import apidrive.drive.Thumbnails;
 import apidrive.http.Answer;
-import apidrive.http.ApiServlet;
 import apidrive.http.MetadataHeaders;
-import apidrive.http.RequestMetrics;
 import apidrive.http.UploadRequest;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.download.ObjectResponder;
 import apidrive.http.limit.UploadRateLimit;
+import apidrive.http.route.Handler;
 import apidrive.object.ContentKey;
 import apidrive.object.write.UploadPreconditions;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** What the routes of files and of shared links have in common: listings, downloads and uploads. */
-public abstract class FileRoutes extends ApiServlet {
-    private static final long serialVersionUID = 1L;
+public abstract class FileRoutes implements Handler {
+    static final Set<String> METHODS = Set.of("GET", "HEAD", "PUT", "POST", "DELETE");
     private static final String CACHE_CONTROL = "no-cache, no-transform";  // a new version has the same URL
     private static final String CACHE_FOR_A_DAY = "max-age=86400, immutable";
     private static final int BATCH = 1_000;  // entries in memory with their metadata, which can be large
 
-    /** The objects that the servlets call. */
+    /** The objects that the handlers call. */
     public record Parts(Files files, Directory directory, Listing listing, Trash trash, ObjectResponder responder,
             ReplicatedChunks chunks, Authenticator authenticator, ZipDownloads zips, Thumbnails thumbnails) {
     }
 
-    final transient Parts parts;
+    final Parts parts;
+    final UploadRateLimit rateLimit;
 
-    FileRoutes(Parts parts, RequestMetrics requestMetrics, UploadRateLimit rateLimit) {
-        super(requestMetrics, rateLimit);
+    FileRoutes(Parts parts, UploadRateLimit rateLimit) {
+        this.rateLimit = rateLimit;
         this.parts = parts;
-    }
-
-    @Override
-    public final Set<String> methods(String path, String rest) {
-        return rest == null ? Set.of() : Set.of("GET", "HEAD", "PUT", "POST", "DELETE");
     }
 
     /** Answers with a page of a folder. */
@@ -114,7 +109,7 @@ public abstract class FileRoutes extends ApiServlet {
         Files.Source source = new Files.Source(
                 ChunkId.parse(request.text("root")).orElseThrow(() -> MALFORMED.because("root is not a GUID")),
                 Optional.ofNullable(request.http().getHeader(UploadResource.KEY)).map(ContentKey::parse));
-        admit(request.http());
+        rateLimit.admit(request.http());
         return parts.files().putFromObject(request.path(), caller, request.condition(), source, upload(request));
     }
 
@@ -124,7 +119,8 @@ public abstract class FileRoutes extends ApiServlet {
         UploadRequest sent = UploadRequest.of(http, "");  // the path gives the name, not Content-Disposition
         return new Files.Upload(new LazyBody(http), sent.length(),
                 sent.label().withFileName(request.path().name()), MetadataHeaders.read(http),
-                UploadPreconditions.ofSha256(sent.condition().expected()), writeConcern(request), () -> admit(http));
+                UploadPreconditions.ofSha256(sent.condition().expected()), writeConcern(request),
+                () -> rateLimit.admit(http));
     }
 
     /** The write concern that the client asks for with the parameters {@code copies} and {@code ack}. */

@@ -24,32 +24,24 @@ import apidrive.drive.SpaceTransfer;
 import apidrive.http.Answer;
 import apidrive.http.Conditions;
 import apidrive.http.FileUrl;
-import apidrive.http.RequestMetrics;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.limit.UploadRateLimit;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Serves files and folders by their paths. */
 public final class FilesHandler extends FileRoutes {
-    private static final long serialVersionUID = 1L;
-
-    public FilesHandler(Parts parts, RequestMetrics requestMetrics, UploadRateLimit rateLimit) {
-        super(parts, requestMetrics, rateLimit);
+    public FilesHandler(Parts parts, UploadRateLimit rateLimit) {
+        super(parts, rateLimit);
     }
 
     @Override
-    public Set<String> paths() {
-        return Set.of(FileUrl.PATH);
-    }
-
-    @Override
-    public Optional<String> subPath() {
-        return Optional.of("/{space}/{path}");
+    public Map<String, Set<String>> methods() {
+        return Map.of(FileUrl.PATH + "/{space}/{path}", METHODS);
     }
 
     /** Handles a request. A client that sends no secret is given one, so that it can change its public files later. */
     @Override
-    protected Answer answer(HttpServletRequest http) throws IOException {
+    public Answer answer(HttpServletRequest http) throws IOException {
         FileRequest request = new FileRequest(http, FileUrl.path(http, FileUrl.PATH));
         boolean isPublic = request.path().isPublic();
         if (isPublic) {
@@ -152,7 +144,7 @@ public final class FilesHandler extends FileRoutes {
 
     private SpaceTransfer transfer(FileRequest request, Caller caller) {
         return new SpaceTransfer(parts.files(), parts.directory(), parts.listing(), caller, request.isSet("overwrite"),
-                writeConcern(request), () -> admit(request.http()));
+                writeConcern(request), () -> rateLimit.admit(request.http()));
     }
 
     private Answer delete(FileRequest request, Caller caller) {

@@ -6,6 +6,7 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.NOT_FOUND;
 
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -23,7 +24,6 @@ import apidrive.directory.share.Share;
 import apidrive.drive.Files;
 import apidrive.http.Answer;
 import apidrive.http.FileUrl;
-import apidrive.http.RequestMetrics;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.limit.UploadRateLimit;
 import jakarta.servlet.http.HttpServletRequest;
@@ -34,30 +34,24 @@ import jakarta.servlet.http.HttpServletResponse;
  * in the folder. No answer contains older versions, or the names of the folders above the shared one.
  */
 public final class LinkHandler extends FileRoutes {
-    private static final long serialVersionUID = 1L;
     private static final String PATH = "/s";
     private static final String COOKIE = "apidrive_link";
     private static final int MAX_UNLOCK_BYTES = 16_384;
 
-    private final transient Links links;
+    private final Links links;
 
-    public LinkHandler(Parts parts, Links links, RequestMetrics requestMetrics, UploadRateLimit rateLimit) {
-        super(parts, requestMetrics, rateLimit);
+    public LinkHandler(Parts parts, Links links, UploadRateLimit rateLimit) {
+        super(parts, rateLimit);
         this.links = links;
     }
 
     @Override
-    public Set<String> paths() {
-        return Set.of(PATH);
+    public Map<String, Set<String>> methods() {
+        return Map.of(PATH + "/{secret}/{path}", METHODS);
     }
 
     @Override
-    public Optional<String> subPath() {
-        return Optional.of("/{secret}/{path}");
-    }
-
-    @Override
-    protected Answer answer(HttpServletRequest http) throws IOException {
+    public Answer answer(HttpServletRequest http) throws IOException {
         FilePath inLink = FileUrl.path(http, PATH);  // the first segment is the secret, so space() returns it
         Links.Open link = links.open(inLink.space());
         if (http.getMethod().equals("POST")) {
@@ -170,7 +164,7 @@ public final class LinkHandler extends FileRoutes {
             if (request.http().getInputStream().read() >= 0) {
                 throw MALFORMED.because("this is a folder; add a slash and the name of the file to the link");
             }
-            admit(request.http());
+            rateLimit.admit(request.http());
             return request.answer(parts.directory().createFolder(path, caller) ? 201 : 200,
                     new Document().with("Name", path.name()).with("Kind", "folder"));
         }

@@ -5,15 +5,15 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 import apidrive.common.wire.Digest;
 import apidrive.http.RequestPath;
+import apidrive.http.route.Route;
+import apidrive.http.route.RouteTable;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;
@@ -22,7 +22,7 @@ import jakarta.servlet.http.HttpServletResponse;
 
 /**
  * Serves the web pages and their assets with a content-based ETag, and adds security headers to every answer outside
- * the API. Other servlets may override these headers.
+ * the API. Later filters may override these headers.
  */
 public final class PageFilter extends HttpFilter {
     private static final long serialVersionUID = 1L;
@@ -38,16 +38,12 @@ public final class PageFilter extends HttpFilter {
             "/lib/pdfjs/cmaps/", List.of("pdfjs-dist", "cmaps/"));
     private static final String JAR = "META-INF/maven/org.webjars.npm/%s/pom.properties";
     private static final String FILE = "META-INF/resources/webjars/%s/%s/%s";
-    private static final Set<String> API = Set.of("api", "accounts", "health", "metrics");
     private static final String LINKS = "/s/";
     private static final String LINK_PAGE = "/link/";
-    private static final Set<String> PAGES = Set.of("/", "/index.html", "/style.css", "/favicon.svg");
     /** The other paths of the original API Drive's home page. */
     private static final Pattern HOME = Pattern.compile("(?i)/home(/index)?/?");
     private static final String POLICY = "Content-Security-Policy";
-    private static final String API_PREFIX = "/api/";
     private static final String NOT_FOUND = "/WEB-INF/not-found.html";
-    private static final Set<String> HIDDEN = Set.of("WEB-INF", "META-INF", "apidrive");
     private static final Map<String, String> TYPES = Map.of("html", "text/html; charset=utf-8",
             "css", "text/css; charset=utf-8", "js", "text/javascript; charset=utf-8", "svg", "image/svg+xml",
             "mjs", "text/javascript; charset=utf-8", "ttf", "font/ttf", "pfb", "application/octet-stream",
@@ -64,25 +60,13 @@ public final class PageFilter extends HttpFilter {
             "Cross-Origin-Resource-Policy", "same-origin",
             "Permissions-Policy", "camera=(), display-capture=(), geolocation=(), microphone=(), payment=(), usb=()");
 
-    /** Returns the folders that this filter serves, below the context path. Protocols must not claim them. */
-    public static Set<String> folders() {
-        return Set.of("/start", "/shared", "/drive", "/view", "/admin", "/account", "/link", "/lib", "/docs");
-    }
-
-    /** Whether the request is for the API or a page. Unknown pages count too, so that browsers get our 404 page. */
-    public static boolean isNative(HttpServletRequest request) {
-        String path = RequestPath.of(request);
-        return path.startsWith(API_PREFIX) || path.startsWith(LINKS)
-                || PAGES.contains(path) || isHome(request) || folders().contains('/' + first(path))
-                || API.contains(first(path).toLowerCase(Locale.ROOT)) || wantsPage(request);
-    }
-
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         String path = isLinkPage(request) ? LINK_PAGE : RequestPath.of(request);
-        String first = first(path);
-        if (path.startsWith(LINKS) || API.contains(first.toLowerCase(Locale.ROOT))) {
+        Route route = RouteTable.find(path);
+        boolean isPage = route.server() == Route.Server.PAGE;
+        if (!isPage && route != RouteTable.UNKNOWN) {
             chain.doFilter(request, response);
             return;
         }
@@ -91,15 +75,16 @@ public final class PageFilter extends HttpFilter {
             sendHome(path, request, response);
             return;
         }
-        boolean isFile = isRead(request) && !HIDDEN.contains(first);
+        boolean isFile = isRead(request) && isPage;
         byte[] file = isFile ? read(path.endsWith("/") ? path + "index.html" : path) : null;
         if (file == null && isFile && read(path + "/index.html") != null) {
             response.setStatus(HttpServletResponse.SC_FOUND);
-            response.setHeader("Location", first + '/');  // relative, as a proxy may have changed host and path
+            // relative, as a proxy may have changed host and path
+            response.setHeader("Location", path.substring(path.lastIndexOf('/') + 1) + '/');
         } else if (file == null && wantsPage(request)) {
             sendNotFound(path, response);
-        } else if (file == null && folders().contains('/' + first)) {
-            response.sendError(HttpServletResponse.SC_NOT_FOUND);  // else some containers would list the folder
+        } else if (file == null && isPage) {
+            response.sendError(HttpServletResponse.SC_NOT_FOUND);
         } else if (file == null) {
             chain.doFilter(request, response);
         } else {
@@ -126,11 +111,6 @@ public final class PageFilter extends HttpFilter {
     public static boolean wantsPage(HttpServletRequest request) {
         return isRead(request)
                 && Objects.requireNonNullElse(request.getHeader("Accept"), "").contains("application/xhtml+xml");
-    }
-
-    /** Returns the first segment of a path. */
-    private static String first(String path) {
-        return path.split("/", 3).length < 2 ? "" : path.split("/", 3)[1];
     }
 
     private static String suffix(String path) {

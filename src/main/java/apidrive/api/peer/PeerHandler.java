@@ -9,7 +9,6 @@ import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -23,26 +22,23 @@ import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.NodeId;
 import apidrive.http.Answer;
-import apidrive.http.ApiServlet;
 import apidrive.http.Bodies;
-import apidrive.http.RequestMetrics;
-import apidrive.http.limit.UploadRateLimit;
+import apidrive.http.RequestPath;
+import apidrive.http.route.Handler;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Receives calls from peers. This is the only place that authorizes a call to a {@link PeerRoute}. */
-public final class PeerHandler extends ApiServlet {
-    private static final long serialVersionUID = 1L;
+public final class PeerHandler implements Handler {
     private static final String TYPE = "application/octet-stream";
 
-    private final transient RequestSigner signer;
-    private final transient Map<String, PeerRoute> routes;
-    private final transient Predicate<NodeId> members;
-    private final transient RejectionCounts rejections;
+    private final RequestSigner signer;
+    private final Map<String, PeerRoute> routes;
+    private final Predicate<NodeId> members;
+    private final RejectionCounts rejections;
 
     /** {@code members} tests whether a node is in the member list. */
     public PeerHandler(RequestSigner signer, Collection<PeerRoute> routes, Predicate<NodeId> members,
-            RejectionCounts rejections, RequestMetrics requestMetrics, UploadRateLimit rateLimit) {
-        super(requestMetrics, rateLimit);
+            RejectionCounts rejections) {
         this.signer = signer;
         this.routes = routes.stream().collect(Collectors.toUnmodifiableMap(PeerRoute::path, Function.identity()));
         this.members = members;
@@ -50,26 +46,16 @@ public final class PeerHandler extends ApiServlet {
     }
 
     @Override
-    public Set<String> paths() {
-        return routes.keySet();
+    public Map<String, Set<String>> methods() {
+        return routes.keySet().stream().collect(Collectors.toMap(path -> path, path -> Set.of("POST")));
     }
 
     @Override
-    public Optional<String> subPath() {
-        return Optional.empty();
-    }
-
-    @Override
-    public Set<String> methods(String path, String rest) {
-        return Set.of("POST");
-    }
-
-    @Override
-    protected Answer answer(HttpServletRequest request) throws IOException {
+    public Answer answer(HttpServletRequest request) throws IOException {
         signer.fence().ifPresent(reason -> {
             throw NOT_READY.because(reason);
         });
-        PeerRoute route = routes.get(request.getServletPath());
+        PeerRoute route = routes.get(RequestPath.of(request));
         byte[] body;
         RequestSigner.VerifiedCall call;
         try {

@@ -55,11 +55,6 @@ public final class S3Protocol implements Protocol {
         return ProtocolName.S3;
     }
 
-    @Override
-    public boolean authenticatesItself() {
-        return true;
-    }
-
     /** Some clients list buckets without a slash after the endpoint. */
     @Override
     public boolean claims(String method, String path) {

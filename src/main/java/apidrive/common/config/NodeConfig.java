@@ -133,6 +133,10 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
      */
     public record Protocols(Set<ProtocolName> open, Map<Integer, Set<ProtocolName>> ports, boolean sosStrict,
             Optional<String> s3Domain, Dtfc dtfc) {
+        /** Returns the domains that serve only one protocol, each with its subdomains. */
+        public Map<String, ProtocolName> domains() {
+            return s3Domain.map(domain -> Map.of(domain, ProtocolName.S3)).orElse(Map.of());
+        }
     }
 
     /**

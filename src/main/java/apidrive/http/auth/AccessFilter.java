@@ -1,37 +1,26 @@
 package apidrive.http.auth;
 
+import static apidrive.common.problem.Problem.FORBIDDEN;
+
 import java.io.IOException;
-import java.util.Locale;
-import java.util.Set;
 
 import apidrive.common.config.PublicAccess;
+import apidrive.directory.account.Audit;
+import apidrive.directory.right.Caller;
 import apidrive.http.ProblemAnswers;
 import apidrive.http.RequestMetrics;
-import apidrive.http.RequestPath;
+import apidrive.http.route.Route;
+import apidrive.http.route.RouteTable;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
-/**
- * Applies the node's public access setting to all routes, so new routes are protected by default. The routes listed
- * here are exempt: they check their callers themselves or expose no data.
- */
+/** Admits only the callers that the request's row in {@link RouteTable} names. */
 public final class AccessFilter extends HttpFilter {
-    /** The routes of accounts, shares, search and storage. */
-    public static final Set<String> ACCOUNTS = Set.of("/api/drive/session", "/api/drive/jwt",
-            "/api/drive/encryption",
-            "/api/drive/registration", "/api/drive/password-link", "/api/drive/account", "/api/drive/people",
-            "/api/drive/shares", "/api/drive/search", "/api/drive/storage", "/accounts/login");
-    /** The routes of files, whose rights the directory checks. */
-    public static final Set<String> FILES = Set.of("/api/drive/files", "/s");
-
     private static final long serialVersionUID = 1L;
-    private static final Set<String> EXEMPT = Set.of("/api/admin", "/api/peer", "/health", "/metrics",
-            "/api/drive/openapi.json");
-    static final Set<String> READ_BY_POST = Set.of("/api/drive/retrieve", "/api/drive/batch/retrieve",
-            "/api/drive/batch/renew");
+    private static final String ADMIN = "apidrive.admin.caller";
 
     private final transient Authenticator authenticator;
     private final transient RequestMetrics requestMetrics;
@@ -39,6 +28,16 @@ public final class AccessFilter extends HttpFilter {
     public AccessFilter(Authenticator authenticator, RequestMetrics requestMetrics) {
         this.authenticator = authenticator;
         this.requestMetrics = requestMetrics;
+    }
+
+    /** Returns the administrator who sent a request to a route for administrators. */
+    public static Caller admin(HttpServletRequest request) {
+        return (Caller) request.getAttribute(ADMIN);
+    }
+
+    /** Returns the administrator who sent the request, for the audit log. */
+    public static Audit.Actor actor(HttpServletRequest request) {
+        return new Audit.Actor(admin(request).name(), admin(request).client());
     }
 
     @Override
@@ -54,14 +53,19 @@ public final class AccessFilter extends HttpFilter {
     }
 
     private void check(HttpServletRequest request, HttpServletResponse response) {
-        String path = RequestPath.of(request);
-        // JAX-RS matches the path as it was sent, so a path that the container decoded or shortened is not trusted.
-        String literal = request.getRequestURI().equals(request.getContextPath() + path) ? path : "";
-        if (RequestPath.isIn(literal, ACCOUNTS)) {
+        Route route = RouteTable.of(request);
+        if (route.has(Route.Flag.NO_STORE)) {
             response.setHeader("Cache-Control", "no-store");
-        } else if (RequestPath.isIn(literal.toLowerCase(Locale.ROOT), READ_BY_POST)) {
+        }
+        if (route.needsAdministrator(request.getMethod())) {
+            Caller caller = authenticator.requireCaller(request);
+            if (!caller.isAdministrator()) {
+                throw FORBIDDEN.because("this needs the session or the token of an administrator");
+            }
+            request.setAttribute(ADMIN, caller);
+        } else if (route.callers() == Route.Callers.PUBLIC && route.has(Route.Flag.POST_READS)) {
             authenticator.requireSignInUnlessPublic(request, PublicAccess.READ);
-        } else if (!RequestPath.isIn(path, FILES) && !RequestPath.isIn(literal, EXEMPT)) {
+        } else if (route.callers() == Route.Callers.PUBLIC) {
             authenticator.requireSignInUnlessPublic(request);
         }
     }

@@ -5,18 +5,17 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
+import java.util.function.Function;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.http.Answer;
 import apidrive.http.ProblemAnswers;
 import apidrive.http.RequestMetrics;
-import apidrive.http.RequestPath;
+import apidrive.http.route.Route;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -26,8 +25,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
 /**
- * Decides what pages of other origins may do, for all routes and protocols (CORS). Any origin may read; only listed
- * origins may write. The filter refuses other writes itself, because browsers send some without a preflight request.
+ * Decides what pages of other origins may do, for all routes and protocols (CORS). The filter refuses forbidden
+ * writes itself, because browsers send some without a preflight request.
  *
  * <p>Scripts never get the rights of a visitor. Answers allow the origin {@code *}, which browsers do not accept for
  * requests with cookies, and {@link Authenticator} ignores the cookies and the address of a cross-origin request.
@@ -37,20 +36,18 @@ public final class CorsFilter implements Filter {
     private static final String ALLOW_ORIGIN = "Access-Control-Allow-Origin";
     private static final List<String> WRITER_METHODS = List.of("DELETE", "GET", "OPTIONS", "PATCH", "POST", "PUT");
     private static final Duration PREFLIGHT_LIFETIME = Duration.ofDays(1);
-    /** Closed to all other origins: operators often protect these routes by the client's address. */
-    private static final Set<String> INTERNAL = Set.of("/api/admin", "/api/peer", "/metrics");
 
     private final Set<String> origins;
-    private final Predicate<HttpServletRequest> isOpenToAll;
+    private final Function<HttpServletRequest, Route> routes;
     private final RequestMetrics requestMetrics;
 
     /**
-     * @param origins     the origins that may write, in lower case; {@code *} stands for all
-     * @param isOpenToAll whether the protocol of a request lets any origin write
+     * @param origins the origins that may write, in lower case; {@code *} stands for all
+     * @param routes  returns the row of a request, which may be that of a protocol
      */
-    public CorsFilter(Set<String> origins, Predicate<HttpServletRequest> isOpenToAll, RequestMetrics requestMetrics) {
+    public CorsFilter(Set<String> origins, Function<HttpServletRequest, Route> routes, RequestMetrics requestMetrics) {
         this.origins = origins;
-        this.isOpenToAll = isOpenToAll;
+        this.routes = routes;
         this.requestMetrics = requestMetrics;
     }
 
@@ -80,18 +77,18 @@ public final class CorsFilter implements Filter {
 
     /** Returns the refusal; empty if the request's origin may use this method. */
     private Optional<ProblemException> check(HttpServletRequest request, String method) {
-        String path = RequestPath.of(request).toLowerCase(Locale.ROOT);
-        if (RequestPath.isIn(path, INTERNAL) && !isOpenToAll.test(request)) {  // a bucket can be named metrics
+        Route route = routes.apply(request);
+        if (route.origins() == Route.Origins.NONE) {
             return Optional.of(FORBIDDEN.because("a page of another site cannot use this route"));
         }
         boolean isRead = AuthHeaders.SAFE.contains(method)
-                || method.equals("POST") && AccessFilter.READ_BY_POST.contains(path);
+                || method.equals("POST") && route.has(Route.Flag.POST_READS);
         return isRead || mayWrite(request) ? Optional.empty() : Optional.of(FORBIDDEN.because(
                 "a page of another site may write only if APIDRIVE_CORS_ORIGINS lists its origin"));
     }
 
     private boolean mayWrite(HttpServletRequest request) {
-        return origins.contains(ANY) || isListed(request) || isOpenToAll.test(request);
+        return origins.contains(ANY) || isListed(request) || routes.apply(request).origins() == Route.Origins.WRITE;
     }
 
     private boolean isListed(HttpServletRequest request) {

@@ -17,6 +17,8 @@ import apidrive.common.problem.ProblemException;
 import apidrive.http.ProblemAnswers;
 import apidrive.http.limit.ClientAddressResolver;
 import apidrive.http.limit.ClientAddresses;
+import apidrive.http.route.Route;
+import apidrive.http.route.RouteTable;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
@@ -53,6 +55,7 @@ final class Exchange implements Client, AsyncListener {
     }
 
     private final Shared shared;
+    private final Route row;
     private final FilterChain route;
     private final AsyncContext async;
     private final HttpServletResponse containerResponse;
@@ -72,6 +75,7 @@ final class Exchange implements Client, AsyncListener {
     Exchange(Shared shared, HttpServletRequest request, HttpServletResponse response, FilterChain route)
             throws IOException {
         this.shared = shared;
+        this.row = RouteTable.ofBothPaths(request);
         this.route = route;
         this.async = request.startAsync();
         this.containerResponse = response;
@@ -87,14 +91,14 @@ final class Exchange implements Client, AsyncListener {
     }
 
     /** Registers with the container, which reports the first event after the filter has returned. */
-    void start(boolean shouldPrefetch) throws IOException {
+    void start() throws IOException {
         async.setTimeout(0);
         if (request.getProtocol().startsWith("HTTP/1")) {
             Container.setSocketTimeout(containerResponse, shared.limits().maxPause().plus(SOCKET_TIMEOUT_MARGIN));
         }
         async.addListener(this);
         shared.open().add(this);
-        if (shouldPrefetch) {
+        if (request.getHeader("Expect") == null && !row.has(Route.Flag.NO_PREFETCH)) {
             in.listen();
         }
         containerResponse.getOutputStream().setWriteListener(out);
@@ -248,9 +252,8 @@ final class Exchange implements Client, AsyncListener {
             return NOTHING;
         }
         enter(State.QUEUED);
-        String path = request.getRequestURI().substring(request.getContextPath().length());
         boolean isBodyPending = in.isPending();
-        return () -> shared.workers().run(this, path, isBodyPending);
+        return () -> shared.workers().run(this, row.threads(), isBodyPending);
     }
 
     private Runnable advanceSending() {

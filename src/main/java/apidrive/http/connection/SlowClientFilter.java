@@ -36,8 +36,6 @@ public final class SlowClientFilter implements Filter {
     /** The memory for all exchanges that wait without a thread. */
     private static final long MAX_IDLE_BYTES = Math.min(96 << 20, Runtime.getRuntime().maxMemory() / 4);
     private static final long STOP_SECONDS = 2;
-    /** Requests to a resumable upload must reach their route in order, because the newer one ends the older one. */
-    private static final String RESUMABLE_UPLOAD = "/api/drive/upload/";
 
     private record Idle(Exchange exchange, long bytes, Duration lag) {
     }
@@ -71,10 +69,7 @@ public final class SlowClientFilter implements Filter {
             chain.doFilter(received, response);
             return;
         }
-        HttpServletRequest request = (HttpServletRequest) received;
-        boolean shouldPrefetch = request.getHeader("Expect") == null
-                && !request.getRequestURI().startsWith(RESUMABLE_UPLOAD, request.getContextPath().length());
-        new Exchange(shared, request, (HttpServletResponse) response, chain).start(shouldPrefetch);
+        new Exchange(shared, (HttpServletRequest) received, (HttpServletResponse) response, chain).start();
     }
 
     /** Ends the requests that outlasted the container's graceful shutdown, and all threads. */

@@ -33,6 +33,7 @@ import apidrive.http.Answer;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Forwarded;
 import apidrive.http.auth.IdentitySource;
+import apidrive.http.route.Route;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
@@ -57,7 +58,7 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
     private static final Timeout CONNECT_TIMEOUT = Timeout.ofSeconds(5);
     private static final Timeout ANSWER_TIMEOUT = Timeout.ofMinutes(2);
     private static final Timeout COPY_TIMEOUT = Timeout.ofHours(1);  // a large copy sends nothing until it is done
-    private static final Pattern SLOW = Pattern.compile("[?&](copy|move|root)=|/dtfc/|/hifadhi/");
+    private static final Pattern SLOW_QUERY = Pattern.compile("[?&](copy|move|root)=");
     private static final Set<String> SLOW_METHODS = Set.of("COPY", "MOVE");
     private static final Set<String> WITH_BODY = Set.of("PUT", "POST", "PROPFIND", "PROPPATCH", "LOCK", "MKCOL");
     private static final Duration RETRY = Duration.ofSeconds(5);
@@ -96,7 +97,7 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
     /** Asks the directory node to authenticate the request's token or cookie. */
     @Override
     public Optional<Identity> find(HttpServletRequest request) {
-        HttpUriRequestBase sent = prepare(request, "GET", "/api/drive/session");
+        HttpUriRequestBase sent = prepare(request, "GET", "/api/drive/session", ANSWER_TIMEOUT);
         copyFields(request, sent, List.of("Authorization", "Cookie"));
         Bulkhead.Permit permit = lookupLimit.acquire();
         try (permit; ClassicHttpResponse answer = http.executeOpen(null, sent, null)) {
@@ -119,8 +120,12 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
      * Forwards a request, with {@code prefix} before its path; {@code headers} replace the client's headers of the
      * same names. The caller must write the answer.
      */
-    Answer forward(HttpServletRequest request, String prefix, Map<String, String> headers) {
-        HttpUriRequestBase sent = prepare(request, request.getMethod(), prefix + Forwarded.target(request));
+    Answer forward(HttpServletRequest request, Route route, String prefix, Map<String, String> headers) {
+        String method = request.getMethod();
+        String target = prefix + Forwarded.target(request);
+        boolean isSlow = route.has(Route.Flag.SLOW) || SLOW_METHODS.contains(method)
+                || SLOW_QUERY.matcher(target).find();
+        HttpUriRequestBase sent = prepare(request, method, target, isSlow ? COPY_TIMEOUT : ANSWER_TIMEOUT);
         copyFields(request, sent, Collections.list(request.getHeaderNames()));
         headers.keySet().forEach(sent::removeHeaders);
         headers.forEach(sent::addHeader);
@@ -146,7 +151,7 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
         http.close(CloseMode.IMMEDIATE);
     }
 
-    private HttpUriRequestBase prepare(HttpServletRequest request, String method, String path) {
+    private HttpUriRequestBase prepare(HttpServletRequest request, String method, String path, Timeout timeout) {
         if (Forwarded.of(request).isPresent()) {
             throw DIRECTORY_UNAVAILABLE.because(
                     "two nodes forward requests for files to each other: the node that has the "
@@ -155,9 +160,8 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
         URI node = url.get();
         HttpUriRequestBase sent = new HttpUriRequestBase(method, node);
         sent.setPath(node.getRawPath() + new String(path.getBytes(UTF_8), StandardCharsets.ISO_8859_1));
-        boolean isSlow = SLOW_METHODS.contains(method) || SLOW.matcher(path).find();
         sent.setConfig(RequestConfig.custom().setAuthenticationEnabled(false).setProtocolUpgradeEnabled(false)
-                .setResponseTimeout(isSlow ? COPY_TIMEOUT : ANSWER_TIMEOUT).build());
+                .setResponseTimeout(timeout).build());
         sent.setHeader(Forwarded.HEADER, forwarded.apply(request).sign(signer, method, path));
         return sent;
     }

@@ -7,6 +7,7 @@ import apidrive.common.config.ProtocolName;
 import apidrive.http.Answer;
 import apidrive.http.RequestPath;
 import apidrive.http.route.Protocol;
+import apidrive.http.route.RouteTable;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
@@ -26,11 +27,6 @@ public record ForwardedProtocol(Protocol protocol, DirectoryProxy proxy,
     }
 
     @Override
-    public boolean authenticatesItself() {
-        return protocol.authenticatesItself();
-    }
-
-    @Override
     public boolean claims(String method, String path) {
         return protocol.claims(method, path);
     }
@@ -47,7 +43,7 @@ public record ForwardedProtocol(Protocol protocol, DirectoryProxy proxy,
         String sent = RequestPath.of(request);
         boolean hasPrefix = sent.startsWith(prefix + "/") || sent.equals(prefix) && claims(request.getMethod(), sent);
         try {
-            return proxy.forward(request, hasPrefix ? "" : prefix,
+            return proxy.forward(request, RouteTable.of(name()), hasPrefix ? "" : prefix,
                     headers.apply(request, path));
         } catch (RuntimeException e) {
             return refusal(e, request);

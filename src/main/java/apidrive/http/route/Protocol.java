@@ -8,11 +8,6 @@ import jakarta.servlet.http.HttpServletRequest;
 public interface Protocol {
     ProtocolName name();
 
-    /** Whether the protocol has its own credentials, and applies the node's public access itself. */
-    default boolean authenticatesItself() {
-        return false;
-    }
-
     /** Whether a request on a shared port belongs to this protocol. {@code path} begins with a slash. */
     boolean claims(String method, String path);
 

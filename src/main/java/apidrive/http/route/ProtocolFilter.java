@@ -31,7 +31,7 @@ public final class ProtocolFilter extends HttpFilter {
     private static final long serialVersionUID = 1L;
 
     /** A protocol, and the request path without its prefix. */
-    private record Route(Protocol protocol, String path) {
+    private record Match(Protocol protocol, String path) {
     }
 
     /** The protocols on one port, as a list and grouped by path prefix. */
@@ -43,26 +43,25 @@ public final class ProtocolFilter extends HttpFilter {
 
     private final transient ProtocolGroup shared;
     private final transient Optional<Protocol> fallback;
-    private final transient Predicate<HttpServletRequest> isNative;
+    private final transient Predicate<HttpServletRequest> wantsPage;
     private final transient Map<Integer, ProtocolGroup> ports = new HashMap<>();
-    private final transient Optional<String> s3Domain;
-    private final transient ProtocolGroup s3;
+    private final transient Map<String, ProtocolGroup> domains = new HashMap<>();
     private final transient Authenticator authenticator;
     private final transient RequestMetrics requestMetrics;
 
     /**
      * Serves the {@code protocols} that the settings enable, on their configured ports. If no protocol claims a
-     * request and {@code isNative} rejects it, the dtfc protocol (if enabled) answers it as dtfc answers unknown
-     * paths.
+     * request and it has no row, the fallback protocol answers it. If {@code wantsPage} accepts it, it gets the
+     * 404 page instead.
      */
     public ProtocolFilter(Collection<Protocol> protocols, NodeConfig.Protocols settings,
-            Predicate<HttpServletRequest> isNative, Authenticator authenticator, RequestMetrics requestMetrics) {
+            Predicate<HttpServletRequest> wantsPage, Authenticator authenticator, RequestMetrics requestMetrics) {
         this.shared = new ProtocolGroup(select(protocols, settings.open()));
         this.fallback = shared.protocols().stream()
-                .filter(protocol -> protocol.name() == ProtocolName.DTFC).findFirst();
-        this.isNative = isNative;
-        this.s3Domain = settings.s3Domain();
-        this.s3 = new ProtocolGroup(select(protocols, Set.of(ProtocolName.S3)));
+                .filter(protocol -> RouteTable.of(protocol.name()).has(Route.Flag.FALLBACK)).findFirst();
+        this.wantsPage = wantsPage;
+        settings.domains().forEach((domain, name) ->
+                domains.put("." + domain, new ProtocolGroup(select(protocols, Set.of(name)))));
         this.authenticator = authenticator;
         settings.ports().forEach((port, names) -> ports.put(port, new ProtocolGroup(select(protocols, names))));
         this.requestMetrics = requestMetrics;
@@ -74,73 +73,71 @@ public final class ProtocolFilter extends HttpFilter {
         if (authenticator.publicAccess(request) == PublicAccess.NONE) {
             response.setHeader("Vary", "Origin, Authorization, Cookie");  // no cached answers for other clients
         }
-        Optional<Route> route = route(request);
-        if (route.isEmpty()) {
+        Optional<Match> match = match(request);
+        if (match.isEmpty()) {
             chain.doFilter(request, response);
         } else {
-            answer(route.get(), request, response);
+            answer(match.get(), request, response);
         }
     }
 
-    /** Whether any origin may write. Only Hifadhi and S3 allow this; their writes need a key. */
-    public boolean isOpenToAllOrigins(HttpServletRequest request) {
-        return route(request).map(route -> route.protocol().name())
-                .filter(name -> name == ProtocolName.HIFADHI || name == ProtocolName.S3).isPresent();
+    /** Returns the row of the protocol that gets the request; if none does, the row of its path. */
+    public Route route(HttpServletRequest request) {
+        return match(request).map(match -> RouteTable.of(match.protocol().name()))
+                .orElseGet(() -> RouteTable.of(request));
     }
 
-    private Optional<Route> route(HttpServletRequest request) {
+    private Optional<Match> match(HttpServletRequest request) {
         String path = RequestPath.of(request);
-        ProtocolGroup dedicated = ports.getOrDefault(request.getLocalPort(), isS3Host(request) ? s3 : null);
-        return dedicated == null ? route(shared, request.getMethod(), path).or(() -> fallbackRoute(request, path))
-                : route(dedicated, request.getMethod(), path)
-                        .or(() -> Optional.of(new Route(last(dedicated.protocols()), path)));
+        ProtocolGroup dedicated = ports.getOrDefault(request.getLocalPort(), ofDomain(request));
+        return dedicated == null ? match(shared, request.getMethod(), path).or(() -> fallbackMatch(request, path))
+                : match(dedicated, request.getMethod(), path)
+                        .or(() -> Optional.of(new Match(last(dedicated.protocols()), path)));
     }
 
-    private boolean isS3Host(HttpServletRequest request) {
-        return s3Domain.isPresent()
-                && ("." + request.getServerName().toLowerCase(Locale.ROOT)).endsWith("." + s3Domain.get());
+    /** Returns the protocols of the request's host name; null if it is not a dedicated one. */
+    private ProtocolGroup ofDomain(HttpServletRequest request) {
+        return domains.keySet().stream().filter(end -> ("." + request.getServerName().toLowerCase(Locale.ROOT))
+                .endsWith(end)).findFirst().map(domains::get).orElse(null);
     }
 
-    private void answer(Route route, HttpServletRequest request, HttpServletResponse response) throws IOException {
+    private void answer(Match match, HttpServletRequest request, HttpServletResponse response) throws IOException {
         requestMetrics.answer(request, response, () -> {
-            Answer answer = dispatch(route, request);
-            if (request.getMethod().equals("HEAD") && route.protocol().name() == ProtocolName.DTFC) {
-                // The original dtfc does this too. Otherwise "curl -X HEAD" in its scripts would wait for a body.
-                answer.without("Content-Length").with("Connection", "close");
-            }
+            Answer answer = dispatch(match, request);
             UploadRateLimit.fields(request).forEach(answer::with);
             return answer;
         });
     }
 
-    private Answer dispatch(Route route, HttpServletRequest request) {
+    private Answer dispatch(Match match, HttpServletRequest request) {
         try {
-            if (!route.protocol().authenticatesItself()) {
+            if (RouteTable.of(match.protocol().name()).callers() == Route.Callers.PUBLIC) {
                 authenticator.requireSignInUnlessPublic(request);
             }
         } catch (RuntimeException e) {
-            return route.protocol().refusal(e, request);
+            return match.protocol().refusal(e, request);
         }
-        return route.protocol().answer(request, route.path());
+        return match.protocol().answer(request, match.path());
     }
 
-    private Optional<Route> fallbackRoute(HttpServletRequest request, String path) {
-        return isNative.test(request) ? Optional.empty() : fallback.map(protocol -> new Route(protocol, path));
+    private Optional<Match> fallbackMatch(HttpServletRequest request, String path) {
+        return RouteTable.find(path) != RouteTable.UNKNOWN || wantsPage.test(request) ? Optional.empty()
+                : fallback.map(protocol -> new Match(protocol, path));
     }
 
-    /** Finds the route; empty if the path has no protocol's prefix, and no protocol claims it. */
-    private static Optional<Route> route(ProtocolGroup group, String method, String path) {
+    /** Finds the protocol; empty if the path has no protocol's prefix, and no protocol claims it. */
+    private static Optional<Match> match(ProtocolGroup group, String method, String path) {
         int end = path.indexOf('/', 1);
         List<Protocol> within = end < 0 ? null : group.byPrefix().get(path.substring(1, end));
         return within == null ? firstClaim(group.protocols(), method, path)
                 : firstClaim(within, method, path.substring(end))
-                .or(() -> Optional.of(new Route(last(within), path.substring(end))));
+                .or(() -> Optional.of(new Match(last(within), path.substring(end))));
     }
 
-    private static Optional<Route> firstClaim(List<Protocol> protocols, String method, String path) {
+    private static Optional<Match> firstClaim(List<Protocol> protocols, String method, String path) {
         for (Protocol protocol : protocols) {  // a plain loop, because this runs for every request
             if (protocol.claims(method, path)) {
-                return Optional.of(new Route(protocol, path));
+                return Optional.of(new Match(protocol, path));
             }
         }
         return Optional.empty();

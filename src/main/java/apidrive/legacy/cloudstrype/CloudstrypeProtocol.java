@@ -43,11 +43,6 @@ public record CloudstrypeProtocol(ProtocolName name, Pattern prefixes, List<Rout
     }
 
     @Override
-    public boolean authenticatesItself() {
-        return true;
-    }
-
-    @Override
     public Answer answer(HttpServletRequest request, String path) {
         try {
             return dispatch(request, Target.of(request));

@@ -71,16 +71,22 @@ public final class DtfcProtocol implements Protocol {
     @Override
     public Answer answer(HttpServletRequest request, String path) {
         try {
-            return DtfcMethod.of(request.getMethod()).map(method -> answer(method, path, request))
-                    .orElseGet(DtfcErrors::notFound);
+            return closeAfterHead(DtfcMethod.of(request.getMethod()).map(method -> answer(method, path, request))
+                    .orElseGet(DtfcErrors::notFound), request);
         } catch (RuntimeException | Error e) {
-            return DtfcErrors.of(e, request);
+            return closeAfterHead(DtfcErrors.of(e, request), request);
         }
     }
 
     @Override
     public Answer refusal(RuntimeException cause, HttpServletRequest request) {
-        return DtfcErrors.of(cause, request);
+        return closeAfterHead(DtfcErrors.of(cause, request), request);
+    }
+
+    /** The original dtfc does this too. Otherwise {@code curl -X HEAD} in its scripts would wait for a body. */
+    private static Answer closeAfterHead(Answer answer, HttpServletRequest request) {
+        boolean isHead = request.getMethod().equals("HEAD");
+        return isHead ? answer.without("Content-Length").with("Connection", "close") : answer;
     }
 
     private Answer answer(DtfcMethod method, String path, HttpServletRequest request) {

@@ -9,12 +9,11 @@ import java.time.Duration;
 import java.time.format.DateTimeParseException;
 
 import apidrive.api.admin.AuditedActions;
-import apidrive.api.admin.auth.AdminAuthFilter;
-import apidrive.api.admin.auth.AdminOnly;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.common.wire.Lifetime;
 import apidrive.directory.account.Audit;
+import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -25,7 +24,6 @@ import jakarta.ws.rs.core.Context;
 /** Deletes dtfc files that no application tracks any more. */
 @Path("/api/admin/dtfc/purge")
 @Produces(Format.JSON_TYPE)
-@AdminOnly
 public final class DtfcPurgeResource {
     private static final String DEFAULT_AGE = "P7D";
 
@@ -46,14 +44,14 @@ public final class DtfcPurgeResource {
             @Context HttpServletRequest request) throws IOException {
         Duration minAge = age(age == null ? DEFAULT_AGE : age);
         if (limit == null) {
-            return describe(purge.run(tracked, minAge, 0, AdminAuthFilter.caller(request)));
+            return describe(purge.run(tracked, minAge, 0, AccessFilter.admin(request)));
         }
         int maxDeletes = parseLimit(limit);
         try {
             String subject = "at most " + maxDeletes + " older than " + minAge;
-            return actions.run(AdminAuthFilter.actor(request), "purge-dtfc", subject, () -> {
+            return actions.run(AccessFilter.actor(request), "purge-dtfc", subject, () -> {
                 try {
-                    return describe(purge.run(tracked, minAge, maxDeletes, AdminAuthFilter.caller(request)));
+                    return describe(purge.run(tracked, minAge, maxDeletes, AccessFilter.admin(request)));
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }

@@ -8,12 +8,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 import apidrive.api.admin.AuditedActions;
-import apidrive.api.admin.auth.AdminAuthFilter;
-import apidrive.api.admin.auth.AdminOnly;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.account.Audit;
+import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
@@ -27,7 +26,6 @@ import jakarta.ws.rs.core.Context;
 /** Controls the dtfc protocol: disables HTTP methods on this node, and sets tombstones for all nodes. */
 @Path("/api/admin/dtfc")
 @Produces(Format.JSON_TYPE)
-@AdminOnly
 public final class DtfcResource {
     private static final Pattern SHA512 = Pattern.compile("[0-9a-fA-F]{128}");
 
@@ -62,7 +60,7 @@ public final class DtfcResource {
                 .orElseThrow(() -> MALFORMED.because("Off must be true or false"));
         database.inTransaction(connection -> {
             switches.set(connection, method, isOff);
-            Audit.recordSuccess(connection, AdminAuthFilter.actor(request), "switch-dtfc",
+            Audit.recordSuccess(connection, AccessFilter.actor(request), "switch-dtfc",
                     method.text() + (isOff ? " off" : " on"));
             return null;
         });
@@ -87,7 +85,7 @@ public final class DtfcResource {
         Tombstone tombstone = body.number("Status").stream().boxed().findFirst().flatMap(Tombstone::of)
                 .filter(one -> one != Tombstone.DELETED)
                 .orElseThrow(() -> MALFORMED.because("Status must be 403 or 404"));
-        return actions.run(AdminAuthFilter.actor(request), "mark-dtfc", sha512 + " " + tombstone.status(), () -> {
+        return actions.run(AccessFilter.actor(request), "mark-dtfc", sha512 + " " + tombstone.status(), () -> {
             tombstones.set(sha512, tombstone);
             return describe(sha512, Optional.of(tombstone));
         });
@@ -97,7 +95,7 @@ public final class DtfcResource {
     @Path("tombstones/{sha512}")
     public void removeTombstone(@PathParam("sha512") String text, @Context HttpServletRequest request) {
         String sha512 = sha512(text);
-        actions.run(AdminAuthFilter.actor(request), "unmark-dtfc", sha512, () -> {
+        actions.run(AccessFilter.actor(request), "unmark-dtfc", sha512, () -> {
             tombstones.remove(sha512);
             return null;
         });

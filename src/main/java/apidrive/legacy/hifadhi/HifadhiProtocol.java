@@ -48,11 +48,6 @@ final class HifadhiProtocol implements Protocol {
     }
 
     @Override
-    public boolean authenticatesItself() {
-        return true;
-    }
-
-    @Override
     public boolean claims(String method, String path) {
         Matcher parts = PATH.matcher(path);
         return parts.matches() ? routes.containsKey(parts.group(1)) || routes.containsKey(parts.group(1) + "/")

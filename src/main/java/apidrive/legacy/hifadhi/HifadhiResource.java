@@ -2,7 +2,6 @@ package apidrive.legacy.hifadhi;
 
 import java.util.List;
 
-import apidrive.api.admin.auth.AdminOnly;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
@@ -16,7 +15,6 @@ import jakarta.ws.rs.Produces;
 /** Lists the other instances of the Hifadhi shard, and the 200 newest unexpired signatures and grants. */
 @Path("/api/admin/hifadhi")
 @Produces(Format.JSON_TYPE)
-@AdminOnly
 public final class HifadhiResource {
     private static final String SHARES = """
             SELECT id, left(folder.key, -1) || '@' || entry.key, substring(subject FROM '^address (.*)/'), ends_at

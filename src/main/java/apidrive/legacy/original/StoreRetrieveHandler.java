@@ -3,6 +3,7 @@ package apidrive.legacy.original;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -14,12 +15,12 @@ import apidrive.common.wire.Chunk;
 import apidrive.common.wire.DriveRequest;
 import apidrive.common.wire.Format;
 import apidrive.http.Answer;
-import apidrive.http.ApiServlet;
 import apidrive.http.Bodies;
 import apidrive.http.ContentNegotiation;
 import apidrive.http.ProblemAnswers;
-import apidrive.http.RequestMetrics;
+import apidrive.http.RequestPath;
 import apidrive.http.limit.UploadRateLimit;
+import apidrive.http.route.Handler;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
@@ -27,44 +28,34 @@ import jakarta.servlet.http.HttpServletResponse;
  * Stores and returns chunks with the request bodies of the original API Drive. Bodies: {@link apidrive.common.wire};
  * examples: the documentation page "API".
  */
-public final class StoreRetrieveHandler extends ApiServlet {
-    private static final long serialVersionUID = 1L;
+public final class StoreRetrieveHandler implements Handler {
     private static final String STORE = "/api/drive/store";
     private static final String RETRIEVE = "/api/drive/retrieve";
     /** A full chunk as a JSON array takes four characters for each byte; doubled for whitespace and other members. */
     static final int MAX_BYTES = 512 * 1024;
 
-    private final transient ReplicatedChunks chunks;
+    private final ReplicatedChunks chunks;
+    private final UploadRateLimit rateLimit;
 
-    public StoreRetrieveHandler(ReplicatedChunks chunks, RequestMetrics requestMetrics, UploadRateLimit rateLimit) {
-        super(requestMetrics, rateLimit);
+    public StoreRetrieveHandler(ReplicatedChunks chunks, UploadRateLimit rateLimit) {
+        this.rateLimit = rateLimit;
         this.chunks = chunks;
     }
 
     @Override
-    public Set<String> paths() {
-        return Set.of(STORE, RETRIEVE);
-    }
-
-    @Override
-    public Optional<String> subPath() {
-        return Optional.empty();
-    }
-
-    @Override
-    public Set<String> methods(String path, String rest) {
-        return Set.of("POST");
+    public Map<String, Set<String>> methods() {
+        return Map.of(STORE, Set.of("POST"), RETRIEVE, Set.of("POST"));
     }
 
     /** Also accepts a retrieve request at {@code store}, because the original API Drive served both there. */
     @Override
-    protected Answer answer(HttpServletRequest request) throws IOException {
+    public Answer answer(HttpServletRequest request) throws IOException {
         DriveRequest body = read(request);
-        if (request.getServletPath().equals(RETRIEVE) || body.isRetrieve()) {
+        if (RequestPath.of(request).equals(RETRIEVE) || body.isRetrieve()) {
             return retrieved(retrieve(body), ContentNegotiation.type(request));
         }
         Chunk chunk = Chunk.of(body.requireData());
-        admit(request);
+        rateLimit.admit(request);
         return ReplicaHeader.storeAnswer(chunks, chunks.store(chunk, chunks.writeConcern(body.copies(), body.ack())),
                 ContentNegotiation.type(request));
     }

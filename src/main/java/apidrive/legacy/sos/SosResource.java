@@ -3,10 +3,9 @@ package apidrive.legacy.sos;
 import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 
 import apidrive.api.admin.AuditedActions;
-import apidrive.api.admin.auth.AdminAuthFilter;
-import apidrive.api.admin.auth.AdminOnly;
 import apidrive.common.wire.Format;
 import apidrive.directory.account.Audit;
+import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.Path;
@@ -17,7 +16,6 @@ import jakarta.ws.rs.core.Context;
 /** Deletes blobs, which SOS clients cannot do. */
 @Path("/api/admin/sos")
 @Produces(Format.JSON_TYPE)
-@AdminOnly
 public final class SosResource {
     private final Blobs blobs;
     private final AuditedActions actions;
@@ -31,8 +29,8 @@ public final class SosResource {
     @DELETE
     @Path("{id}")
     public void delete(@PathParam("id") String id, @Context HttpServletRequest request) {
-        boolean isDeleted = actions.run(AdminAuthFilter.actor(request), "delete-blob", id,
-                () -> blobs.delete(id, AdminAuthFilter.caller(request)));
+        boolean isDeleted = actions.run(AccessFilter.actor(request), "delete-blob", id,
+                () -> blobs.delete(id, AccessFilter.admin(request)));
         if (!isDeleted) {
             throw FILE_NOT_FOUND.because("there is no blob " + id);
         }

@@ -12,7 +12,9 @@ import apidrive.app.SharedNode;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
-import apidrive.http.ApiServlet;
+import apidrive.http.route.Handler;
+import apidrive.http.route.Route;
+import apidrive.http.route.RouteTable;
 import apidrive.testing.OpenApi;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
@@ -52,6 +54,24 @@ class OpenApiTest {
                 described.add(route(method.name(), path, path.startsWith("/api/admin")
                         && operation.getSecurity() != null))));
         assertThat(described).isEqualTo(routes());
+    }
+
+    @Test
+    void every_route_has_a_row_and_every_row_has_a_route() throws ServletException {
+        Stream<String> peerPaths = node.resources().stream().filter(PeerHandler.class::isInstance)
+                .flatMap(handler -> ((Handler) handler).methods().keySet().stream());
+
+        assertThat(Stream.concat(peerPaths, routes().stream().map(route -> route.split(" ")[1])).map(RouteTable::find))
+                .hasSameElementsAs(RouteTable.rows().stream().filter(row ->
+                        row.server() == Route.Server.HANDLER || row.server() == Route.Server.JAX_RS).toList());
+    }
+
+    @Test
+    void a_path_without_a_row_reaches_no_code() {
+        assertThat(Stream.of("/api/drive/new", "/api/admin/new", "/API/ADMIN/settings", "/api/admin/%73ettings",
+                "/api/admin/settings;a", "/api/admin/session/../settings", "/api/admin/tokens/../../../metrics",
+                "/WEB-INF/not-found.html", "/admin/../WEB-INF/not-found.html"))
+                .allSatisfy(path -> assertThat(caller.status("GET", path)).as(path).isEqualTo(404));
     }
 
     @Test
@@ -101,13 +121,9 @@ class OpenApiTest {
             if (resource instanceof PeerHandler) {
                 continue;  // peer routes are not a public API
             }
-            if (resource instanceof ApiServlet servlet) {
-                for (String path : servlet.paths()) {
-                    servlet.methods(path, null).forEach(method -> routes.add(route(method, path, false)));
-                    servlet.subPath().ifPresent(below ->
-                            servlet.methods(path, below)
-                            .forEach(method -> routes.add(route(method, path + below, false))));
-                }
+            if (resource instanceof Handler handler) {
+                handler.methods().forEach((path, methods) ->
+                        methods.forEach(method -> routes.add(route(method, path))));
             } else if (resource.getClass().isAnnotationPresent(Path.class)) {
                 addRoutes(Resource.from(resource.getClass()), "", routes);
             }
@@ -118,9 +134,13 @@ class OpenApiTest {
     private static void addRoutes(Resource resource, String parentPath, Set<String> routes) {
         String path = (parentPath + "/" + resource.getPath()).replaceAll("/+", "/").replaceAll(": [^}]+", "");
         for (ResourceMethod method : resource.getResourceMethods()) {
-            routes.add(route(method.getHttpMethod(), path, !method.getNameBindings().isEmpty()));
+            routes.add(route(method.getHttpMethod(), path));
         }
         resource.getChildResources().forEach(child -> addRoutes(child, path, routes));
+    }
+
+    private static String route(String method, String path) {
+        return route(method, path, RouteTable.find(path).needsAdministrator(method));
     }
 
     private static String route(String method, String path, boolean isGuarded) {

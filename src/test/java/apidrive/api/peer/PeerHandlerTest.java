@@ -42,6 +42,7 @@ import apidrive.common.wire.NodeId;
 import apidrive.http.RequestMetrics;
 import apidrive.http.connection.SlowClientFilter;
 import apidrive.http.limit.ClientAddresses;
+import apidrive.http.route.Dispatcher;
 import apidrive.testing.TestClient;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import jakarta.servlet.DispatcherType;
@@ -58,7 +59,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the peer servlet and the peer client over a real connection. */
+/** Tests the peer handler and the peer client over a real connection. */
 class PeerHandlerTest {
     private static final NodeKey SERVER = NodeKey.generate(new SecureRandom());
     private static final NodeKey MEMBER = NodeKey.generate(new SecureRandom());
@@ -82,20 +83,21 @@ class PeerHandlerTest {
     }
 
     /**
-     * Runs the servlet as a node does: behind the filter that reads the body of a refused call. Without it, Jetty
+     * Runs the handler as a node does: behind the filter that reads the body of a refused call. Without it, Jetty
      * closes the connection while the client is still sending, and the client may miss the refusal.
      */
-    private record BehindNodeFilter(PeerHandler servlet, SlowClientFilter filter) implements Filter {
-        BehindNodeFilter(PeerHandler servlet) {
-            this(servlet, new SlowClientFilter(ConfigReader.read(Settings.of(new Properties(), Map.of())),
+    private record BehindNodeFilter(PeerHandler handler, SlowClientFilter filter) implements Filter {
+        BehindNodeFilter(PeerHandler handler) {
+            this(handler, new SlowClientFilter(ConfigReader.read(Settings.of(new Properties(), Map.of())),
                     new ClientAddresses(List.of())));
         }
 
         @Override
         public void doFilter(ServletRequest request, ServletResponse response, FilterChain unknownRoute)
                 throws IOException, ServletException {
-            if (servlet.paths().contains(((HttpServletRequest) request).getServletPath())) {
-                filter.doFilter(request, response, servlet::service);
+            if (handler.methods().containsKey(((HttpServletRequest) request).getServletPath())) {
+                Filter dispatcher = new Dispatcher(List.of(handler), new RequestMetrics(new SimpleMeterRegistry()));
+                filter.doFilter(request, response, (in, out) -> dispatcher.doFilter(in, out, unknownRoute));
             } else {
                 unknownRoute.doFilter(request, response);
             }
@@ -120,17 +122,16 @@ class PeerHandlerTest {
                 }), new Route("/api/peer/broken", true, body -> {
                     throw new IllegalStateException("a secret of the node");
                 }));
-        PeerHandler servlet = new PeerHandler(new RequestSigner("net", 10, KEY, SERVER, InstantSource.system()),
+        PeerHandler handler = new PeerHandler(new RequestSigner("net", 10, KEY, SERVER, InstantSource.system()),
                 routes,
-                id -> id.equals(SERVER.id()) || id.equals(MEMBER.id()), rejections,
-                new RequestMetrics(new SimpleMeterRegistry()), null);  // these routes need no rate limit
+                id -> id.equals(SERVER.id()) || id.equals(MEMBER.id()), rejections);
         server = new Server();
         ServerConnector connector = new ServerConnector(server);
         connector.setHost("127.0.0.1");
         server.addConnector(connector);
         ServletContextHandler context = new ServletContextHandler();
         context.setContextPath("/drive");
-        context.addFilter(new BehindNodeFilter(servlet), "/api/peer/*", EnumSet.of(DispatcherType.REQUEST))
+        context.addFilter(new BehindNodeFilter(handler), "/api/peer/*", EnumSet.of(DispatcherType.REQUEST))
                 .setAsyncSupported(true);
         server.setHandler(context);
         server.start();

@@ -11,6 +11,7 @@ import apidrive.directory.account.Audit;
 import apidrive.directory.account.Identity;
 import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.Sessions;
+import apidrive.http.auth.AccessFilter;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;
@@ -60,20 +61,18 @@ public final class SessionResource {
     }
 
     @GET
-    @AdminOnly
     public Document get(@Context HttpServletRequest request) {
-        return describe(AdminAuthFilter.actor(request).name(), AuthHeaders.cookie(request, AuthHeaders.SESSION));
+        return describe(AccessFilter.actor(request).name(), AuthHeaders.cookie(request, AuthHeaders.SESSION));
     }
 
     /** Ends a session of this node. Redirects clients with an account, whose sessions are in the directory. */
     @DELETE
-    @AdminOnly
     public Response close(@Context HttpServletRequest request) {
         Identity identity = authenticator.require(request);
         if (identity.account().isPresent()) {
             return Response.temporaryRedirect(URI.create("../drive/session")).build();
         }
-        identity.session().ifPresent(id -> sessions.signOut(Optional.empty(), id, AdminAuthFilter.actor(request)));
+        identity.session().ifPresent(id -> sessions.signOut(Optional.empty(), id, AccessFilter.actor(request)));
         return Response.noContent()
                 .header(HttpHeaders.SET_COOKIE, authenticator.cookie(request, AuthHeaders.SESSION, "", "/")).build();
     }

@@ -16,6 +16,7 @@ import apidrive.directory.account.Credential;
 import apidrive.directory.account.Credentials;
 import apidrive.directory.secret.TokenText;
 import apidrive.http.Fields;
+import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
@@ -29,7 +30,6 @@ import jakarta.ws.rs.core.Context;
 /** Manages this node's own tokens, which belong to no account, and single-use links to its admin page. */
 @Path("/api/admin")
 @Produces(Format.JSON_TYPE)
-@AdminOnly
 public final class TokenResource {
     private static final String TOKEN = "token";
     private static final String WRITER = "writer";
@@ -76,7 +76,7 @@ public final class TokenResource {
                         MALFORMED.because("Token must be a token of another node, and Kind must be writer")))
                 .orElseGet(TokenText::random);
         database.inTransaction(connection -> {
-            Audit.recordSuccess(connection, AdminAuthFilter.actor(request), "create-" + kind, draft.name());
+            Audit.recordSuccess(connection, AccessFilter.actor(request), "create-" + kind, draft.name());
             return Credentials.insert(connection, token, draft);
         });
         return new Document().with("Name", draft.name()).with("Token", token.text());
@@ -86,7 +86,7 @@ public final class TokenResource {
     @DELETE
     @Path("tokens/{id}")
     public void revoke(@PathParam("id") String id, @Context HttpServletRequest request) {
-        credentials.revoke(Optional.empty(), Fields.id(id), AdminAuthFilter.actor(request));
+        credentials.revoke(Optional.empty(), Fields.id(id), AccessFilter.actor(request));
     }
 
     /** Creates a link with this {@code Name} for another administrator. */
@@ -97,7 +97,7 @@ public final class TokenResource {
         String name = new Fields(body).required("Name").strip();
         Instant end = clock.instant().plus(AdminLink.LIFETIME);
         return new Document().with("Name", name)
-                .with("Url", AdminLink.create(database, url, name, AdminAuthFilter.actor(request), end))
+                .with("Url", AdminLink.create(database, url, name, AccessFilter.actor(request), end))
                 .with("ExpiresAt", end);
     }
 }

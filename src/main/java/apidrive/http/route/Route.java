@@ -1,0 +1,61 @@
+package apidrive.http.route;
+
+import java.util.Set;
+
+/** A row of {@link RouteTable}. {@code path} is one path, or ends in {@code /*} and includes all paths below it. */
+public record Route(String path, Server server, Callers callers, Threads threads, Origins origins, Set<Flag> flags) {
+    /** The code that answers. {@code NONE} answers 404. */
+    public enum Server { HANDLER, JAX_RS, PAGE, PROTOCOL, NONE }
+
+    /**
+     * The clients that may call: {@code ALL}; those that the route's {@code OWN} check admits; administrators; or the
+     * {@code PUBLIC}, which must sign in for all that the node's public access setting does not allow.
+     */
+    public enum Callers { ALL, OWN, ADMIN, PUBLIC }
+
+    /**
+     * The group of threads. {@code HEALTH}, {@code PEER} and {@code CHUNK} may run on the container's thread, so their
+     * routes must build their answers in memory.
+     */
+    public enum Threads { HEALTH, PEER, CHUNK, ADMIN, CLIENT }
+
+    /** What pages of other origins may do: nothing; read, and write if the settings list them; or both. */
+    public enum Origins { NONE, READ, WRITE }
+
+    /** The properties that only some routes have. */
+    public enum Flag {
+        /** Needs the directory, so a node without access to it forwards the request. */
+        DIRECTORY,
+        /** The directory's node may need an hour for the answer. */
+        SLOW,
+        /** Ignores case and a trailing slash, as the original API Drive does. */
+        ANY_CASE,
+        /** No cache may keep the answer. */
+        NO_STORE,
+        /** A POST only reads. */
+        POST_READS,
+        /** A POST is the administrator's sign-in, so all clients may send it. */
+        POST_SIGNS_IN,
+        /** Runs before its body arrives, to keep requests in order: a newer one ends the older one. */
+        NO_PREFETCH,
+        /** This protocol answers the requests that no other row covers. */
+        FALLBACK
+    }
+
+    public boolean has(Flag flag) {
+        return flags.contains(flag);
+    }
+
+    public boolean needsAdministrator(String method) {
+        return callers == Callers.ADMIN && !(method.equals("POST") && has(Flag.POST_SIGNS_IN));
+    }
+
+    /** Whether the row covers a path, with or without a trailing slash. */
+    boolean covers(String other) {
+        boolean isTree = path.endsWith("/*");
+        int end = path.length() - (isTree ? "/*".length() : 0);
+        boolean endsThere = other.length() == end
+                || other.startsWith("/", end) && (isTree || other.length() == end + 1);
+        return endsThere && other.regionMatches(has(Flag.ANY_CASE), 0, path, 0, end);
+    }
+}

@@ -1,0 +1,133 @@
+package apidrive.http.route;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import apidrive.common.config.ProtocolName;
+import apidrive.http.RequestPath;
+import apidrive.http.route.Route.Callers;
+import apidrive.http.route.Route.Flag;
+import apidrive.http.route.Route.Origins;
+import apidrive.http.route.Route.Server;
+import apidrive.http.route.Route.Threads;
+import jakarta.servlet.http.HttpServletRequest;
+
+/**
+ * What each route of a node is. All filters ask this table, and a path without a row reaches no code. {@link Route}
+ * explains the columns. The first row that covers a path applies; braces list several paths.
+ */
+public final class RouteTable {
+    private static final List<Route> ROWS = parse("""
+        path                                        server    callers  threads  origins  flags
+        /api/drive/{store,chunk/*}                  handler   public   chunk    read     any-case
+        /api/drive/retrieve                         handler   public   chunk    read     any-case post-reads
+        /api/peer/*                                 handler   own      peer     none
+        /api/drive/files/*                          handler   own      client   read     directory
+        /s/*                                        handler   own      client   read     directory
+        /api/drive/batch/{retrieve,renew}           jax-rs    public   client   read     any-case post-reads
+        /api/drive/batch/store                      jax-rs    public   client   read     any-case
+        /api/drive/{object/*,upload}                jax-rs    public   client   read     any-case
+        /api/drive/upload/*                         jax-rs    public   client   read     any-case no-prefetch
+        /api/drive/{slots,load,network,servers}     jax-rs    public   client   read     any-case
+        /api/drive/openapi.json                     jax-rs    all      client   read     any-case
+        /api/drive/{session,jwt,registration}       jax-rs    own      client   read     any-case no-store directory
+        /api/drive/{account/*,password-link/*}      jax-rs    own      client   read     any-case no-store directory
+        /api/drive/{shares/*,people,search}         jax-rs    own      client   read     any-case no-store directory
+        /api/drive/{storage/*,encryption/*}         jax-rs    own      client   read     any-case no-store directory
+        /accounts/login/*                           jax-rs    own      client   read     no-store directory
+        /health/{live,ready}                        jax-rs    all      health   read
+        /metrics                                    jax-rs    all      admin    none
+
+        /api/admin/session                          jax-rs    admin    admin    none     no-store post-signs-in
+        /api/admin/{accounts/*,spaces/*,shares/*}   jax-rs    admin    admin    none     no-store directory
+        /api/admin/{files/*,sos/*,store-problems}   jax-rs    admin    admin    none     no-store directory
+        /api/admin/{dtfc/*,hifadhi/*}               jax-rs    admin    admin    none     no-store directory slow
+        /api/admin/network/release                  jax-rs    admin    admin    none     no-store directory
+        /api/admin/{network/*,node,slots,settings}  jax-rs    admin    admin    none     no-store
+        /api/admin/{chunks/*,objects/*,blocks/*}    jax-rs    admin    admin    none     no-store
+        /api/admin/{storage,database,fsck,jobs/*}   jax-rs    admin    admin    none     no-store
+        /api/admin/{history,events,clients,limits}  jax-rs    admin    admin    none     no-store
+        /api/admin/{tokens/*,links,audit}           jax-rs    admin    admin    none     no-store
+
+        /{admin/*,shared/*,style.css}               page      all      admin    read
+        /lib/chart.js                               page      all      admin    read
+        /{,index.html,favicon.svg,lib/*,docs/*}     page      all      client   read
+        /{start/*,drive/*,view/*,account/*,link/*}  page      all      client   read
+        /home                                       page      all      client   read     any-case
+        /home/index                                 page      all      client   read     any-case
+
+        /{api/*,accounts/*,health/*,metrics/*}      none      public   client   none     any-case
+
+        /s3/*                                       protocol  own      client   write    directory
+        /hifadhi/*                                  protocol  own      client   write    directory slow
+        /{dav/*,cloudstrype/*}                      protocol  own      client   read     directory
+        /sos/*                                      protocol  public   client   read     directory
+        /dtfc/*                                     protocol  public   client   read     directory slow fallback""");
+
+    /** The row of all other paths. */
+    public static final Route UNKNOWN =
+            new Route("/*", Server.NONE, Callers.PUBLIC, Threads.CLIENT, Origins.NONE, Set.of());
+
+    private static final Map<ProtocolName, Route> PROTOCOLS = Stream.of(ProtocolName.values()).collect(
+            Collectors.toMap(name -> name, name -> ROWS.stream()
+                    .filter(row -> row.path().equals("/" + name.system() + "/*")).findFirst().orElseThrow()));
+
+    private RouteTable() {
+    }
+
+    /** Returns all rows, with one path in each. */
+    public static List<Route> rows() {
+        return ROWS;
+    }
+
+    /** Returns the row of a protocol's prefix. It also applies to the other requests that the protocol gets. */
+    public static Route of(ProtocolName protocol) {
+        return PROTOCOLS.get(protocol);
+    }
+
+    /**
+     * Returns the row of a request that no protocol gets. Handlers and pages use the decoded path, but JAX-RS matches
+     * the literal one. So a request reaches JAX-RS only if both paths have the same row.
+     */
+    public static Route of(HttpServletRequest request) {
+        Route route = find(RequestPath.of(request));
+        return route.server() != Server.JAX_RS || route == find(RequestPath.literal(request)) ? route : UNKNOWN;
+    }
+
+    /** Returns the row that both the decoded and the literal path have; {@link #UNKNOWN} if they differ. */
+    public static Route ofBothPaths(HttpServletRequest request) {
+        Route route = find(RequestPath.of(request));
+        return route == find(RequestPath.literal(request)) ? route : UNKNOWN;
+    }
+
+    /** Returns the row of a path of the node's own API or pages; {@link #UNKNOWN} if there is none. */
+    public static Route find(String path) {
+        for (Route row : ROWS) {  // a plain loop, because this runs for every request
+            if (row.server() != Server.PROTOCOL && row.covers(path)) {
+                return row;
+            }
+        }
+        return UNKNOWN;
+    }
+
+    private static List<Route> parse(String table) {
+        return table.lines().skip(1).filter(line -> !line.isEmpty()).map(line -> line.split(" +"))
+                .flatMap(cells -> paths(cells[0]).map(path -> new Route(path, value(Server.class, cells[1]),
+                        value(Callers.class, cells[2]), value(Threads.class, cells[3]), value(Origins.class, cells[4]),
+                        Stream.of(cells).skip(5).map(flag -> value(Flag.class, flag))
+                                .collect(Collectors.toUnmodifiableSet())))).toList();
+    }
+
+    private static Stream<String> paths(String cell) {
+        String[] parts = cell.split("[{}]");
+        return parts.length == 1 ? Stream.of(cell) : Stream.of(parts[1].split(",")).map(end -> parts[0] + end);
+    }
+
+    private static <E extends Enum<E>> E value(Class<E> type, String text) {
+        return Enum.valueOf(type, text.toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
+}
