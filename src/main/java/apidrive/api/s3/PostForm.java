@@ -21,6 +21,7 @@ import apidrive.api.s3.request.S3Request;
 import apidrive.api.s3.request.Signatures;
 import apidrive.api.s3.request.VerifiedBody;
 import apidrive.directory.account.Identity;
+import apidrive.http.form.FilePart;
 import apidrive.http.form.Form;
 import jakarta.servlet.http.HttpServletResponse;
 import org.gaul.s3proxy.S3ErrorCode;
@@ -51,7 +52,7 @@ record PostForm(Map<String, String> fields, S3Request request) {
     static PostForm read(RequestHead head, InputStream in, Signatures signatures) throws IOException {
         SizeLimit body = new SizeLimit(in, 0, MAX_UNAUTHENTICATED_BYTES);
         Form form = Form.readUpToPartNamedFile(head.headers().get("content-type"), body);
-        Form.FilePart file = form.file().orElseThrow(() -> MALFORMED.because("the form has no file"));
+        FilePart file = form.file().orElseThrow(() -> MALFORMED.because("the form has no file"));
         Map<String, String> fields = new HashMap<>();
         form.document().members().forEach((name, text) -> fields.put(name.toLowerCase(Locale.ROOT), text.toString()));
         Identity identity = signatures.checkForm(fields);

@@ -10,13 +10,13 @@ import jakarta.servlet.http.HttpServletResponseWrapper;
 
 /** The response that a route sees. None of its methods lets the container write or end the answer. */
 final class BlockingResponse extends HttpServletResponseWrapper {
-    private final Exchange exchange;
+    private final Object lock;
     private final ResponseBody body;
     private PrintWriter writer;
 
-    BlockingResponse(Exchange exchange, HttpServletResponse response, ResponseBody body) {
+    BlockingResponse(Object lock, HttpServletResponse response, ResponseBody body) {
         super(response);
-        this.exchange = exchange;
+        this.lock = lock;
         this.body = body;
     }
 
@@ -50,14 +50,14 @@ final class BlockingResponse extends HttpServletResponseWrapper {
 
     @Override
     public boolean isCommitted() {
-        synchronized (exchange) {
+        synchronized (lock) {
             return body.isCommitted();
         }
     }
 
     @Override
     public void resetBuffer() {
-        synchronized (exchange) {
+        synchronized (lock) {
             if (body.isCommitted()) {
                 throw new IllegalStateException("the answer has begun");
             }

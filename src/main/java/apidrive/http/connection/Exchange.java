@@ -1,6 +1,5 @@
 package apidrive.http.connection;
 
-import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.problem.Problem.REQUEST_TIMEOUT;
 
 import java.io.IOException;
@@ -11,7 +10,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-import apidrive.common.batch.Client;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.problem.ProblemException;
 import apidrive.http.ProblemAnswers;
@@ -33,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * One request and its answer. The container, the route's thread and the timer report their events to {@link #update},
  * which moves the exchange through its states. Thread-safe.
  */
-final class Exchange implements Client, AsyncListener {
+final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
     private static final Duration LINGER_TIME = Duration.ofSeconds(30);  // nginx's lingering_time
     private static final Duration LINGER_PAUSE = Duration.ofSeconds(5);  // nginx's lingering_timeout
@@ -41,7 +39,6 @@ final class Exchange implements Client, AsyncListener {
     private static final Duration CONTAINER_CALL_TIME = Duration.ofSeconds(1);  // a longer one waits for a lock
     private static final Duration SOCKET_TIMEOUT_MARGIN = Duration.ofMinutes(1);  // the node's 408 comes first
     private static final Duration THREAD_START_TIME = Duration.ofSeconds(5);  // on an overloaded machine
-    private static final Duration RETRY = Duration.ofSeconds(5);
     private static final int CONNECTION_BYTES = 16 * 1024;  // counted for the container's own buffers
     private static final int DISCARD_BYTES = 16 * 1024;
     private static final int LARGE_PART_BYTES = 1 << 20;
@@ -86,10 +83,6 @@ final class Exchange implements Client, AsyncListener {
         this.response = new BlockingResponse(this, response, out);
     }
 
-    static ProblemException busy() {
-        return BUSY.because("too many requests are waiting", RETRY);
-    }
-
     /** Registers with the container, which reports the first event after the filter has returned. */
     void start() throws IOException {
         async.setTimeout(0);
@@ -104,8 +97,8 @@ final class Exchange implements Client, AsyncListener {
         containerResponse.getOutputStream().setWriteListener(out);
     }
 
-    /** Applies a change under the lock, wakes the route, and does all that is possible without the client. */
-    void update(Runnable change) {
+    @Override
+    public void update(Runnable change) {
         if (Thread.holdsLock(this)) {  // a callback from within a read or write, whose caller will see the change
             change.run();
             return;
@@ -119,8 +112,8 @@ final class Exchange implements Client, AsyncListener {
         next.run();
     }
 
-    /** Makes the route wait for the next {@link #update}. */
-    synchronized void awaitEvent() throws InterruptedIOException {
+    @Override
+    public synchronized void awaitEvent() throws InterruptedIOException {
         try {
             wait();
         } catch (InterruptedException e) {
@@ -130,12 +123,13 @@ final class Exchange implements Client, AsyncListener {
         }
     }
 
-    /** Whether the route runs on a thread of the node, and so may wait for the client. */
-    synchronized boolean mayBlock() {
+    @Override
+    public synchronized boolean mayBlock() {
         return mayBlock;
     }
 
-    synchronized boolean isDone() {
+    @Override
+    public synchronized boolean isDone() {
         return state == State.DONE;
     }
 
@@ -144,8 +138,8 @@ final class Exchange implements Client, AsyncListener {
         return state == State.RUNNING ? 0 : CONNECTION_BYTES + in.bufferedBytes() + out.bufferedBytes();
     }
 
-    /** Completes, under the lock, if the exchange stops waiting for a thread. */
-    CompletableFuture<Void> routeSkipped() {
+    @Override
+    public CompletableFuture<Void> routeSkipped() {
         return routeSkipped;
     }
 
@@ -153,8 +147,8 @@ final class Exchange implements Client, AsyncListener {
         overdue().ifPresent(this::cancel);
     }
 
-    /** Runs the route on this thread, unless the exchange was cancelled while it waited. */
-    void runRoute(boolean isWorker) {
+    @Override
+    public void runRoute(boolean isWorker) {
         synchronized (this) {
             if (state != State.QUEUED) {
                 return;
@@ -307,7 +301,7 @@ final class Exchange implements Client, AsyncListener {
     private synchronized Optional<ProblemException> overdue() {
         if (state == State.QUEUED) {
             boolean isOverdue = isInStateLongerThan(maxWait()) && isInStateLongerThan(THREAD_START_TIME);
-            return isOverdue ? Optional.of(busy()) : Optional.empty();
+            return isOverdue ? Optional.of(Workers.busy()) : Optional.empty();
         }
         boolean isLingering = state == State.LINGERING;
         Duration maxPause = isLingering ? LINGER_PAUSE : shared.limits().maxPause();

@@ -24,7 +24,7 @@ final class RequestBody extends ServletInputStream implements ReadListener {
     private static final int START_BYTES = 16 * 1024;  // of a larger body, received before its route runs
     private static final int MIN_BUFFER_BYTES = 1024;
 
-    private final Exchange exchange;
+    private final BodyOwner exchange;
     private final HttpServletRequest request;
     private final HttpServletResponse response;
     private final Pace pace;
@@ -42,7 +42,7 @@ final class RequestBody extends ServletInputStream implements ReadListener {
     private boolean isBroken;
     private Throwable failure;
 
-    RequestBody(Exchange exchange, HttpServletRequest request, HttpServletResponse response, Pace pace) {
+    RequestBody(BodyOwner exchange, HttpServletRequest request, HttpServletResponse response, Pace pace) {
         this.exchange = exchange;
         this.request = request;
         this.response = response;

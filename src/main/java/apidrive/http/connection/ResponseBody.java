@@ -20,7 +20,7 @@ final class ResponseBody extends ServletOutputStream implements WriteListener, B
     private static final int MIN_PART_BYTES = 8 * 1024;
     private static final int MAX_PART_BYTES = 64 * 1024;
 
-    private final Exchange exchange;
+    private final BodyOwner exchange;
     private final ServletOutputStream sink;
     private final Pace pace;
     private final Deque<ByteBuffer> parts = new ArrayDeque<>();
@@ -32,7 +32,7 @@ final class ResponseBody extends ServletOutputStream implements WriteListener, B
     private boolean needsFlush;
     private Throwable failure;
 
-    ResponseBody(Exchange exchange, ServletOutputStream sink, Pace pace) {
+    ResponseBody(BodyOwner exchange, ServletOutputStream sink, Pace pace) {
         this.exchange = exchange;
         this.sink = sink;
         this.pace = pace;

@@ -107,7 +107,7 @@ public final class SlowClientFilter implements Filter {
         for (Idle idle : fastestFirst) {
             bytes += idle.bytes();
             if (bytes > MAX_IDLE_BYTES) {
-                idle.exchange().cancel(Exchange.busy());
+                idle.exchange().cancel(Workers.busy());
             }
         }
     }

@@ -1,7 +1,11 @@
 package apidrive.http.connection;
 
+import static apidrive.common.problem.Problem.BUSY;
+
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 
@@ -9,6 +13,7 @@ import apidrive.common.batch.Bulkhead;
 import apidrive.common.batch.Client;
 import apidrive.common.batch.FairQueue;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.problem.ProblemException;
 import apidrive.http.route.Route.Threads;
 
 /**
@@ -20,6 +25,16 @@ final class Workers {
     private static final int CONTAINER_THREADS_FOR_CHUNKS = 64;
     private static final int THREADS = 96;  // for each group, in addition to those for uploads and downloads
     private static final int MAX_WAITING = 2_000;
+    private static final Duration RETRY = Duration.ofSeconds(5);
+
+    /** A request that needs a thread for its route. */
+    interface Task extends Client {
+        /** Runs the route on this thread, unless the request was cancelled while it waited. */
+        void runRoute(boolean isWorker);
+
+        /** Completes, under the request's lock, if it stops waiting for a thread. */
+        CompletableFuture<Void> routeSkipped();
+    }
 
     private final Executor threads;
     private final Semaphore containerThreads = new Semaphore(CONTAINER_THREADS_FOR_CHUNKS);
@@ -35,8 +50,12 @@ final class Workers {
         this.others = new FairQueue(THREADS + limits.downloads() + Bulkhead.WAITING_TRANSFERS, MAX_WAITING);
     }
 
+    static ProblemException busy() {
+        return BUSY.because("too many requests are waiting", RETRY);
+    }
+
     /** Runs the route now or later. */
-    void run(Exchange exchange, Threads group, boolean isBodyPending) {
+    void run(Task exchange, Threads group, boolean isBodyPending) {
         if (isBodyPending) {
             enqueue(exchange, group == Threads.PEER ? peers : uploads);
         } else if (group == Threads.HEALTH || group == Threads.PEER) {
@@ -56,19 +75,19 @@ final class Workers {
         List.of(admin, peers, uploads, others).forEach(FairQueue::evictSlowClients);
     }
 
-    private void enqueue(Exchange exchange, FairQueue queue) {
+    private void enqueue(Task exchange, FairQueue queue) {
         FairQueue.Ticket ticket = queue.enter(Optional.of(exchange));
         exchange.routeSkipped().thenRunAsync(ticket::release, threads);
         ticket.admitted().thenAccept(isAdmitted -> {
             if (isAdmitted) {
                 threads.execute(() -> work(exchange, ticket));
             } else {
-                exchange.cancel(Exchange.busy());
+                exchange.cancel(busy());
             }
         });
     }
 
-    private static void work(Exchange exchange, FairQueue.Ticket ticket) {
+    private static void work(Task exchange, FairQueue.Ticket ticket) {
         Client.CURRENT.set(exchange);
         try {
             exchange.runRoute(true);

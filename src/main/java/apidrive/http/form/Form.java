@@ -19,21 +19,10 @@ import jakarta.servlet.http.HttpServletRequest;
 
 /** The fields of a request's body, and at most one file. Not thread-safe. */
 public final class Form {
-    /** Limit for all fields together. */
-    static final int MAX_FIELD_BYTES = 65_536;
-
-    /**
-     * The part of a multipart body that has a file name, is named {@code file}, or has no name.
-     *
-     * @param bytes throws MALFORMED instead of ending if the rest of the body is incomplete or invalid
-     */
-    public record FilePart(Optional<String> fileName, Optional<String> mediaType, InputStream bytes) {
-    }
-
     private final Document fields;
     private final Optional<FilePart> file;
 
-    Form(Document fields, Optional<FilePart> file) {
+    private Form(Document fields, Optional<FilePart> file) {
         this.fields = fields;
         this.file = file;
     }
@@ -54,16 +43,18 @@ public final class Form {
     static Form read(String contentType, InputStream body) throws IOException {
         String type = contentType.toLowerCase(Locale.ROOT);
         if (type.startsWith("multipart/")) {
-            return MultipartReader.read(contentType, body);
+            Document fields = new Document();
+            return new Form(fields, MultipartReader.read(contentType, body, fields));
         }
-        byte[] bytes = Bodies.read(body, -1, MAX_FIELD_BYTES);
+        byte[] bytes = Bodies.read(body, -1, MultipartReader.MAX_FIELD_BYTES);
         return type.startsWith(Format.JSON_TYPE) && bytes.length > 0
                 ? new Form(Format.JSON.readDocument(bytes), Optional.empty()) : urlEncoded(new String(bytes, UTF_8));
     }
 
     /** Reads a multipart body up to the part named {@code file}. Other parts are fields, even with a file name. */
     public static Form readUpToPartNamedFile(String contentType, InputStream body) throws IOException {
-        return MultipartReader.readStandard(contentType, body, false);
+        Document fields = new Document();
+        return new Form(fields, MultipartReader.readStandard(contentType, body, fields, false));
     }
 
     /** Reads the query of the URL. Unlike {@code getParameter}, this leaves the body unread. Throws MALFORMED. */

@@ -31,6 +31,8 @@ import org.apache.james.mime4j.stream.RecursionMode;
  * not contain the boundary of its form (RFC 7578 §4.1).
  */
 final class MultipartReader {
+    /** Limit for all fields together. */
+    static final int MAX_FIELD_BYTES = 65_536;
     private static final int MAX_PARTS = 100;
     private static final int MAX_BOUNDARY = 70;  // RFC 2046 §5.1.1
     private static final int LOOK_AHEAD = 4_096;  // bytes; enough for the fields of Cloudstrype's variant
@@ -38,41 +40,44 @@ final class MultipartReader {
             .setMaxLineLen(8_192).setMaxHeaderCount(20).build();
 
     private final MimeTokenStream tokens = new MimeTokenStream(STRICT);
-    private final Document fields = new Document();
+    private final Document fields;
     private final boolean fileNameMarksFile;
     private int parts;
     private int fieldBytes;
     private boolean hasFile;
 
-    private MultipartReader(boolean fileNameMarksFile) {
+    private MultipartReader(Document fields, boolean fileNameMarksFile) {
+        this.fields = fields;
         this.fileNameMarksFile = fileNameMarksFile;
     }
 
-    static Form read(String contentType, InputStream body) throws IOException {
+    /** Reads up to the file, and adds the other parts to {@code fields}. */
+    static Optional<FilePart> read(String contentType, InputStream body, Document fields) throws IOException {
         String boundary = boundary(contentType);
         PushbackInputStream in = new PushbackInputStream(body, LOOK_AHEAD);
         byte[] start = in.readNBytes(LOOK_AHEAD);
         in.unread(start);
         String text = new String(start, ISO_8859_1);
         if (text.lines().findFirst().equals(Optional.of(boundary))) {
-            return readVariant(Pattern.quote(boundary) + "\r?\n", text, in);
+            return Optional.of(readVariant(Pattern.quote(boundary) + "\r?\n", text, in, fields));
         }
-        return readStandard(contentType, in, true);
+        return readStandard(contentType, in, fields, true);
     }
 
-    static Form readStandard(String contentType, InputStream in, boolean fileNameMarksFile) throws IOException {
+    static Optional<FilePart> readStandard(String contentType, InputStream in, Document fields,
+            boolean fileNameMarksFile) throws IOException {
         boundary(contentType);
-        MultipartReader reader = new MultipartReader(fileNameMarksFile);
+        MultipartReader reader = new MultipartReader(fields, fileNameMarksFile);
         reader.tokens.parseHeadless(in, contentType);
-        return new Form(reader.fields, reader.readUpToFile());
+        return reader.readUpToFile();
     }
 
     /** In this variant, delimiters lack their two hyphens, and the file has no header and no closing delimiter. */
-    private static Form readVariant(String delimiter, String start, InputStream in) throws IOException {
+    private static FilePart readVariant(String delimiter, String start, InputStream in, Document fields)
+            throws IOException {
         Matcher field = Pattern.compile("\\G" + delimiter
                 + "(?i:Content-Disposition):.*name=\"?(\\w+)\"?\\R\\R(.*)\\R+"
                 + "(?=" + delimiter + ")").matcher(start);
-        Document fields = new Document();
         int end = 0;
         while (field.find()) {
             fields.with(field.group(1), field.group(2));
@@ -83,11 +88,11 @@ final class MultipartReader {
         // line as the empty header of the file.
         boolean hasEmptyHeader = !start.startsWith("\n\r\n", end - 3) && start.startsWith("\r\n\r\n", data - 2);
         in.skipNBytes(hasEmptyHeader ? data + 2 : data);
-        return new Form(fields, Optional.of(new Form.FilePart(Optional.empty(), Optional.empty(), in)));
+        return new FilePart(Optional.empty(), Optional.empty(), in);
     }
 
     /** Reads fields until a file begins; returns empty at the end of the body. */
-    private Optional<Form.FilePart> readUpToFile() throws IOException {
+    private Optional<FilePart> readUpToFile() throws IOException {
         for (Optional<Document> header = nextPart(); header.isPresent(); header = nextPart()) {
             String disposition = ";" + header.get().text("Content-Disposition").orElse("");
             Optional<String> name = parameter(disposition, "name");
@@ -98,9 +103,9 @@ final class MultipartReader {
             }
             if (fileNameMarksFile && fileName.isPresent() || name.orElse("file").equals("file")) {
                 hasFile = true;
-                return Optional.of(new Form.FilePart(fileName, header.get().text("Content-Type"), new FileBytes()));
+                return Optional.of(new FilePart(fileName, header.get().text("Content-Type"), new FileBytes()));
             }
-            byte[] value = Bodies.read(tokens.getInputStream(), -1, Form.MAX_FIELD_BYTES - fieldBytes);
+            byte[] value = Bodies.read(tokens.getInputStream(), -1, MAX_FIELD_BYTES - fieldBytes);
             fieldBytes += value.length;
             fields.with(name.get(), new String(value, UTF_8));
         }

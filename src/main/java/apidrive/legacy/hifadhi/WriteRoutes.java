@@ -17,7 +17,7 @@ import apidrive.directory.WrittenVersion;
 import apidrive.directory.legacy.HifadhiInstances.Instance;
 import apidrive.directory.legacy.HifadhiSpace;
 import apidrive.http.Answer;
-import apidrive.http.form.Form;
+import apidrive.http.form.FilePart;
 import apidrive.legacy.hifadhi.ShardClient.Message;
 import apidrive.object.write.UploadPreconditions;
 
@@ -45,7 +45,7 @@ record WriteRoutes(LocalFiles files, FileCache cache, Shard shard, Supplier<Capa
     }
 
     private WrittenVersion write(HifadhiRequest request) throws IOException {
-        Form.FilePart part = request.form().file().orElseThrow(() -> MALFORMED.because(MISSING));
+        FilePart part = request.form().file().orElseThrow(() -> MALFORMED.because(MISSING));
         try {
             return files.write(request, part.bytes(), UploadPreconditions.NONE, Map.of(), () -> target(request));
         } catch (ProblemException e) {

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import apidrive.common.tree.Label;
 import apidrive.http.UploadRequest;
+import apidrive.http.form.FilePart;
 import apidrive.http.form.Form;
 import apidrive.legacy.cloudstrype.Call;
 import apidrive.legacy.cloudstrype.InvalidField;
@@ -30,11 +31,11 @@ final class UploadBody {
 
     private final Call call;
     private final Form form;
-    private final Form.FilePart file;
+    private final FilePart file;
     private final byte[] head;
     private final Durability durability;
 
-    private UploadBody(Call call, Form form, Form.FilePart file) {
+    private UploadBody(Call call, Form form, FilePart file) {
         this.call = call;
         this.form = form;
         this.file = file;
@@ -61,7 +62,7 @@ final class UploadBody {
         }
         Label label = UploadRequest.of(request, null).label();
         return new UploadBody(call, Form.query(request),
-                new Form.FilePart(label.fileName(), Optional.of(label.mediaType()), request.getInputStream()));
+                new FilePart(label.fileName(), Optional.of(label.mediaType()), request.getInputStream()));
     }
 
     /** Returns the first of these fields that the form or the query has. */
