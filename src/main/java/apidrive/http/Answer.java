@@ -17,6 +17,8 @@ import jakarta.servlet.http.HttpServletResponse;
 public final class Answer {
     /** The suffix that the original API Drive appends to every media type. */
     public static final String CHARSET = "; charset=utf-8";
+    /** A request attribute: after the answer, the node closes the connection instead of reading the unread body. */
+    public static final String NO_LINGER = "apidrive.no-linger";
     private static final String SET_COOKIE = "Set-Cookie";
 
     private final int status;

@@ -2,6 +2,8 @@ package apidrive.api.objects;
 
 import static apidrive.common.problem.Problem.PRECONDITION_FAILED;
 
+import apidrive.common.problem.Problem;
+import apidrive.http.Answer;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.ContainerResponseContext;
@@ -17,6 +19,7 @@ public final class TusFilter implements ContainerRequestFilter, ContainerRespons
     private static final String RESUMABLE = "Tus-Resumable";
     private static final String OVERRIDE = "X-HTTP-Method-Override";
     private static final String OPTIONS = "OPTIONS";
+    private static final int LARGE_PART_BYTES = 1 << 20;
 
     /** Applies X-HTTP-Method-Override, and refuses unsupported tus versions. */
     @Override
@@ -38,7 +41,22 @@ public final class TusFilter implements ContainerRequestFilter, ContainerRespons
     public void filter(ContainerRequestContext request, ContainerResponseContext response) {
         if (isUpload(request)) {
             response.getHeaders().putSingle(RESUMABLE, VERSION);
+            if (isLargePartAtWrongOffset(request, response)) {
+                request.setProperty(Answer.NO_LINGER, true);
+            }
         }
+    }
+
+    /**
+     * After a broken connection, browsers repeat a part of a resumable upload by themselves. If the node lingered,
+     * they would send all of it in vain. A client that misses this refusal asks for the offset anyway.
+     */
+    private static boolean isLargePartAtWrongOffset(ContainerRequestContext request,
+            ContainerResponseContext response) {
+        String length = request.getHeaderString("Content-Length");  // getLength() fails above 2 GiB
+        return response.getStatus() == Problem.OFFSET_MISMATCH.status()
+                && response.getHeaders().containsKey("Upload-Offset")
+                && length != null && Long.parseLong(length) > LARGE_PART_BYTES;
     }
 
     private static boolean isUpload(ContainerRequestContext request) {

@@ -12,6 +12,7 @@ import java.util.concurrent.Executor;
 
 import apidrive.common.config.NodeConfig;
 import apidrive.common.problem.ProblemException;
+import apidrive.http.Answer;
 import apidrive.http.ProblemAnswers;
 import apidrive.http.limit.ClientAddressResolver;
 import apidrive.http.limit.ClientAddresses;
@@ -41,7 +42,6 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private static final Duration THREAD_START_TIME = Duration.ofSeconds(5);  // on an overloaded machine
     private static final int CONNECTION_BYTES = 16 * 1024;  // counted for the container's own buffers
     private static final int DISCARD_BYTES = 16 * 1024;
-    private static final int LARGE_PART_BYTES = 1 << 20;
     private static final Runnable NOTHING = () -> { };
 
     private enum State { RECEIVING, QUEUED, RUNNING, SENDING, LINGERING, DONE }
@@ -257,21 +257,12 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         if (isTruncated || !in.isPending()) {
             return finish(isTruncated || in.isBroken());
         }
-        if (isLargePartAtWrongOffset()) {
+        if (request.getAttribute(Answer.NO_LINGER) != null) {
             return finish(true);
         }
         enter(State.LINGERING);
         // The thread that cancels may be the timer, and a client that keeps sending must not occupy it.
         return cancellation == null ? this::discardBody : () -> shared.discarder().execute(this::discardBody);
-    }
-
-    /**
-     * After a broken connection, browsers repeat a part of a resumable upload by themselves. If the node lingered,
-     * they would send all of it in vain. A client that misses this refusal asks for the offset anyway.
-     */
-    private boolean isLargePartAtWrongOffset() {
-        return response.getStatus() == HttpServletResponse.SC_CONFLICT && response.containsHeader("Upload-Offset")
-                && request.getContentLengthLong() > LARGE_PART_BYTES;
     }
 
     private Runnable advanceLingering() {
