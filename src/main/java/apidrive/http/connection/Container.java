@@ -4,9 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.lang.reflect.Field;
+import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
+import jakarta.servlet.ServletContext;
 import jakarta.servlet.ServletResponse;
 import jakarta.servlet.ServletResponseWrapper;
 import jakarta.servlet.http.HttpServletResponse;
@@ -20,7 +28,59 @@ final class Container {
     private static final int JETTY_ABORT = -1;
     private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(UTF_8);
 
+    /** The members of Tomcat's classes that this class uses, below {@code org.apache}, by what fails without them. */
+    private static final Map<String, String> TOMCAT_MEMBERS = Map.of(
+            "aborted answers may look complete, and uploads with Expect may fail", """
+                    catalina.connector.ResponseFacade#response catalina.connector.Response#getCoyoteResponse
+                    coyote.Response#action coyote.ActionCode#ACK coyote.ActionCode#CLOSE_NOW
+                    coyote.ContinueResponseTiming#ALWAYS""",
+            "Tomcat's connectionTimeout ends paused transfers", """
+                    coyote.Response#hook coyote.http11.Http11Processor#socketWrapper
+                    tomcat.util.net.SocketWrapperBase#setReadTimeout
+                    tomcat.util.net.SocketWrapperBase#setWriteTimeout""",
+            "HTTP/2 uploads of unknown length fail", """
+                    coyote.Response#hook coyote.http2.StreamProcessor#stream coyote.http2.Stream#isActive""",
+            "uploads by older versions of boto3 hang", """
+                    coyote.Response#hook coyote.http11.Http11Processor#socketWrapper
+                    coyote.http11.Http11Processor#outputBuffer coyote.http11.Http11Processor#request
+                    coyote.http11.Http11OutputBuffer#ackSent coyote.Request#expectation
+                    tomcat.util.net.SocketWrapperBase#write tomcat.util.net.SocketWrapperBase#flush""");
+
     private Container() {
+    }
+
+    /** In Tomcat, logs one warning if it lacks a field or method that this class uses. */
+    static void check(ServletContext context) {
+        if (context.getClass().getName().startsWith("org.apache.catalina.")) {
+            List<String> faults = faults(context.getClass().getClassLoader());
+            if (!faults.isEmpty()) {
+                LOG.warn("{} is not fully supported; use Tomcat 10.1 or Jetty. {}", context.getServerInfo(),
+                        String.join(" ", faults));
+            }
+        }
+    }
+
+    /** Returns one sentence for each function that does not work with these classes of Tomcat. */
+    static List<String> faults(ClassLoader tomcat) {
+        List<String> faults = new ArrayList<>();
+        new TreeMap<>(TOMCAT_MEMBERS).forEach((effect, members) -> {
+            List<String> missing = Stream.of(members.split("\\s")).filter(member -> !exists(tomcat, member)).toList();
+            if (!missing.isEmpty()) {
+                faults.add("Without " + String.join(", ", missing) + ", " + effect + ".");
+            }
+        });
+        return faults;
+    }
+
+    private static boolean exists(ClassLoader tomcat, String member) {
+        String[] names = member.split("#");
+        try {
+            return Stream.<Class<?>>iterate(tomcat.loadClass("org.apache." + names[0]), Objects::nonNull,
+                    Class::getSuperclass).anyMatch(type -> Stream.<Member[]>of(type.getDeclaredFields(),
+                    type.getDeclaredMethods()).flatMap(Stream::of).anyMatch(one -> one.getName().equals(names[1])));
+        } catch (ClassNotFoundException | LinkageError e) {
+            return false;
+        }
     }
 
     static boolean isTomcat(ServletResponse response) {

@@ -55,6 +55,7 @@ public final class SlowClientFilter implements Filter {
 
     @Override
     public void init(FilterConfig config) {
+        Container.check(config.getServletContext());
         long millis = FairQueue.CHECK_INTERVAL.toMillis();
         timer.scheduleWithFixedDelay(this::enforceLimits, millis, millis, TimeUnit.MILLISECONDS);
     }
