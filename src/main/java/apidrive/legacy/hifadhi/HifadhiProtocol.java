@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import apidrive.common.config.HifadhiConfig;
 import apidrive.common.config.ProtocolName;
@@ -26,7 +27,7 @@ import apidrive.http.route.Protocol;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Finds the route of a request, checks the key, and writes errors as Hifadhi does. */
-final class HifadhiProtocol implements Protocol {
+public final class HifadhiProtocol implements Protocol {
     private static final Pattern PATH = Pattern.compile("/api/v1/([^/]+)(/.*)?", Pattern.DOTALL);
     private static final Route LANDING_PAGE = new Route("GET", "", Route.Guard.PUBLIC, StatusRoutes::landingPage);
 
@@ -40,6 +41,11 @@ final class HifadhiProtocol implements Protocol {
         this.config = config;
         this.authenticator = authenticator;
         this.log = log;
+    }
+
+    /** Returns the method and path of each route, such as {@code POST store}. */
+    public Stream<String> endpoints() {
+        return routes.values().stream().flatMap(List::stream).map(route -> route.method() + " " + route.path());
     }
 
     @Override

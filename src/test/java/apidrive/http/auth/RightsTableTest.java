@@ -9,7 +9,6 @@ import static apidrive.testing.TestFiles.share;
 import static apidrive.testing.TestFiles.storeObject;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 
 import java.util.List;
 import java.util.Locale;
@@ -27,6 +26,7 @@ import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
 import apidrive.drive.Pictures;
 import apidrive.legacy.cloudstrype.CloudstrypeProtocol;
+import apidrive.legacy.hifadhi.HifadhiProtocol;
 import apidrive.testing.OpenApi;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
@@ -240,9 +240,8 @@ class RightsTableTest {
         List<String> rows = PROTOCOLS.get(ProtocolName.HIFADHI).stream()
                 .map(row -> row.method() + " " + row.path().replaceAll("/api/v1/|K@a|\\?.*", "")).toList();
 
-        assertThat(node.protocols()).filteredOn(protocol -> protocol.name() == ProtocolName.HIFADHI).singleElement()
-                .extracting("routes", MAP).values().flatMap(routes -> (List<?>) routes).extracting("method", "path")
-                .map(route -> route.toList().get(0) + " " + route.toList().get(1)).isNotEmpty().isSubsetOf(rows);
+        assertThat(node.protocols().stream().filter(HifadhiProtocol.class::isInstance)
+                .flatMap(protocol -> ((HifadhiProtocol) protocol).endpoints())).isNotEmpty().isSubsetOf(rows);
     }
 
     /** AccountsTest, LinksTest and SignInTest cover the routes that authenticate by a secret in the request. */
