@@ -30,16 +30,12 @@ import apidrive.common.wire.NodeId;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.micrometer.core.instrument.MeterRegistry;
-import org.apache.hc.client5.http.DnsResolver;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.TlsConfig;
 import org.apache.hc.client5.http.impl.async.HttpAsyncClients;
 import org.apache.hc.client5.http.impl.async.MinimalHttpAsyncClient;
 import org.apache.hc.client5.http.impl.nio.PoolingAsyncClientConnectionManager;
 import org.apache.hc.client5.http.impl.nio.PoolingAsyncClientConnectionManagerBuilder;
-import org.apache.hc.client5.http.ssl.ClientTlsStrategyBuilder;
-import org.apache.hc.client5.http.ssl.HostnameVerificationPolicy;
-import org.apache.hc.client5.http.ssl.HttpsSupport;
 import org.apache.hc.core5.concurrent.FutureCallback;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.config.Http1Config;
@@ -103,11 +99,9 @@ public final class PeerClient implements AutoCloseable {
         resolvers.allowCoreThreadTimeOut(true);
         this.resolved = Caffeine.newBuilder().maximumSize(MAX_HOSTS).expireAfterWrite(DNS_CACHE_TTL)
                 .executor(Runnable::run).build();
-        this.connections = PoolingAsyncClientConnectionManagerBuilder.create().setDnsResolver(new CheckedResolver())
-                .setTlsStrategy(ClientTlsStrategyBuilder.create().setSslContext(tls)
-                        // HttpClient 5.6 does not enable the SSLEngine's own host name check
-                        .setHostVerificationPolicy(HostnameVerificationPolicy.CLIENT)
-                        .setHostnameVerifier(HttpsSupport.getDefaultHostnameVerifier()).buildAsync())
+        this.connections = PoolingAsyncClientConnectionManagerBuilder.create()
+                .setDnsResolver(OutgoingHttp.checked(this::checkedAddresses))
+                .setTlsStrategy(OutgoingHttp.tls().setSslContext(tls).buildAsync())
                 .setDefaultTlsConfig(TlsConfig.custom().setVersionPolicy(HttpVersionPolicy.FORCE_HTTP_1)
                         .setHandshakeTimeout(Timeout.of(CONNECT_TIMEOUT)).build())
                 .setDefaultConnectionConfig(ConnectionConfig.custom()
@@ -249,6 +243,12 @@ public final class PeerClient implements AutoCloseable {
             }
         });
         return lookup;
+    }
+
+    private InetAddress[] checkedAddresses(String host) {
+        CompletableFuture<InetAddress[]> known = resolved.getIfPresent(host);
+        InetAddress[] found = known == null || known.isCompletedExceptionally() ? null : known.getNow(null);
+        return found == null ? addresses.resolve(host) : found.clone();
     }
 
     private void exchange(Request request, boolean isFirstAttempt) {
@@ -402,21 +402,6 @@ public final class PeerClient implements AutoCloseable {
         @Override
         public void cancelled() {
             answer.cancel(false);
-        }
-    }
-
-    /** Makes the HTTP client connect only to addresses that were checked. */
-    private final class CheckedResolver implements DnsResolver {
-        @Override
-        public InetAddress[] resolve(String host) {
-            CompletableFuture<InetAddress[]> known = resolved.getIfPresent(host);
-            InetAddress[] found = known == null || known.isCompletedExceptionally() ? null : known.getNow(null);
-            return found == null ? addresses.resolve(host) : found.clone();
-        }
-
-        @Override
-        public String resolveCanonicalHostname(String host) {
-            return host;
         }
     }
 }

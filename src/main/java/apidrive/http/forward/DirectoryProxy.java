@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import apidrive.cluster.transport.OutgoingHttp;
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
@@ -40,9 +41,7 @@ import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
-import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
-import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpEntity;
@@ -75,14 +74,13 @@ public final class DirectoryProxy implements IdentitySource, AutoCloseable {
     private final JwtSigner signer;
     private final Bulkhead connectionLimit = new Bulkhead("forwarded requests", MAX_FORWARDED);
     private final Bulkhead lookupLimit = new Bulkhead(MAX_LOOKUPS, 0, "too many sessions are being checked", RETRY);
-    private final CloseableHttpClient http = HttpClients.custom().disableAutomaticRetries().disableRedirectHandling()
-            .disableContentCompression().disableCookieManagement().disableDefaultUserAgent()
-            .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create().useSystemProperties()
-                    .setMaxConnTotal(MAX_CONNECTIONS).setMaxConnPerRoute(MAX_CONNECTIONS)
-                    .setConnectionFactory(ManagedHttpClientConnectionFactory.builder().charCodingConfig(
-                            CharCodingConfig.custom().setCharset(StandardCharsets.ISO_8859_1).build()).build())
-                    .setDefaultConnectionConfig(ConnectionConfig.custom().setConnectTimeout(CONNECT_TIMEOUT)
-                            .setValidateAfterInactivity(TimeValue.ofSeconds(1)).build()).build()).build();
+    private final CloseableHttpClient http = OutgoingHttp.client(OutgoingHttp.connections(MAX_CONNECTIONS)
+            .useSystemProperties()
+            // The directory node is trusted, so its headers have no limits, and their bytes pass unchanged.
+            .setConnectionFactory(ManagedHttpClientConnectionFactory.builder().charCodingConfig(
+                    CharCodingConfig.custom().setCharset(StandardCharsets.ISO_8859_1).build()).build())
+            .setDefaultConnectionConfig(ConnectionConfig.custom().setConnectTimeout(CONNECT_TIMEOUT)
+                    .setValidateAfterInactivity(TimeValue.ofSeconds(1)).build())).disableDefaultUserAgent().build();
 
     /**
      * @param url       returns the URL of the node, without a slash at its end

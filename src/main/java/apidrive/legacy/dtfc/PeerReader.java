@@ -1,25 +1,19 @@
 package apidrive.legacy.dtfc;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Optional;
 
+import apidrive.cluster.transport.OutgoingHttp;
 import apidrive.cluster.transport.PeerAddress;
 import apidrive.cluster.transport.PeerFailure;
-import org.apache.hc.client5.http.DnsResolver;
 import org.apache.hc.client5.http.classic.methods.HttpGet;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
-import org.apache.hc.client5.http.impl.classic.HttpClients;
-import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
-import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpHost;
-import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.Timeout;
 
@@ -30,8 +24,6 @@ import org.apache.hc.core5.util.Timeout;
 public final class PeerReader implements AutoCloseable {
     private static final String LOCAL = "/nopeerload";
     private static final String AGENT = "dtfc/0.0.5";  // the name that dtfc sends
-    private static final int MAX_LINE_BYTES = 16_384;
-    private static final int MAX_FIELDS = 100;
     private static final int MAX_CONNECTIONS = 64;
 
     /**
@@ -45,30 +37,22 @@ public final class PeerReader implements AutoCloseable {
         public static final Timeouts DEFAULT = new Timeouts(Duration.ofSeconds(10), Duration.ofSeconds(30), 64L << 10);
     }
 
-    private final PeerAddress addresses;
     private final Timeouts timeouts;
     private final long maxBytes;
     private final CloseableHttpClient http;
 
     /** {@code maxBytes} is the largest size of a file in bytes. */
     public PeerReader(PeerAddress addresses, Timeouts timeouts, long maxBytes) {
-        this.addresses = addresses;
         this.timeouts = timeouts;
         this.maxBytes = maxBytes;
         Timeout idle = Timeout.of(timeouts.idle());
-        this.http = HttpClients.custom().setUserAgent(AGENT).disableRedirectHandling().disableAutomaticRetries()
-                .disableCookieManagement().disableContentCompression().disableAuthCaching()
+        this.http = OutgoingHttp.client(OutgoingHttp.connections(MAX_CONNECTIONS)
+                        .setDnsResolver(OutgoingHttp.checked(addresses::resolve)).setDefaultConnectionConfig(
+                                ConnectionConfig.custom().setConnectTimeout(idle).setSocketTimeout(idle).build()))
+                .setUserAgent(AGENT).disableAuthCaching()
                 .setConnectionReuseStrategy((request, response, context) -> false)
                 .setDefaultRequestConfig(RequestConfig.custom().setResponseTimeout(idle)
-                        .setConnectionRequestTimeout(idle).build())
-                .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create()
-                        .setDnsResolver(new CheckingResolver())
-                        .setConnectionFactory(ManagedHttpClientConnectionFactory.builder()
-                                .http1Config(Http1Config.custom()
-                                .setMaxLineLength(MAX_LINE_BYTES).setMaxHeaderCount(MAX_FIELDS).build()).build())
-                        .setDefaultConnectionConfig(ConnectionConfig.custom().setConnectTimeout(idle)
-                                .setSocketTimeout(idle).build())
-                        .setMaxConnTotal(MAX_CONNECTIONS).setMaxConnPerRoute(MAX_CONNECTIONS).build()).build();
+                        .setConnectionRequestTimeout(idle).build()).build();
     }
 
     /**
@@ -119,18 +103,5 @@ public final class PeerReader implements AutoCloseable {
             return Optional.empty();
         }
         throw new IOException(peer + " answers with status " + status);
-    }
-
-    /** Connects only to the addresses that were checked. */
-    private final class CheckingResolver implements DnsResolver {
-        @Override
-        public InetAddress[] resolve(String host) throws UnknownHostException {
-            return addresses.resolve(host);
-        }
-
-        @Override
-        public String resolveCanonicalHostname(String host) {
-            return host;
-        }
     }
 }

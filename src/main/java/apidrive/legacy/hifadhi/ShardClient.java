@@ -7,19 +7,16 @@ import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
 
+import apidrive.cluster.transport.OutgoingHttp;
 import apidrive.common.config.SharedKey;
 import apidrive.common.wire.Document;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
-import org.apache.hc.client5.http.impl.classic.HttpClients;
-import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
-import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.HttpEntity;
-import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.io.entity.StringEntity;
 import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.Timeout;
@@ -40,8 +37,6 @@ final class ShardClient implements AutoCloseable {
 
     private static final int MAX_CONNECTIONS = 256;
     private static final int MAX_TEXT_BYTES = 1 << 20;
-    private static final Http1Config HEADER_LIMITS =
-            Http1Config.custom().setMaxLineLength(16_384).setMaxHeaderCount(100).build();
 
     /**
      * A request to an instance.
@@ -98,17 +93,10 @@ final class ShardClient implements AutoCloseable {
     }
 
     private final Optional<SharedKey> key;
-    private final CloseableHttpClient http = HttpClients.custom().disableRedirectHandling().disableAutomaticRetries()
-            .disableCookieManagement().disableContentCompression()
-            .setConnectionReuseStrategy((request, response, context) -> false)
-            .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create().useSystemProperties()
-                    .setMaxConnTotal(MAX_CONNECTIONS).setMaxConnPerRoute(MAX_CONNECTIONS)
-                    .setConnectionFactory(
-                            ManagedHttpClientConnectionFactory.builder().http1Config(HEADER_LIMITS).build())
-                    .setDefaultConnectionConfig(
-                            ConnectionConfig.custom().setConnectTimeout(SHORT).setSocketTimeout(SHORT).build())
-                    .build())
-            .build();
+    private final CloseableHttpClient http = OutgoingHttp.client(OutgoingHttp.connections(MAX_CONNECTIONS)
+            .useSystemProperties().setDefaultConnectionConfig(
+                    ConnectionConfig.custom().setConnectTimeout(SHORT).setSocketTimeout(SHORT).build()))
+            .setConnectionReuseStrategy((request, response, context) -> false).build();
 
     ShardClient(Optional<SharedKey> key) {
         this.key = key;

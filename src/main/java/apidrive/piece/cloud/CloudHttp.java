@@ -15,25 +15,17 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
+import apidrive.cluster.transport.OutgoingHttp;
 import apidrive.cluster.transport.PeerAddress;
 import apidrive.cluster.transport.PeerFailure;
 import apidrive.common.problem.ProblemException;
-import org.apache.hc.client5.http.DnsResolver;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
-import org.apache.hc.client5.http.impl.classic.HttpClients;
-import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
-import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
-import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
-import org.apache.hc.client5.http.ssl.ClientTlsStrategyBuilder;
-import org.apache.hc.client5.http.ssl.HostnameVerificationPolicy;
-import org.apache.hc.client5.http.ssl.HttpsSupport;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpEntity;
-import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.TimeValue;
@@ -45,8 +37,6 @@ import org.apache.hc.core5.util.Timeout;
  */
 final class CloudHttp implements AutoCloseable {
     private static final int MAX_ANSWER_BYTES = 2 << 20;  // a piece, or a page of a listing
-    private static final int MAX_HEADER_BYTES = 16 << 10;
-    private static final int MAX_HEADERS = 100;
     private static final int MAX_CONNECTIONS = 256;
     private static final int MAX_CONNECTIONS_PER_HOST = 16;
     private static final Timeout CONNECT_TIMEOUT = Timeout.ofSeconds(10);
@@ -74,11 +64,14 @@ final class CloudHttp implements AutoCloseable {
         this.allowsPrivate = allowsPrivate;
         this.addresses = new PeerAddress(allowsPrivate, resolver);
         this.timeout = timeout;
-        this.client = HttpClients.custom().disableAutomaticRetries().disableRedirectHandling()
-                .disableContentCompression().disableCookieManagement().setUserAgent("apidrive")
-                .setDefaultRequestConfig(RequestConfig.custom().setAuthenticationEnabled(false)
-                        .setProtocolUpgradeEnabled(false).build())
-                .setConnectionManager(connections()).build();
+        this.client = OutgoingHttp.client(OutgoingHttp.connections(MAX_CONNECTIONS)
+                        .setMaxConnPerRoute(MAX_CONNECTIONS_PER_HOST)
+                        .setDnsResolver(OutgoingHttp.checked(this::resolve))
+                        .setTlsSocketStrategy(OutgoingHttp.tls().useSystemProperties().buildClassic())
+                        .setDefaultConnectionConfig(ConnectionConfig.custom().setConnectTimeout(CONNECT_TIMEOUT)
+                                .setValidateAfterInactivity(TimeValue.ZERO_MILLISECONDS).build()))
+                .setUserAgent("apidrive").setDefaultRequestConfig(RequestConfig.custom()
+                        .setAuthenticationEnabled(false).setProtocolUpgradeEnabled(false).build()).build();
         timer.setRemoveOnCancelPolicy(true);
     }
 
@@ -160,34 +153,12 @@ final class CloudHttp implements AutoCloseable {
         }
     }
 
-    private PoolingHttpClientConnectionManager connections() {
-        return PoolingHttpClientConnectionManagerBuilder.create().setDnsResolver(new CheckedResolver())
-                .setMaxConnTotal(MAX_CONNECTIONS).setMaxConnPerRoute(MAX_CONNECTIONS_PER_HOST)
-                .setTlsSocketStrategy(ClientTlsStrategyBuilder.create().useSystemProperties()
-                        .setHostVerificationPolicy(HostnameVerificationPolicy.CLIENT)
-                        .setHostnameVerifier(HttpsSupport.getDefaultHostnameVerifier()).buildClassic())
-                .setConnectionFactory(ManagedHttpClientConnectionFactory.builder().http1Config(Http1Config.custom()
-                        .setMaxLineLength(MAX_HEADER_BYTES).setMaxHeaderCount(MAX_HEADERS).build()).build())
-                .setDefaultConnectionConfig(ConnectionConfig.custom().setConnectTimeout(CONNECT_TIMEOUT)
-                        .setValidateAfterInactivity(TimeValue.ZERO_MILLISECONDS).build()).build();
-    }
-
-    /** Checks the addresses of each new connection, so a name cannot change its address after a check. */
-    private final class CheckedResolver implements DnsResolver {
-        @Override
-        public InetAddress[] resolve(String host) {
-            try {
-                return addresses.resolve(host);
-            } catch (PeerFailure e) {
-                throw STORE_UNAVAILABLE.because(e.kind() == PeerFailure.Kind.UNREACHABLE ? e.getMessage()
-                        : host + " has a private or reserved address; APIDRIVE_ALLOW_PRIVATE_CLOUDS=true allows "
-                                + "private ones", e);
-            }
-        }
-
-        @Override
-        public String resolveCanonicalHostname(String host) {
-            return host;
+    private InetAddress[] resolve(String host) {
+        try {
+            return addresses.resolve(host);
+        } catch (PeerFailure e) {
+            throw STORE_UNAVAILABLE.because(e.kind() == PeerFailure.Kind.UNREACHABLE ? e.getMessage() : host
+                    + " has a private or reserved address; APIDRIVE_ALLOW_PRIVATE_CLOUDS=true allows private ones", e);
         }
     }
 }

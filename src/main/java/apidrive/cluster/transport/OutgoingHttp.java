@@ -1,0 +1,63 @@
+package apidrive.cluster.transport;
+
+import java.net.InetAddress;
+import java.util.function.Function;
+
+import org.apache.hc.client5.http.DnsResolver;
+import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
+import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.ssl.ClientTlsStrategyBuilder;
+import org.apache.hc.client5.http.ssl.HostnameVerificationPolicy;
+import org.apache.hc.client5.http.ssl.HttpsSupport;
+import org.apache.hc.core5.http.config.Http1Config;
+
+/**
+ * Builds the clients with which a node calls other servers. No client follows redirects, retries, keeps cookies or
+ * decompresses: a redirect would lead past the check of the address, and take the request's secrets along. The caller
+ * chooses where connections may go, and adds its limits and timeouts.
+ */
+public final class OutgoingHttp {
+    private static final Http1Config HEADER_LIMITS =
+            Http1Config.custom().setMaxLineLength(16_384).setMaxHeaderCount(100).build();
+
+    private OutgoingHttp() {
+    }
+
+    /** Starts a client that uses these connections. */
+    public static HttpClientBuilder client(PoolingHttpClientConnectionManagerBuilder connections) {
+        return HttpClients.custom().disableRedirectHandling().disableAutomaticRetries().disableCookieManagement()
+                .disableContentCompression().setConnectionManager(connections.build());
+    }
+
+    /** Starts a pool whose answers have at most 100 header fields of 16 KiB. It connects to any address. */
+    public static PoolingHttpClientConnectionManagerBuilder connections(int max) {
+        return PoolingHttpClientConnectionManagerBuilder.create().setMaxConnTotal(max).setMaxConnPerRoute(max)
+                .setConnectionFactory(ManagedHttpClientConnectionFactory.builder().http1Config(HEADER_LIMITS).build());
+    }
+
+    /**
+     * Returns a resolver that asks {@code check} for each new connection, so a name cannot change its address after a
+     * check. {@code check} returns the addresses of a host, and throws if they are not allowed.
+     */
+    public static DnsResolver checked(Function<String, InetAddress[]> check) {
+        return new DnsResolver() {
+            @Override
+            public InetAddress[] resolve(String host) {
+                return check.apply(host);
+            }
+
+            @Override
+            public String resolveCanonicalHostname(String host) {
+                return host;
+            }
+        };
+    }
+
+    /** Starts TLS settings that verify the host name. HttpClient 5.6 does not enable the SSLEngine's own check. */
+    public static ClientTlsStrategyBuilder tls() {
+        return ClientTlsStrategyBuilder.create().setHostVerificationPolicy(HostnameVerificationPolicy.CLIENT)
+                .setHostnameVerifier(HttpsSupport.getDefaultHostnameVerifier());
+    }
+}
