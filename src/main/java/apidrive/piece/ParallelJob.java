@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-import apidrive.cluster.replication.replica.Futures;
+import apidrive.common.job.Futures;
 import apidrive.common.job.Job;
 
 /**

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
-import apidrive.cluster.replication.replica.Futures;
+import apidrive.common.job.Futures;
 import apidrive.common.problem.ProblemException;
 import apidrive.directory.store.Piece;
 import apidrive.directory.store.PieceDeletions;

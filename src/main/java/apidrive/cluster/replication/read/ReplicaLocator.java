@@ -11,10 +11,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 import apidrive.cluster.replication.replica.ClusterView;
-import apidrive.cluster.replication.replica.Futures;
 import apidrive.cluster.replication.replica.LeaseInfo;
 import apidrive.cluster.replication.replica.ReplicaStore;
 import apidrive.cluster.replication.replica.ReplicaStores;
+import apidrive.common.job.Futures;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.NodeId;

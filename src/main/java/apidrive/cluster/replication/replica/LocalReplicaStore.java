@@ -24,6 +24,7 @@ import apidrive.chunk.StoredChunk;
 import apidrive.chunk.Summary;
 import apidrive.cluster.release.PinId;
 import apidrive.cluster.release.PinReleaseJob;
+import apidrive.common.job.Futures;
 import apidrive.common.placement.Placement;
 import apidrive.common.problem.Problem;
 import apidrive.common.tree.StoredObject;

@@ -1,4 +1,4 @@
-package apidrive.cluster.replication.replica;
+package apidrive.common.job;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
