@@ -26,6 +26,7 @@ import apidrive.cluster.membership.member.LoadReport;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.job.JobRunner;
+import apidrive.common.job.Threads;
 import apidrive.common.sql.DatabaseClock;
 import apidrive.common.sql.Schema;
 import apidrive.common.sql.Sql;
@@ -187,9 +188,7 @@ public final class Node implements AutoCloseable {
         registerMetrics(config);
         network.membership().start();
         openMemberPorts();
-        Thread warmUp = new Thread(Digest::warmUp, "apidrive-warm-up");
-        warmUp.setDaemon(true);
-        warmUp.start();
+        Threads.start("apidrive-warm-up", Digest::warmUp);
         LOG.info("node started version={} url={} slots={} lifetime={}", version, config.url(),
                 config.chunks().slots(), config.chunks().lifetime());
     }

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.job.Futures;
 import apidrive.common.sql.Outage;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.FilterRegistration;
@@ -79,8 +80,7 @@ public final class NodeListener implements ServletContextListener {
             LOG.warn("The node has not started yet. Requests are answered 503 until it has.");
         } catch (ExecutionException e) {
             if (isFailFast) {
-                throw e.getCause() instanceof RuntimeException failure ? failure
-                        : new IllegalStateException(e.getCause());
+                throw Futures.cause(e);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -22,6 +22,7 @@ import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.job.JobRunner;
+import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.download.ObjectResponder;
@@ -148,10 +149,6 @@ final class ObjectModule implements AutoCloseable {
     /** Returns a pool that starts up to {@code maxThreads} threads on demand. */
     private static ExecutorService fetchPool(int maxThreads) {
         return new ThreadPoolExecutor(0, maxThreads, IDLE.toSeconds(), TimeUnit.SECONDS, new SynchronousQueue<>(),
-                task -> {
-            Thread thread = new Thread(task, "apidrive-object");
-            thread.setDaemon(true);
-            return thread;
-        }, new ThreadPoolExecutor.CallerRunsPolicy());
+                Threads.named("apidrive-object"), new ThreadPoolExecutor.CallerRunsPolicy());
     }
 }

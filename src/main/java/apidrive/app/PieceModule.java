@@ -14,6 +14,7 @@ import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.job.Job;
 import apidrive.common.job.JobRunner;
+import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
 import apidrive.directory.store.StoreProblemsJob;
 import apidrive.directory.store.StoreVerification;
@@ -34,11 +35,7 @@ final class PieceModule implements AutoCloseable {
     private static final long STOP_SECONDS = 5;
 
     /** Each download and each job has a fixed maximum of tasks, which limits the threads. */
-    private final ExecutorService transfers = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "apidrive-piece");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService transfers = Executors.newCachedThreadPool(Threads.named("apidrive-piece"));
     private final PieceReader reader;
     private final PieceMover mover;
     private final SpaceStorage spaces;

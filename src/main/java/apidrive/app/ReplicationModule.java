@@ -45,6 +45,7 @@ import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.job.DelayedExecutor;
 import apidrive.common.job.JobRunner;
+import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Disk;
 import apidrive.common.wire.Chunk;
@@ -201,10 +202,6 @@ final class ReplicationModule implements AutoCloseable {
     /** Returns a pool that starts threads on demand. If all are busy, the calling thread runs the task. */
     private static ExecutorService threads() {
         return new ThreadPoolExecutor(0, MAX_CALLS, IDLE.toSeconds(), TimeUnit.SECONDS, new SynchronousQueue<>(),
-                task -> {
-            Thread thread = new Thread(task, "apidrive-peer-call");
-            thread.setDaemon(true);
-            return thread;
-        }, new ThreadPoolExecutor.CallerRunsPolicy());
+                Threads.named("apidrive-peer-call"), new ThreadPoolExecutor.CallerRunsPolicy());
     }
 }

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +19,7 @@ import apidrive.common.tree.Label;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Digest;
 import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
@@ -226,11 +226,7 @@ public final class Files {
     }
 
     private static MessageDigest md5() {
-        try {
-            return MessageDigest.getInstance("MD5");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Java lacks MD5", e);
-        }
+        return Digest.begin("MD5");
     }
 
     private <T> ObjectCommitter<T> committer(Supplier<Optional<PrivateContent>> encrypted, Upload upload,

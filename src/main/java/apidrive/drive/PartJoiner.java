@@ -14,6 +14,7 @@ import apidrive.common.batch.Bulkhead;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.Digest;
 import apidrive.directory.Directory;
 import apidrive.directory.PrivateContent;
 import apidrive.directory.VersionDraft;
@@ -57,7 +58,7 @@ public final class PartJoiner {
         long size = chosen.parts().stream().mapToLong(Multipart.Part::size).sum();
         writer.requireAllowed(size, UploadPreconditions.NONE);
         ObjectHasher hasher = new ObjectHasher();
-        MessageDigest md5 = ObjectHasher.newDigest("MD5");
+        MessageDigest md5 = Digest.begin("MD5");
         Bulkhead.Permit permit = downloadLimit.acquire();
         try (permit; RangeReader all = reader.openRange(objects(chosen), MovedObjects.NONE, 0, size)) {
             for (byte[] block = all.next(); block != null; block = all.next()) {

@@ -1,9 +1,9 @@
 package apidrive.object;
 
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 import apidrive.common.tree.ObjectDigests;
+import apidrive.common.wire.Digest;
 
 /** Computes the SHA-1, SHA-256 and SHA-512 of an object in one pass. */
 public final class ObjectHasher {
@@ -13,7 +13,7 @@ public final class ObjectHasher {
     private long bytes;
 
     public ObjectHasher() {
-        this(newDigest("SHA-1"), newDigest("SHA-256"), newDigest("SHA-512"), 0);
+        this(Digest.begin("SHA-1"), Digest.begin("SHA-256"), Digest.begin("SHA-512"), 0);
     }
 
     private ObjectHasher(MessageDigest sha1, MessageDigest sha256, MessageDigest sha512, long bytes) {
@@ -48,13 +48,5 @@ public final class ObjectHasher {
     /** Returns the digests of all bytes. The hasher must not be used afterwards. */
     public ObjectDigests digests() {
         return ObjectDigests.of(sha1.digest(), sha256.digest(), sha512.digest());
-    }
-
-    public static MessageDigest newDigest(String algorithm) {
-        try {
-            return MessageDigest.getInstance(algorithm);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Java lacks " + algorithm, e);
-        }
     }
 }

@@ -15,6 +15,7 @@ import java.util.function.Function;
 
 import apidrive.common.job.Futures;
 import apidrive.common.job.Job;
+import apidrive.common.job.Threads;
 
 /**
  * A job with one task for each space or store. Tasks run on their own threads and take turns, so one user's slow store
@@ -105,20 +106,9 @@ final class ParallelJob<K> implements Job {
     private Instant run(Task task) {
         long start = System.nanoTime();
         Duration wait = task.step(clock.instant());
-        while (wait.compareTo(MAX_SLEEP) <= 0 && System.nanoTime() - start < TURN.toNanos() && sleep(wait)) {
+        while (wait.compareTo(MAX_SLEEP) <= 0 && System.nanoTime() - start < TURN.toNanos() && Threads.sleep(wait)) {
             wait = task.step(clock.instant());
         }
         return clock.instant().plus(wait);
-    }
-
-    /** Returns false if the node is stopping. */
-    private static boolean sleep(Duration time) {
-        try {
-            Thread.sleep(time.toMillis());
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
     }
 }

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -25,6 +24,7 @@ import apidrive.chunk.ChunkStore;
 import apidrive.chunk.GetResult;
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.cluster.replication.write.WriteResult;
+import apidrive.common.job.Futures;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.BsonSequence;
@@ -147,8 +147,7 @@ public final class BatchResource {
     }
 
     private static Document failed(ChunkId id, Throwable thrown) {
-        Throwable cause = thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause()
-                : thrown;
+        Throwable cause = Futures.unwrap(thrown);
         if (cause instanceof ProblemException failure) {
             return ChunkDocuments.failed(id, failure);
         }

@@ -3,6 +3,7 @@ package apidrive.app.launch;
 import java.io.IOException;
 import java.io.OutputStream;
 
+import apidrive.common.job.Threads;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -25,9 +26,7 @@ final class ExitOnEndOfInput {
     /** Starts watching standard input if the option is set. */
     static void watchIfRequested(ParseResult parsed) {
         if (parsed.hasMatchedOption(OPTION)) {
-            Thread thread = new Thread(ExitOnEndOfInput::watch, "apidrive-input");
-            thread.setDaemon(true);
-            thread.start();
+            Threads.start("apidrive-input", ExitOnEndOfInput::watch);
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.sql.DataSource;
 
+import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Disk;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -47,7 +48,7 @@ final class EmbeddedServer implements AutoCloseable {
     private final int connections;
     private final PostgresPrograms programs;
     private final DiskReserve reserve;
-    private final Thread watcher = new Thread(this::watch, "apidrive-database");
+    private final Thread watcher = Threads.named("apidrive-database").newThread(this::watch);
     private int port;
 
     private EmbeddedServer(Path folder, String password, int connections) throws IOException {
@@ -64,7 +65,6 @@ final class EmbeddedServer implements AutoCloseable {
         server.initialize();
         server.port = freePort();
         server.launch();
-        server.watcher.setDaemon(true);
         server.watcher.start();
         return server;
     }

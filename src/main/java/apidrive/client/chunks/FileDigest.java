@@ -6,8 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+
+import apidrive.common.wire.Digest;
 
 /** Computes a SHA-256 in lower-case hex, without holding all bytes in memory. */
 public final class FileDigest {
@@ -32,11 +33,7 @@ public final class FileDigest {
     }
 
     public static MessageDigest begin() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return Digest.begin("SHA-256");
     }
 
     public static String finish(MessageDigest sha256) {

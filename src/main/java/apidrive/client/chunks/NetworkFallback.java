@@ -24,6 +24,7 @@ import apidrive.client.http.Query;
 import apidrive.client.http.Server;
 import apidrive.client.http.ServerUrl;
 import apidrive.client.login.Login;
+import apidrive.common.job.Futures;
 import apidrive.common.manifest.Manifest;
 
 /**
@@ -130,6 +131,6 @@ final class NetworkFallback {
 
     /** Unwraps a {@link CompletionException}. */
     static Throwable cause(Throwable failure) {
-        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        return Futures.unwrap(failure);
     }
 }

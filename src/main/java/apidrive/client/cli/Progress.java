@@ -10,6 +10,8 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleFunction;
 
+import apidrive.common.job.Threads;
+
 /** Shows the progress of a transfer on stderr: a bar on a terminal, otherwise a line every ten seconds. */
 public final class Progress implements Closeable {
     private static final Path STDERR = Path.of("/proc/self/fd/2");
@@ -57,8 +59,7 @@ public final class Progress implements Closeable {
         this.total = total;
         this.done = done;
         this.doneBefore = done;
-        this.ticker = new Thread(this::tick, "apidrive-progress");
-        ticker.setDaemon(true);
+        this.ticker = Threads.named("apidrive-progress").newThread(this::tick);
         if (!isQuiet) {
             ticker.start();
         }

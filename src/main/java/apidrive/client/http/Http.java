@@ -21,6 +21,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
+import apidrive.common.job.Threads;
 import apidrive.common.net.Hosts;
 import apidrive.common.wire.Format;
 
@@ -55,8 +56,8 @@ public final class Http implements Closeable {
         this.timeout = timeout;
         this.tokens = tokens;
         this.executor = Executors.newFixedThreadPool(Math.max(MIN_THREADS, Runtime.getRuntime().availableProcessors()),
-                task -> daemon(task, "apidrive-http"));
-        this.timer = new ScheduledThreadPoolExecutor(1, task -> daemon(task, "apidrive-timer"));
+                Threads.named("apidrive-http"));
+        this.timer = new ScheduledThreadPoolExecutor(1, Threads.named("apidrive-timer"));
         timer.setRemoveOnCancelPolicy(true);
         this.client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).executor(executor)
                 .connectTimeout(CONNECT_TIMEOUT).followRedirects(HttpClient.Redirect.NEVER).build();
@@ -205,11 +206,5 @@ public final class Http implements Closeable {
             }
         });
         return answer;
-    }
-
-    private static Thread daemon(Runnable task, String name) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        return thread;
     }
 }

@@ -6,9 +6,9 @@ import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 
+import apidrive.common.job.Futures;
 import apidrive.common.problem.Problem;
 
 /**
@@ -60,8 +60,7 @@ public record RequestFailure(Kind kind, String message, Optional<Duration> retry
 
     /** Classifies a request that got no response. */
     public static RequestFailure of(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause()
-                : failure;
+        Throwable cause = Futures.unwrap(failure);
         if (hasCause(cause, BoundedBody.TooLongException.class)) {
             return wrong("its answer is too long");
         }

@@ -5,6 +5,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
+import apidrive.common.job.Threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,11 +16,7 @@ final class Workers implements AutoCloseable {
     private final ScheduledThreadPoolExecutor executor;
 
     Workers(String name, int threads) {
-        executor = new ScheduledThreadPoolExecutor(threads, task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        });
+        executor = new ScheduledThreadPoolExecutor(threads, Threads.named(name));
         executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
 

@@ -116,7 +116,7 @@ public final class ReplicatedChunks {
         try {
             return submit(chunk, writeConcern).get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException failure ? failure : new IllegalStateException(e.getCause());
+            throw Futures.cause(e);
         } catch (TimeoutException e) {
             throw BUSY.because("the chunk was not committed in time; whether it was stored is not known", RETRY, e);
         } catch (InterruptedException e) {

@@ -22,6 +22,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 
+import apidrive.common.job.Futures;
+import apidrive.common.job.Threads;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Document;
@@ -92,10 +94,10 @@ public final class PeerClient implements AutoCloseable {
         this.signer = signer;
         this.addresses = addresses;
         this.metrics = new PeerMetrics(metrics);
-        this.timer = new ScheduledThreadPoolExecutor(1, task -> daemon(task, "apidrive-peer-timer"));
+        this.timer = new ScheduledThreadPoolExecutor(1, Threads.named("apidrive-peer-timer"));
         timer.setRemoveOnCancelPolicy(true);
         this.resolvers = new ThreadPoolExecutor(RESOLVERS, RESOLVERS, IDLE_CHECK.toSeconds(), TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(), task -> daemon(task, "apidrive-peer-resolver"));
+                new LinkedBlockingQueue<>(), Threads.named("apidrive-peer-resolver"));
         resolvers.allowCoreThreadTimeOut(true);
         this.resolved = Caffeine.newBuilder().maximumSize(MAX_HOSTS).expireAfterWrite(DNS_CACHE_TTL)
                 .executor(Runnable::run).build();
@@ -206,7 +208,7 @@ public final class PeerClient implements AutoCloseable {
         try {
             return answer.get();
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException known ? known : new IllegalStateException(e.getCause());
+            throw Futures.cause(e);
         } catch (InterruptedException e) {
             answer.cancel(true);
             Thread.currentThread().interrupt();
@@ -371,12 +373,6 @@ public final class PeerClient implements AutoCloseable {
         }
         boolean hasMessage = failure instanceof IOException && failure.getMessage() != null;
         return hasMessage ? failure.getMessage() : failure.toString();
-    }
-
-    private static Thread daemon(Runnable task, String name) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        return thread;
     }
 
     /** A call; {@code digest} is that of its body. */

@@ -25,6 +25,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 import apidrive.cluster.membership.member.NodeKey;
+import apidrive.common.wire.Digest;
 import apidrive.common.wire.NodeId;
 
 /**
@@ -122,13 +123,9 @@ public final class RequestSigner {
 
     /** The SHA-256 of a body, for {@link #sign}. The buffers are not modified. */
     public static String digest(List<ByteBuffer> body) {
-        try {
-            MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-            body.forEach(part -> sha256.update(part.duplicate()));
-            return text(sha256.digest());
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        MessageDigest sha256 = Digest.begin("SHA-256");
+        body.forEach(part -> sha256.update(part.duplicate()));
+        return text(sha256.digest());
     }
 
     /**

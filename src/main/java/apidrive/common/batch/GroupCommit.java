@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
+import apidrive.common.job.Threads;
 import apidrive.common.problem.ProblemException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -81,10 +82,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
         this.clock = clock;
         this.expectedUntil = clock.getAsLong();
         for (int i = 0; i < limits.writers(); i++) {
-            Thread writer = new Thread(this::write, "apidrive-" + name + "-" + i);
-            writer.setDaemon(true);
-            writer.start();
-            this.writers.add(writer);
+            writers.add(Threads.start("apidrive-" + name + "-" + i, this::write));
         }
     }
 

@@ -21,11 +21,8 @@ public final class DelayedExecutor implements Executor, AutoCloseable {
     private final long delayNanos;
     private final ConcurrentLinkedQueue<Waiting> queue = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isScheduled = new AtomicBoolean();
-    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, task -> {
-        Thread thread = new Thread(task, "apidrive-later");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledThreadPoolExecutor timer =
+            new ScheduledThreadPoolExecutor(1, Threads.named("apidrive-later"));
 
     /** Tasks must be short, and must not throw. */
     public DelayedExecutor(Duration delay) {

@@ -70,11 +70,7 @@ public final class JobRunner implements AutoCloseable {
 
     public JobRunner(InstantSource clock) {
         this.clock = clock;
-        this.executor = new ScheduledThreadPoolExecutor(THREADS, task -> {
-            Thread thread = new Thread(task, "apidrive-job");
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.executor = new ScheduledThreadPoolExecutor(THREADS, Threads.named("apidrive-job"));
         executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
 

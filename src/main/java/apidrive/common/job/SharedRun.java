@@ -3,7 +3,6 @@ package apidrive.common.job;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -33,7 +32,7 @@ public final class SharedRun<T> {
         } catch (TimeoutException e) {
             return Optional.empty();
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException failure ? failure : new CompletionException(e.getCause());
+            throw Futures.cause(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Optional.empty();
@@ -42,11 +41,7 @@ public final class SharedRun<T> {
 
     private synchronized CompletableFuture<T> running() {
         if (running.isDone()) {
-            running = CompletableFuture.supplyAsync(work, run -> {
-                Thread thread = new Thread(run, name);
-                thread.setDaemon(true);
-                thread.start();
-            });
+            running = CompletableFuture.supplyAsync(work, run -> Threads.start(name, run));
         }
         return running;
     }

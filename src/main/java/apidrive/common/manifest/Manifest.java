@@ -3,7 +3,6 @@ package apidrive.common.manifest;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -118,17 +117,13 @@ public final class Manifest {
 
     /** A hash that is equal for manifests of the same chunks, whatever their URLs. */
     Digest fingerprint() {
-        try {
-            MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-            ByteBuffer entry = ByteBuffer.allocate(ChunkId.BYTES + Integer.BYTES);
-            for (int order = 0; order < sizes.length; order++) {
-                entry.clear().putLong(ids[2 * order]).putLong(ids[2 * order + 1]).putInt(sizes[order]);
-                sha256.update(entry.array());
-            }
-            return Digest.ofBytes(sha256.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
+        MessageDigest sha256 = Digest.begin("SHA-256");
+        ByteBuffer entry = ByteBuffer.allocate(ChunkId.BYTES + Integer.BYTES);
+        for (int order = 0; order < sizes.length; order++) {
+            entry.clear().putLong(ids[2 * order]).putLong(ids[2 * order + 1]).putInt(sizes[order]);
+            sha256.update(entry.array());
         }
+        return Digest.ofBytes(sha256.digest());
     }
 
     private boolean isDerived(int order) {

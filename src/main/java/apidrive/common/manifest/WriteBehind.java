@@ -7,6 +7,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
+import apidrive.common.job.Threads;
+
 /**
  * Flushes a growing file in the background, so that the final flush is short. Thread-safe. A failure is saved for
  * {@link #finish}, because the operating system reports a failed write only once.
@@ -23,11 +25,7 @@ final class WriteBehind implements Closeable {
 
     WriteBehind(FileChannel channel) {
         this.channel = channel;
-        this.flusher = Executors.newSingleThreadExecutor(task -> {
-            Thread thread = new Thread(task, "apidrive-flush");
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.flusher = Executors.newSingleThreadExecutor(Threads.named("apidrive-flush"));
     }
 
     /** Counts written bytes, and starts a flush once there are enough. */

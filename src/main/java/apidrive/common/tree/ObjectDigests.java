@@ -1,11 +1,11 @@
 package apidrive.common.tree;
 
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
+
+import apidrive.common.wire.Digest;
 
 /** The hashes of an object's bytes (FIPS 180-4), in lower-case hexadecimal. */
 public record ObjectDigests(String sha1, String sha256, String sha512) {
@@ -28,21 +28,14 @@ public record ObjectDigests(String sha1, String sha256, String sha512) {
 
     /** Hashes a whole object. */
     static ObjectDigests of(byte[] data) {
-        return of(digest("SHA-1", data), digest("SHA-256", data), digest("SHA-512", data));
+        return of(Digest.begin("SHA-1").digest(data), Digest.begin("SHA-256").digest(data),
+                Digest.begin("SHA-512").digest(data));
     }
 
     /** Returns the text in lower case if it is a SHA-1, SHA-256 or SHA-512 in hexadecimal digits. */
     public static Optional<String> parseHash(String text) {
         return text.matches("([0-9a-fA-F]{40}|[0-9a-fA-F]{64}|[0-9a-fA-F]{128})")
                 ? Optional.of(text.toLowerCase(Locale.ROOT)) : Optional.empty();
-    }
-
-    private static byte[] digest(String algorithm, byte[] data) {
-        try {
-            return MessageDigest.getInstance(algorithm).digest(data);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has " + algorithm, e);
-        }
     }
 
     static ObjectDigests read(ByteBuffer from) {

@@ -43,12 +43,17 @@ public final class Digest {
 
     /** The digest of {@code length} bytes of {@code data} from {@code offset}. */
     public static Digest of(byte[] data, int offset, int length) {
+        MessageDigest sha256 = begin("SHA-256");
+        sha256.update(data, offset, length);
+        return new Digest(sha256.digest());
+    }
+
+    /** Starts a hash with an algorithm that every Java platform has, such as SHA-256 or MD5. */
+    public static MessageDigest begin(String algorithm) {
         try {
-            MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-            sha256.update(data, offset, length);
-            return new Digest(sha256.digest());
+            return MessageDigest.getInstance(algorithm);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
+            throw new IllegalStateException("Java lacks " + algorithm, e);
         }
     }
 

@@ -11,7 +11,7 @@ import java.util.UUID;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.Label;
-import apidrive.object.ObjectHasher;
+import apidrive.common.wire.Digest;
 import apidrive.object.PartList;
 
 /**
@@ -49,7 +49,7 @@ public record Multipart(int space, UUID id, ObjectKey key, Settings settings, Op
     /** Returns the ETag, without quotes, of an object whose parts have these hexadecimal MD5s. */
     public static String entityTag(List<String> md5s) {
         byte[] joined = HexFormat.of().parseHex(String.join("", md5s));
-        return HexFormat.of().formatHex(ObjectHasher.newDigest("MD5").digest(joined)) + "-" + md5s.size();
+        return HexFormat.of().formatHex(Digest.begin("MD5").digest(joined)) + "-" + md5s.size();
     }
 
     /** Returns this upload; throws UPLOAD_NOT_FOUND if it is complete. */

@@ -2,10 +2,11 @@ package apidrive.directory.secret;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
+
+import apidrive.common.wire.Digest;
 
 /** Creates, hashes and compares secrets: 256 random bits, written as 43 URL-safe characters (RFC 4648 §5). */
 public final class Secret {
@@ -23,11 +24,7 @@ public final class Secret {
 
     /** Returns the SHA-256 of the text. A fast hash is safe for secrets, because 256 random bits cannot be guessed. */
     public static byte[] sha256(String text) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Java lacks SHA-256", e);
-        }
+        return Digest.begin("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns the SHA-256 of the text in lower-case hexadecimal digits. */

@@ -2,6 +2,8 @@ package apidrive.legacy.dtfc;
 
 import java.time.Duration;
 
+import apidrive.common.job.Threads;
+
 /**
  * Runs an action after a delay, unless it is closed first. (The thread of {@code CompletableFuture.delayedExecutor}
  * would keep the classes of an undeployed web application in memory.)
@@ -10,16 +12,11 @@ final class DelayedAction implements AutoCloseable {
     private final Thread thread;
 
     DelayedAction(Duration delay, Runnable action) {
-        thread = new Thread(() -> {
-            try {
-                Thread.sleep(delay.toMillis());
+        thread = Threads.start("apidrive-alarm", () -> {
+            if (Threads.sleep(delay)) {
                 action.run();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
             }
-        }, "apidrive-alarm");
-        thread.setDaemon(true);
-        thread.start();
+        });
     }
 
     @Override

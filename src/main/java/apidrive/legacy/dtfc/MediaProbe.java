@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 
+import apidrive.common.job.Threads;
 import org.apache.tika.exception.TikaException;
 import org.apache.tika.io.TikaInputStream;
 import org.apache.tika.metadata.Metadata;
@@ -57,15 +58,9 @@ public final class MediaProbe {
 
     /** Halts the program after the time limit, in case its parent process has died and cannot kill it. */
     private static void haltAfter(Duration time) {
-        Thread watchdog = new Thread(() -> {
-            try {
-                Thread.sleep(time.toMillis());
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+        Threads.start("end", () -> {
+            Threads.sleep(time);
             Runtime.getRuntime().halt(EXIT_TIMEOUT);
-        }, "end");
-        watchdog.setDaemon(true);
-        watchdog.start();
+        });
     }
 }

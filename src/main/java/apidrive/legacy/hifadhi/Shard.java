@@ -8,6 +8,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 
+import apidrive.common.job.Threads;
 import apidrive.common.wire.Document;
 import apidrive.directory.legacy.HifadhiInstances;
 import apidrive.directory.legacy.HifadhiInstances.Instance;
@@ -19,11 +20,7 @@ final class Shard implements AutoCloseable {
     private final Registration registration;
     private final ShardClient client;
     private final LocalFiles files;
-    private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "apidrive-hifadhi");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads = Executors.newCachedThreadPool(Threads.named("apidrive-hifadhi"));
 
     Shard(HifadhiInstances instances, Registration registration, ShardClient client, LocalFiles files) {
         this.instances = instances;

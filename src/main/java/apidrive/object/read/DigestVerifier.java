@@ -5,7 +5,7 @@ import static apidrive.common.problem.Problem.DIGEST_MISMATCH;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 
-import apidrive.object.ObjectHasher;
+import apidrive.common.wire.Digest;
 
 /**
  * Verifies the hash of an object while it is read, because another node may have given a wrong object for the hash.
@@ -21,7 +21,7 @@ final class DigestVerifier {
 
     /** Verifies that {@code bytes} bytes have the hash {@code expected}; {@code onVerified} runs if they do. */
     DigestVerifier(long bytes, String expected, Runnable onVerified) {
-        this.digest = ObjectHasher.newDigest(switch (expected.length()) {
+        this.digest = Digest.begin(switch (expected.length()) {
             case SHA1_DIGITS -> "SHA-1";
             case SHA256_DIGITS -> "SHA-256";
             default -> "SHA-512";

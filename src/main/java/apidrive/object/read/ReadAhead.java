@@ -10,13 +10,13 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 
 import apidrive.chunk.ChunkProblems;
 import apidrive.chunk.ChunkStore;
+import apidrive.common.job.Futures;
 import apidrive.common.tree.TreeWalk.Leaf;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
@@ -109,7 +109,7 @@ public final class ReadAhead implements AutoCloseable {
         try {
             return fetching.get();
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException failure ? failure : new CompletionException(e.getCause());
+            throw Futures.cause(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw BUSY.because("the node is stopping", RETRY, e);

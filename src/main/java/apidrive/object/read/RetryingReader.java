@@ -10,10 +10,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 import apidrive.chunk.GetResult;
+import apidrive.common.job.Threads;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
@@ -51,7 +51,9 @@ public final class RetryingReader {
             if (!isTemporary || System.nanoTime() - start > TIMEOUT.toNanos()) {
                 throw refused;
             }
-            pause(ThreadLocalRandom.current().nextLong(pause / 2, pause + 1));  // random, to spread retries
+            if (!Threads.sleep(Duration.ofMillis(ThreadLocalRandom.current().nextLong(pause / 2, pause + 1)))) {
+                throw BUSY.because("the node is stopping", RETRY);
+            }  // random, to spread retries
             pause = Math.min(2 * pause, MAX_PAUSE.toMillis());
         }
         return found;
@@ -78,14 +80,5 @@ public final class RetryingReader {
     public static byte[] node(ChunkSource chunks, Digest digest) {
         ChunkId id = ChunkId.of(digest);
         return new RetryingReader(chunks, () -> true).read(List.of(id)).get(id).data();
-    }
-
-    private static void pause(long millis) {
-        try {
-            TimeUnit.MILLISECONDS.sleep(millis);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw BUSY.because("the node is stopping", RETRY, e);
-        }
     }
 }

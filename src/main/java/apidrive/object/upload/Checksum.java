@@ -4,11 +4,12 @@ import static apidrive.common.problem.Problem.CHECKSUM_MISMATCH;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+
+import apidrive.common.wire.Digest;
 
 /**
  * The checksum of the bytes of one request (tus 1.0, Checksum).
@@ -37,11 +38,7 @@ public record Checksum(String algorithm, byte[] expected) {
     }
 
     MessageDigest digest() {
-        try {
-            return MessageDigest.getInstance(algorithm);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Java lacks " + algorithm, e);
-        }
+        return Digest.begin(algorithm);
     }
 
     /** Throws CHECKSUM_MISMATCH unless {@code digest} yields the expected value. */

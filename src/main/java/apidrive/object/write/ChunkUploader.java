@@ -17,6 +17,7 @@ import java.util.concurrent.TimeoutException;
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.cluster.replication.write.WriteResult;
+import apidrive.common.job.Futures;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.StoredObject;
@@ -112,8 +113,7 @@ public final class ChunkUploader {
                 return;
             } catch (ExecutionException e) {
                 if (!(e.getCause() instanceof ProblemException refused)) {
-                    throw e.getCause() instanceof RuntimeException failure ? failure
-                            : new IllegalStateException(e.getCause());
+                    throw Futures.cause(e);
                 }
                 requireRetryable(refused, start);
                 pause();

@@ -18,6 +18,7 @@ import javax.net.ssl.SSLException;
 import apidrive.cluster.transport.OutgoingHttp;
 import apidrive.cluster.transport.PeerAddress;
 import apidrive.cluster.transport.PeerFailure;
+import apidrive.common.job.Threads;
 import apidrive.common.problem.ProblemException;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.config.ConnectionConfig;
@@ -50,11 +51,8 @@ final class CloudHttp implements AutoCloseable {
     private final PeerAddress addresses;
     private final Duration timeout;
     private final CloseableHttpClient client;
-    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, task -> {
-        Thread thread = new Thread(task, "apidrive-cloud-timer");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledThreadPoolExecutor timer =
+            new ScheduledThreadPoolExecutor(1, Threads.named("apidrive-cloud-timer"));
 
     /**
      * @param allowsPrivate whether private addresses, and http without TLS, are allowed
@@ -92,7 +90,9 @@ final class CloudHttp implements AutoCloseable {
             if (!TEMPORARY.contains(reply.status()) || attempt == MAX_ATTEMPTS || pause.compareTo(MAX_PAUSE) > 0) {
                 return reply;
             }
-            sleep(pause);
+            if (!Threads.sleep(pause)) {
+                throw STORE_UNAVAILABLE.because("the request to the cloud was interrupted");
+            }
         }
     }
 
@@ -142,15 +142,6 @@ final class CloudHttp implements AutoCloseable {
             return " offers no TLS connection with a certificate that this node trusts";
         }
         return failure instanceof InterruptedIOException ? " does not answer in time" : " cannot be reached";
-    }
-
-    private static void sleep(Duration pause) {
-        try {
-            Thread.sleep(pause.toMillis());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw STORE_UNAVAILABLE.because("the request to the cloud was interrupted", e);
-        }
     }
 
     private InetAddress[] resolve(String host) {

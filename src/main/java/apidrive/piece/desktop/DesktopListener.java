@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -15,6 +16,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
+import apidrive.common.job.Threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,15 +25,16 @@ public final class DesktopListener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DesktopListener.class);
     private static final int BACKLOG = 256;
     private static final long CHECK_MILLIS = 200;  // the precision of the timeouts
-    private static final long PAUSE_MILLIS = 1_000;
+    private static final Duration PAUSE = Duration.ofMillis(1_000);
     private static final long STOP_SECONDS = 10;
 
     private final Desktops members;
     private final Timeouts timeouts;
     private final HandshakeLimit handshakes = new HandshakeLimit();
     private final List<ServerSocket> ports = new CopyOnWriteArrayList<>();
-    private final ExecutorService threads = Executors.newCachedThreadPool(DesktopListener::daemon);
-    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, DesktopListener::daemon);
+    private final ExecutorService threads = Executors.newCachedThreadPool(Threads.named("apidrive-member"));
+    private final ScheduledThreadPoolExecutor timer =
+            new ScheduledThreadPoolExecutor(1, Threads.named("apidrive-member"));
 
     public DesktopListener(Desktops members) {
         this(members, Timeouts.DEFAULT);
@@ -82,7 +85,7 @@ public final class DesktopListener implements AutoCloseable {
             } catch (IOException e) {
                 if (!port.isClosed()) {
                     LOG.warn("a connection of a member cannot be accepted cause={}", e.toString());
-                    pause();
+                    Threads.sleep(PAUSE);
                 }
             }
         }
@@ -125,24 +128,10 @@ public final class DesktopListener implements AutoCloseable {
                 return Optional.of(handshake);
             }
             LOG.debug("a member with an unknown GUID is refused");
-            pause();  // Cloudstrype's client connects again at once
+            Threads.sleep(PAUSE);  // Cloudstrype's client connects again at once
             return Optional.empty();
         } finally {
             handshakes.release(tcp);
         }
-    }
-
-    private static void pause() {
-        try {
-            Thread.sleep(PAUSE_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private static Thread daemon(Runnable task) {
-        Thread thread = new Thread(task, "apidrive-member");
-        thread.setDaemon(true);
-        return thread;
     }
 }

@@ -36,7 +36,6 @@ import javax.imageio.ImageIO;
 import apidrive.app.TestNetwork;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Digest;
-import apidrive.object.ObjectHasher;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -356,7 +355,7 @@ class MultipartTest {
     }
 
     private static byte[] md5(byte[] bytes) {
-        return ObjectHasher.newDigest("MD5").digest(bytes);
+        return Digest.begin("MD5").digest(bytes);
     }
 
     private static byte[] crc32(byte[] bytes) {
