@@ -31,7 +31,6 @@ import apidrive.common.config.SharedKey;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Schema;
-import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.directory.account.Identity;
 import apidrive.directory.dump.Dump;
@@ -74,8 +73,7 @@ public final class DirectoryRestore {
                 PeerClient peers = client(config)) {
             Schema.migrate(database.owner(), database.runner());
             Database runner = new Database(database.runner());
-            if (!runner.autocommit(connection -> Sql.first(connection, IS_NEW, row -> row.getBoolean(1)))
-                    .orElseThrow()) {
+            if (!runner.first(IS_NEW, row -> row.getBoolean(1)).orElseThrow()) {
                 throw new IllegalStateException("A node uses this database already. Restore into a new one, for "
                         + "example with --data FOLDER.");
             }
@@ -84,8 +82,7 @@ public final class DirectoryRestore {
                 try {
                     download(dump, file, key);
                     restore(new Database(database.owner()), file, key);
-                    long files = runner.autocommit(connection -> Sql.first(connection, FILES, row -> row.getLong(1)))
-                            .orElseThrow();
+                    long files = runner.first(FILES, row -> row.getLong(1)).orElseThrow();
                     return "Restored " + files + " files as they were at " + dump.stored().at() + ".";
                 } catch (IOException e) {
                     LOG.warn("dump of the directory not usable at={} cause={}", dump.stored().at(), e.getMessage());

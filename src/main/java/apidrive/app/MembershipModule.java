@@ -28,7 +28,6 @@ import apidrive.common.config.NodeConfig;
 import apidrive.common.config.PublicAccess;
 import apidrive.common.config.SharedKey;
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Sql;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.dump.DumpList;
 import apidrive.directory.secret.Secret;
@@ -58,7 +57,7 @@ final class MembershipModule implements AutoCloseable {
         this.addresses = new PeerAddress(network.allowPrivatePeers(), InetAddress::getAllByName);
         Optional<byte[]> key = network.key().map(SharedKey::bytes);
         if (key.isEmpty() && config.access().publicAccess() == PublicAccess.NONE) {
-            if (database.autocommit(connection -> Sql.first(connection, ANY_PEER, row -> true)).isPresent()) {
+            if (database.first(ANY_PEER, row -> true).isPresent()) {
                 throw new IllegalStateException("APIDRIVE_PUBLIC_ACCESS=none would cut this node off from its open "
                         + "network, which has some of its chunks. Give all nodes APIDRIVE_NETWORK_KEY_FILE first.");
             }

@@ -29,7 +29,6 @@ import apidrive.common.job.JobRunner;
 import apidrive.common.job.Threads;
 import apidrive.common.sql.DatabaseClock;
 import apidrive.common.sql.Schema;
-import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.Digest;
 import apidrive.http.AbortedResponseFilter;
@@ -204,8 +203,7 @@ public final class Node implements AutoCloseable {
 
     private Readiness createReadiness() {
         Map<String, BooleanSupplier> checks = new LinkedHashMap<>();
-        checks.put("Database", () -> context.database()
-                .autocommit(connection -> Sql.first(connection, NODE_ID, row -> true)).isPresent());
+        checks.put("Database", () -> context.database().first(NODE_ID, row -> true).isPresent());
         checks.put("Partitions", chunks::isReady);
         checks.put("Identity", network::hasUniqueIdentity);
         return new Readiness(checks);

@@ -14,7 +14,6 @@ import java.util.UUID;
 import apidrive.chunk.postgres.PostgresReleases;
 import apidrive.cluster.release.PinId;
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Sql;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.right.Caller;
@@ -63,8 +62,7 @@ public final class Directory {
     /** Returns a pin for the chunks of a new file. It belongs to the node whose database this is. */
     public UUID newPin() {
         if (owner == null) {
-            owner = database.autocommit(connection ->
-                    Sql.first(connection, OWNER, row -> new NodeId(row.getObject(1, UUID.class)))).orElseThrow();
+            owner = database.first(OWNER, row -> new NodeId(row.getObject(1, UUID.class))).orElseThrow();
         }
         return PinId.create(owner);
     }

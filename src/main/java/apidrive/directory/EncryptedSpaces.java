@@ -77,9 +77,8 @@ public final class EncryptedSpaces {
 
     /** Returns the encrypted ones among the spaces of an account and its groups, by name. */
     public List<Space> of(UUID account) {
-        return database.autocommit(connection -> Sql.rows(connection, OF_ACCOUNT, row -> new Space(row.getString(1),
-                row.getBytes(2), Optional.ofNullable(row.getString(3)), Optional.ofNullable(row.getBytes(4))),
-                account, account, account));
+        return database.rows(OF_ACCOUNT, row -> new Space(row.getString(1), row.getBytes(2), Optional.ofNullable(
+                row.getString(3)), Optional.ofNullable(row.getBytes(4))), account, account, account);
     }
 
     /** Returns the owner of a space, or the members of its group, by name. */
@@ -89,24 +88,22 @@ public final class EncryptedSpaces {
 
     /** Makes an empty space encrypted, and stores the account's envelope. Throws FOLDER_NOT_EMPTY and KEY_CONFLICT. */
     public void start(String name, UUID account, Envelope envelope, Audit.Actor actor) {
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             int space = lockEmpty(connection, name, account);
             if (Sql.run(connection, START, envelope.keyId(), space) == 0) {
                 throw KEY_CONFLICT.because("the space '" + name + "' is encrypted already");
             }
             put(connection, space, account, envelope, actor);
             Audit.recordSuccess(connection, actor, "start-encryption", name);
-            return null;
         });
     }
 
     /** Makes an empty space an ordinary one again, and deletes its envelopes. Throws FOLDER_NOT_EMPTY. */
     public void stop(String name, UUID account, Audit.Actor actor) {
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             int space = lockEmpty(connection, name, account);
             Sql.run(connection, STOP, space, space);
             Audit.recordSuccess(connection, actor, "stop-encryption", name);
-            return null;
         });
     }
 
@@ -115,7 +112,7 @@ public final class EncryptedSpaces {
      * {@code account} lacks the key, or the member has accepted it already.
      */
     public void give(String name, UUID account, String member, Envelope envelope, Audit.Actor actor) {
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             Spaces.lock(connection, name, false);
             int space = find(connection, name, account);
             if (Sql.first(connection, MAY_GIVE, row -> true, space, envelope.keyId(), account, actor.name(), member)
@@ -129,7 +126,6 @@ public final class EncryptedSpaces {
             }
             put(connection, space, recipient.account(), envelope, actor);
             Audit.recordSuccess(connection, actor, "give-space-key", name + " " + member);
-            return null;
         });
     }
 

@@ -120,48 +120,43 @@ public final class Spaces {
 
     /** Counts the bytes of a space. Calls run one at a time, because each scans the whole space. Throws NOT_FOUND. */
     public synchronized Usage usage(String name) {
-        return database.autocommit(connection -> Sql.first(connection, USAGE, row -> new Usage(name, row.getBoolean(1),
-                Optional.ofNullable(row.getObject(2, Long.class)), row.getLong(3), row.getLong(4), row.getLong(5),
-                row.getLong(6)), name)).orElseThrow(() -> unknown(name));
+        return database.first(USAGE, row ->
+                new Usage(name, row.getBoolean(1), Optional.ofNullable(row.getObject(2, Long.class)), row.getLong(3),
+                row.getLong(4), row.getLong(5), row.getLong(6)), name).orElseThrow(() -> unknown(name));
     }
 
     /** Returns the name of the account's own space, then those of its groups. */
     public List<String> of(UUID account) {
-        return database.autocommit(connection ->
-                Sql.rows(connection, OF_ACCOUNT, row -> row.getString(1), account, account, account));
+        return database.rows(OF_ACCOUNT, row -> row.getString(1), account, account, account);
     }
 
     /** Sets the quota in bytes, or removes it. A space above its quota keeps its files. Throws NOT_FOUND. */
     public void setQuota(String name, Optional<Long> quota, Audit.Actor actor) {
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             lock(connection, name, true);
             if (Sql.run(connection, SET_QUOTA, quota.orElse(null), quota.isPresent(), name) == 0) {
                 throw unknown(name);
             }
             Audit.recordSuccess(connection, actor, "set-quota",
                     name + " " + quota.map(Object::toString).orElse("none"));
-            return null;
         });
     }
 
     /** Returns how a space stores new files. Throws NOT_FOUND. */
     public SpaceSettings settings(String name) {
-        return database.autocommit(connection ->
-                Sql.first(connection, SETTINGS, row -> new SpaceSettings(row.getInt(1),
-                Optional.ofNullable(row.getObject(2, Integer.class)), row.getBoolean(3)), name))
-                .orElseThrow(() -> unknown(name));
+        return database.first(SETTINGS, row -> new SpaceSettings(row.getInt(1), Optional.ofNullable(row.getObject(2,
+                Integer.class)), row.getBoolean(3)), name).orElseThrow(() -> unknown(name));
     }
 
     /** Returns the lowest setting for copies under which files in chunks may have been stored. Throws NOT_FOUND. */
     public int fewestCopies(String name, int defaultCopies) {
-        return database.autocommit(connection ->
-                Sql.first(connection, FEWEST_COPIES, row -> row.getInt(1), defaultCopies, name))
+        return database.first(FEWEST_COPIES, row -> row.getInt(1), defaultCopies, name)
                 .orElseThrow(() -> unknown(name));
     }
 
     /** Changes a private space. Throws NOT_FOUND unless the caller is its owner, a member or an administrator. */
     public void configure(String name, SpaceSettings settings, Caller caller) {
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             if (Sql.run(connection, CONFIGURE, settings.maxVersions(), settings.copies().orElse(null),
                     settings.isCompressed(), name, caller.isAdministrator(), caller.subjects(connection)) == 0) {
                 throw unknown(name);
@@ -169,7 +164,6 @@ public final class Spaces {
             Audit.recordSuccess(connection, new Audit.Actor(caller.name(), caller.client()), "configure-space", name
                     + " versions=" + settings.maxVersions() + " compressed=" + settings.isCompressed()
                     + " copies=" + settings.copies().map(Object::toString).orElse("default"));
-            return null;
         });
     }
 

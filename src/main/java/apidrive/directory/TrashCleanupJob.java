@@ -57,9 +57,8 @@ public final class TrashCleanupJob implements Job {
     @Override
     public Duration step(Instant now) {
         if (!now.isBefore(logCleanedAt.plus(LOG_INTERVAL))) {
-            database.inTransaction(connection -> {
+            database.run(connection -> {
                 ChangeTable.deleteOld(connection, now);
-                return null;
             });
             logCleanedAt = now;
         }

@@ -110,9 +110,8 @@ public final class ObjectPins implements PinnedObjects {
 
     /** Returns the time at which a client last stored the object through this node; empty if none did. */
     Optional<Instant> storedAt(Selection selected) {
-        return database.autocommit(connection ->
-                Sql.first(connection, STORED_AT, row -> Instants.nullable(row, 1),
-                selected.root().uuid(), selected.isAll(), selected.proofs().toArray(String[]::new))).orElseThrow();
+        return database.first(STORED_AT, row -> Instants.nullable(row, 1), selected.root().uuid(), selected.isAll(),
+                selected.proofs().toArray(String[]::new)).orElseThrow();
     }
 
     /** Deletes the selected uploads that were stored at or before {@code until}; returns how many. */
@@ -127,10 +126,8 @@ public final class ObjectPins implements PinnedObjects {
 
     /** Returns at most {@code limit} objects after this pin, in the order of their pins. */
     List<Owned> owned(UUID after, int limit) {
-        return database.autocommit(connection -> Sql.rows(connection, OWNED,
-                row -> new Owned(row.getObject(1, UUID.class), new ChunkId(row.getObject(2, UUID.class)),
-                        Instants.nullable(row, 3), row.getString(4)),
-                after, limit));
+        return database.rows(OWNED, row -> new Owned(row.getObject(1, UUID.class),
+                new ChunkId(row.getObject(2, UUID.class)), Instants.nullable(row, 3), row.getString(4)), after, limit);
     }
 
     /** An object's number of uploads and their latest expiry, which is empty if one is permanent or none exists. */
@@ -139,20 +136,18 @@ public final class ObjectPins implements PinnedObjects {
 
     /** Returns how long this node's uploads keep the object. Files, and uploads on peers, may keep it longer. */
     public Retention retention(ChunkId root) {
-        return database.autocommit(connection -> Sql.first(connection, RETENTION,
-                row -> new Retention(row.getLong(1), Instants.nullable(row, 2)), root.uuid())).orElseThrow();
+        return database.first(RETENTION, row -> new Retention(row.getLong(1), Instants.nullable(row, 2)), root.uuid())
+                .orElseThrow();
     }
 
     /** Counts the distinct objects that clients stored. Reads every row. */
     public long countUploads() {
-        return database.autocommit(connection -> Sql.first(connection, UPLOADS, row -> row.getLong(1), NODE))
-                .orElseThrow();
+        return database.first(UPLOADS, row -> row.getLong(1), NODE).orElseThrow();
     }
 
     /** Counts the objects and pin releases that this node has not yet passed on to its peers. */
     public long unsettled() {
-        return database.autocommit(connection -> Sql.first(connection, UNSETTLED, row -> row.getLong(1)))
-                .orElseThrow();
+        return database.first(UNSETTLED, row -> row.getLong(1)).orElseThrow();
     }
 
     /** Deletes one object that a client stored. */
@@ -174,8 +169,7 @@ public final class ObjectPins implements PinnedObjects {
 
     @Override
     public String name(UUID pin) {
-        return database.autocommit(connection ->
-                Sql.first(connection, ROOT, row -> "object " + row.getString(1), pin)).orElse("");
+        return database.first(ROOT, row -> "object " + row.getString(1), pin).orElse("");
     }
 
     private int delete(String sql, Object... values) {

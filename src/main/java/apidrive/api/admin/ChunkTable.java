@@ -10,7 +10,6 @@ import java.util.UUID;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
-import apidrive.common.sql.Sql;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Digest;
 
@@ -60,25 +59,24 @@ public final class ChunkTable {
 
     /** Returns at most {@code limit} chunks with an id above {@code after} and up to {@code last}, ascending. */
     public List<Row> page(UUID after, UUID last, int limit) {
-        return database.autocommit(connection -> Sql.rows(connection, PAGE, ChunkTable::row, after, last, limit));
+        return database.rows(PAGE, ChunkTable::row, after, last, limit);
     }
 
     /** Returns at most {@code limit} blocked chunks with ids above {@code after}, ascending. */
     public List<Block> blocks(ChunkId after, int limit) {
-        return database.autocommit(connection -> Sql.rows(connection, BLOCKS, row -> new Block(
-                new ChunkId(row.getObject(1, UUID.class)), Instants.instant(row, 2), row.getBoolean(3)),
-                after.uuid(), limit));
+        return database.rows(BLOCKS, row -> new Block(new ChunkId(row.getObject(1, UUID.class)),
+                Instants.instant(row, 2), row.getBoolean(3)), after.uuid(), limit);
     }
 
     /** Returns the days on which leases end, in order. Reads every row, which takes about 300 ms per million. */
     public List<Day> calendar() {
-        return database.autocommit(connection -> Sql.rows(connection, CALENDAR,
-                row -> new Day(row.getObject(1, LocalDate.class), row.getLong(2), row.getLong(3))));
+        return database.rows(CALENDAR,
+                row -> new Day(row.getObject(1, LocalDate.class), row.getLong(2), row.getLong(3)));
     }
 
     /** Counts the damaged chunks that are neither expired nor blocked. Reads every row. */
     public long countDamaged() {
-        return database.autocommit(connection -> Sql.first(connection, DAMAGED, row -> row.getLong(1))).orElseThrow();
+        return database.first(DAMAGED, row -> row.getLong(1)).orElseThrow();
     }
 
     private static Row row(ResultSet row) throws SQLException {

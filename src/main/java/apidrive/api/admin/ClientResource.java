@@ -77,11 +77,10 @@ public final class ClientResource {
         if (isNotANumber || chunks.orElse(0) < 0) {
             throw MALFORMED.because("Chunks must be a whole number of at least 0, or null for no limit");
         }
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             limits.set(connection, client, chunks);
             Audit.recordSuccess(connection, AccessFilter.actor(request), "set-limit", client + " to "
                     + (chunks.isPresent() ? chunks.getAsLong() + " chunks" : "no limit"));
-            return null;
         });
         limits.refresh();
         return new Document().with("Client", client).with("Limit", value(chunks));
@@ -92,12 +91,11 @@ public final class ClientResource {
     @Path("limits")
     public void clear(@QueryParam("client") String address, @Context HttpServletRequest request) {
         String client = client(address == null ? "" : address);
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             if (!limits.clear(connection, client)) {
                 throw NOT_FOUND.because(client + " has no limit of its own");
             }
             Audit.recordSuccess(connection, AccessFilter.actor(request), "clear-limit", client);
-            return null;
         });
         limits.refresh();
     }

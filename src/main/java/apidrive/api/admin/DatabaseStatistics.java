@@ -115,6 +115,6 @@ public final class DatabaseStatistics {
     }
 
     private <T> List<T> list(String sql, Sql.Reader<T> reader, Object... values) {
-        return database.autocommit(connection -> Sql.rows(connection, sql, reader, values));
+        return database.rows(sql, reader, values);
     }
 }

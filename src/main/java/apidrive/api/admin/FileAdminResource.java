@@ -6,7 +6,6 @@ import java.util.stream.Collectors;
 
 import apidrive.api.files.FileDocuments;
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.Directory;
@@ -55,17 +54,14 @@ public final class FileAdminResource {
     @GET
     @Path("files")
     public Document spaces() {
-        return new Document().with("Spaces",
-                database.autocommit(connection -> Sql.rows(connection, NAMES, row -> row.getString(1))));
+        return new Document().with("Spaces", database.rows(NAMES, row -> row.getString(1)));
     }
 
     /** Returns the files, bytes and quota of each space. In a large directory the counts may be minutes old. */
     @GET
     @Path("spaces")
     public List<Document> usage() {
-        Map<String, Long> quotas = database
-                .autocommit(connection -> Sql.rows(connection, QUOTAS,
-                        row -> Map.entry(row.getString(1), row.getLong(2))))
+        Map<String, Long> quotas = database.rows(QUOTAS, row -> Map.entry(row.getString(1), row.getLong(2)))
                 .stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         return usage.result().stream().map(space -> new Document().with("Name", space.name())
                 .with("Files", space.files()).with("Bytes", space.bytes()).with("InTrash", space.inTrash())
@@ -96,7 +92,7 @@ public final class FileAdminResource {
     }
 
     private List<Usage> countFiles() {
-        return database.autocommit(connection -> Sql.rows(connection, USAGE,
-                row -> new Usage(row.getString(1), row.getLong(2), row.getLong(3), row.getLong(4))));
+        return database.rows(USAGE,
+                row -> new Usage(row.getString(1), row.getLong(2), row.getLong(3), row.getLong(4)));
     }
 }

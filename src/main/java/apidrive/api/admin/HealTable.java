@@ -7,7 +7,6 @@ import java.util.UUID;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
-import apidrive.common.sql.Sql;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.NodeId;
 
@@ -41,9 +40,8 @@ public final class HealTable {
      * only rows with an error.
      */
     public List<Row> page(ChunkId afterChunk, NodeId afterNode, boolean failing, int limit) {
-        return database.autocommit(connection -> Sql.rows(connection, PAGE, row -> new Row(
-                new ChunkId(row.getObject(1, UUID.class)), new NodeId(row.getObject(2, UUID.class)), row.getInt(3),
-                row.getInt(4), Instants.instant(row, 5), Instants.instant(row, 6),
-                Optional.ofNullable(row.getString(7))), afterChunk.uuid(), afterNode.uuid(), failing, limit));
+        return database.rows(PAGE, row -> new Row(new ChunkId(row.getObject(1, UUID.class)), new NodeId(row.getObject(
+                2, UUID.class)), row.getInt(3), row.getInt(4), Instants.instant(row, 5), Instants.instant(row, 6),
+                Optional.ofNullable(row.getString(7))), afterChunk.uuid(), afterNode.uuid(), failing, limit);
     }
 }

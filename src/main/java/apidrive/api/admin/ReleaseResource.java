@@ -6,7 +6,6 @@ import java.util.List;
 import apidrive.chunk.Releases;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
-import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.account.Audit;
@@ -57,8 +56,7 @@ public final class ReleaseResource {
     }
 
     private List<Document> countChunks() {
-        return database.autocommit(connection -> Sql.rows(connection, UNREACHABLE_OWNERS, row -> new Document()
-                .with("Id", row.getString(1)).with("Url", row.getString(2)).with("Since", Instants.instant(row, 3))
-                .with("Chunks", row.getLong(4))));
+        return database.rows(UNREACHABLE_OWNERS, row -> new Document().with("Id", row.getString(1))
+                .with("Url", row.getString(2)).with("Since", Instants.instant(row, 3)).with("Chunks", row.getLong(4)));
     }
 }

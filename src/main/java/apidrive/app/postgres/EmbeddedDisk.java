@@ -99,7 +99,7 @@ final class EmbeddedDisk implements Disk {
         if (changedBytes >= CHECKPOINT_BYTES) {
             changedBytes = 0;
             try {
-                superuser.autocommit(connection -> Sql.run(connection, "CHECKPOINT"));
+                superuser.update("CHECKPOINT");
             } catch (SqlFailure failure) {
                 LOG.warn("checkpoint failed cause={}", failure.getMessage());  // the caller's change is not affected
             }

@@ -134,8 +134,8 @@ final class ExpiryPartitions {
     }
 
     private List<Partition> reload() {
-        List<Partition> fresh = database.autocommit(connection -> Sql.rows(connection, LIST,
-                row -> new Partition(row.getInt(1), Instants.instant(row, 2), Instants.instant(row, 3))));
+        List<Partition> fresh = database.rows(LIST,
+                row -> new Partition(row.getInt(1), Instants.instant(row, 2), Instants.instant(row, 3)));
         cached = fresh;
         return fresh;
     }

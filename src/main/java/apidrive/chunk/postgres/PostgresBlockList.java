@@ -97,8 +97,8 @@ public final class PostgresBlockList implements BlockList, Job {
 
     @Override
     public List<Entry> after(ChunkId after, int limit) {
-        return database.autocommit(connection -> Sql.rows(connection, AFTER,
-                row -> new Entry(Columns.id(row, 1), row.getLong(2), row.getBoolean(3)), after.uuid(), limit));
+        return database.rows(AFTER, row -> new Entry(Columns.id(row, 1), row.getLong(2), row.getBoolean(3)),
+                after.uuid(), limit);
     }
 
     @Override

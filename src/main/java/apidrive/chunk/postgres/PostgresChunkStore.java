@@ -89,13 +89,13 @@ public final class PostgresChunkStore implements ChunkStore {
 
     @Override
     public Optional<ChunkInfo> info(ChunkId id, Instant now) {
-        return database.autocommit(connection -> Sql.first(connection, SELECT_LIVE, row -> {
+        return database.first(SELECT_LIVE, row -> {
             if (row.getBoolean(4)) {
                 throw ChunkProblems.of(CHUNK_DAMAGED, id);
             }
             return new ChunkInfo(id, Digest.ofBytes(row.getBytes(1)), row.getInt(2),
                     Optional.of(Instants.instant(row, 3)).filter(until -> until.isAfter(now)));
-        }, id.uuid(), now));
+        }, id.uuid(), now);
     }
 
     @Override

@@ -87,9 +87,8 @@ public final class PostgresInventory implements Inventory {
 
     @Override
     public void merge(Collection<InventoryEntry> leases, Instant now) {
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             LeaseRows.mergeEntries(connection, leases, now);
-            return null;
         });
     }
 

@@ -107,9 +107,8 @@ public final class PostgresReleases implements Releases {
 
     @Override
     public void schedule(Collection<UUID> pins, Instant at) {
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             schedule(connection, pins, at);
-            return null;
         });
     }
 

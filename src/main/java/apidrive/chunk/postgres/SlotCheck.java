@@ -53,11 +53,10 @@ public final class SlotCheck implements Check {
     }
 
     private void repair() {
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             SlotCounter.lockExclusively(connection);
             Count count = count(connection);
             SlotCounter.free(connection, count.used() - count.slots(), count.usedBytes() - count.bytes());
-            return null;
         });
     }
 

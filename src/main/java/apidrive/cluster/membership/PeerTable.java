@@ -97,12 +97,12 @@ public final class PeerTable {
 
     /** Stores the sequence of this node's newest announcement, unless a higher one is already stored. */
     public void saveSequence(long sequence) {
-        database.autocommit(connection -> Sql.run(connection, SAVE_SEQUENCE, sequence, sequence));
+        database.update(SAVE_SEQUENCE, sequence, sequence);
     }
 
     /** Records that one of this node's processes is starting. */
     void recordStart() {
-        database.autocommit(connection -> Sql.run(connection, START));
+        database.update(START);
     }
 
     /**
@@ -114,12 +114,12 @@ public final class PeerTable {
     }
 
     public void declare(AnnouncedState declared) {
-        database.autocommit(connection -> Sql.run(connection, DECLARE, text(declared)));
+        database.update(DECLARE, text(declared));
     }
 
     /** Streams the saved members of this network. Deletes those of any network that this node was in before. */
     public void forEach(String network, Reader reader) {
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             Sql.run(connection, LEAVE_OTHER_NETWORKS, network);
             try (PreparedStatement statement = connection.prepareStatement(ALL_PEERS)) {
                 statement.setFetchSize(FETCH_SIZE);
@@ -131,14 +131,12 @@ public final class PeerTable {
                     }
                 }
             }
-            return null;
         });
     }
 
     /** The URLs of at most {@code limit} random peers of this network, dead ones last. */
     public List<URI> randomUrls(String network, int limit) {
-        return database.autocommit(connection ->
-                Sql.rows(connection, SOME_URLS, row -> URI.create(row.getString(1)), network, limit));
+        return database.rows(SOME_URLS, row -> URI.create(row.getString(1)), network, limit);
     }
 
     /**
@@ -146,7 +144,7 @@ public final class PeerTable {
      * between WARs.
      */
     public void save(String network, List<Member> members, Collection<NodeId> gone) {
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             try (PreparedStatement statement = connection.prepareStatement(SAVE)) {
                 for (Member member : members) {
                     Sql.bind(statement, values(network, member));
@@ -155,7 +153,6 @@ public final class PeerTable {
                 statement.executeBatch();
             }
             Sql.run(connection, FORGET, connection.createArrayOf("uuid", gone.stream().map(NodeId::uuid).toArray()));
-            return null;
         });
     }
 

@@ -5,7 +5,6 @@ import java.util.UUID;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
-import apidrive.common.sql.Sql;
 import apidrive.common.wire.ChunkId;
 
 /** Saves the position of a scrub in {@code scrub_cursor}. */
@@ -23,12 +22,12 @@ public final class ScrubCursor implements ScrubJob.Cursor {
 
     @Override
     public Optional<ScrubJob.Position> read() {
-        return database.autocommit(connection -> Sql.first(connection, SELECT,
-                row -> new ScrubJob.Position(new ChunkId(row.getObject(1, UUID.class)), Instants.instant(row, 2))));
+        return database.first(SELECT,
+                row -> new ScrubJob.Position(new ChunkId(row.getObject(1, UUID.class)), Instants.instant(row, 2)));
     }
 
     @Override
     public void write(ScrubJob.Position position) {
-        database.autocommit(connection -> Sql.run(connection, UPSERT, position.after().uuid(), position.began()));
+        database.update(UPSERT, position.after().uuid(), position.began());
     }
 }

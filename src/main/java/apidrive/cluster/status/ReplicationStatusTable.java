@@ -59,7 +59,7 @@ public final class ReplicationStatusTable {
                 List.copyOf(status.partitions().entrySet());
         List<Map.Entry<NodeId, SyncJob.Comparison>> compared = List.copyOf(status.comparisons().entrySet());
         Object[] servers = column(compared, one -> one.getKey().toString());
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             Sql.run(connection, AT, toRealTime.apply(status.at()));
             for (String delete : DELETES) {
                 run(connection, delete);
@@ -75,7 +75,6 @@ public final class ReplicationStatusTable {
             run(connection, COMPARISONS, servers, column(compared, one -> toRealTime.apply(one.getValue().at())),
                     column(compared, one -> one.getValue().different().size()),
                     column(compared, one -> one.getValue().error().orElse(null)));
-            return null;
         });
     }
 

@@ -3,6 +3,8 @@ package apidrive.common.sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
+import java.util.Optional;
 import javax.sql.DataSource;
 
 /** Runs work on a connection. Holds the connection only during that work, not for a whole request. Thread-safe. */
@@ -23,6 +25,12 @@ public final class Database {
             "SELECT set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true)";
     private static final String SNAPSHOT = "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY";
 
+    /** Work without a result. It runs again from the start if its transaction is retried. */
+    @FunctionalInterface
+    public interface Step {
+        void on(Connection connection) throws SQLException;
+    }
+
     private final DataSource source;
 
     public Database(DataSource source) {
@@ -40,6 +48,14 @@ public final class Database {
                 }
             }
         }
+    }
+
+    /** Runs {@link #inTransaction a transaction} that has no result. */
+    public void run(Step step) {
+        inTransaction(connection -> {
+            step.on(connection);
+            return null;
+        });
     }
 
     /**
@@ -72,6 +88,21 @@ public final class Database {
         } catch (SQLException e) {
             throw new SqlFailure(e);
         }
+    }
+
+    /** Runs one query in its own transaction; returns all rows. */
+    public <T> List<T> rows(String sql, Sql.Reader<T> reader, Object... values) {
+        return autocommit(connection -> Sql.rows(connection, sql, reader, values));
+    }
+
+    /** Runs one query in its own transaction; returns the first row, or empty if there is none. */
+    public <T> Optional<T> first(String sql, Sql.Reader<T> reader, Object... values) {
+        return autocommit(connection -> Sql.first(connection, sql, reader, values));
+    }
+
+    /** Runs one statement in its own transaction; returns how many rows it changed. */
+    public int update(String sql, Object... values) {
+        return autocommit(connection -> Sql.run(connection, sql, values));
     }
 
     private Connection connect() {

@@ -53,14 +53,12 @@ public final class AccessKeys {
     /** Returns a key; empty if it is unknown or has ended, its account is disabled, or the master key has changed. */
     public Optional<Key> find(String id) {
         return Optional.of(id).filter(ID.asMatchPredicate()).map(UUID::fromString)
-                .flatMap(uuid -> database.autocommit(connection -> Sql.first(connection, FIND, this::key, uuid)))
-                .flatMap(found -> found);
+                .flatMap(uuid -> database.first(FIND, this::key, uuid)).flatMap(found -> found);
     }
 
     /** Records that the key of this client signed a request. */
     public void recordUse(Identity identity) {
-        used.get(identity.token().orElseThrow(),
-                id -> database.autocommit(connection -> Sql.run(connection, Credentials.USE, id)));
+        used.get(identity.token().orElseThrow(), id -> database.update(Credentials.USE, id));
     }
 
     private Optional<Key> key(ResultSet row) throws SQLException {

@@ -53,18 +53,16 @@ public final class AccountKeys {
     }
 
     public Optional<Key> find(UUID account) {
-        return database.autocommit(connection -> Sql.first(connection, FIND,
-                row -> new Key(row.getBytes(1), row.getBytes(2), row.getBytes(3)), account));
+        return database.first(FIND, row -> new Key(row.getBytes(1), row.getBytes(2), row.getBytes(3)), account);
     }
 
     /** Stores the key pair of an account. Throws KEY_CONFLICT if it has one. */
     public void create(UUID account, Key key, Audit.Actor actor) {
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             if (Sql.run(connection, INSERT, account, key.publicKey(), key.byPassword(), key.byRecoveryKey()) == 0) {
                 throw KEY_CONFLICT.because("you have an encryption password already");
             }
             Audit.recordSuccess(connection, actor, "create-encryption-key", actor.name());
-            return null;
         });
     }
 
@@ -73,18 +71,17 @@ public final class AccountKeys {
      * call. Throws KEY_CONFLICT unless the account has this public key.
      */
     public void changePassword(UUID account, byte[] publicKey, byte[] byPassword, Audit.Actor actor) {
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             if (Sql.run(connection, SET_PASSWORD, byPassword, account, publicKey) == 0) {
                 throw KEY_CONFLICT.because("this is not the key pair of your account");
             }
             Audit.recordSuccess(connection, actor, "change-encryption-password", actor.name());
-            return null;
         });
     }
 
     /** Deletes a key pair with its envelopes. Throws KEY_CONFLICT if a space would lose its last key. */
     public void delete(UUID account, Audit.Actor actor) {
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             List<String> spaces = lockLastKeys(connection, account).stream().map(LastKey::space).toList();
             if (!spaces.isEmpty()) {
                 throw KEY_CONFLICT.because("only you have the key of " + String.join(", ", spaces)
@@ -92,7 +89,6 @@ public final class AccountKeys {
             }
             Sql.run(connection, DELETE, account);
             Audit.recordSuccess(connection, actor, "delete-encryption-key", actor.name());
-            return null;
         });
     }
 

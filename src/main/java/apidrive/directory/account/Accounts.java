@@ -75,14 +75,13 @@ public final class Accounts {
 
     /** Returns all accounts and groups, sorted by name. */
     public List<Account> all() {
-        return database.autocommit(connection -> Sql.rows(connection, ALL, Accounts::account));
+        return database.rows(ALL, Accounts::account);
     }
 
     /** Returns up to 20 groups and enabled accounts whose name or display name begins with {@code prefix}. */
     public List<Account> suggest(String prefix) {
         String lower = prefix.isBlank() ? "" : Account.label(prefix).toLowerCase(Locale.ROOT);
-        return database.autocommit(connection ->
-                Sql.rows(connection, BY_PREFIX, Accounts::account, lower, lower, MAX_SUGGESTIONS));
+        return database.rows(BY_PREFIX, Accounts::account, lower, lower, MAX_SUGGESTIONS);
     }
 
     /** Returns the account or group with this name, ignoring case. Throws NOT_FOUND. */
@@ -137,7 +136,7 @@ public final class Accounts {
      * administrator loses the shares that they created in the spaces of others. Throws NOT_FOUND and MALFORMED.
      */
     public void update(String name, Update update, Audit.Actor actor) {
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             Account account = lock(connection, name);
             boolean isAdministrator = update.isAdministrator().orElse(account.isAdministrator());
             boolean isDisabled = update.isDisabled().orElse(account.isDisabled());
@@ -153,7 +152,6 @@ public final class Accounts {
             Shares.deleteUnauthorized(connection, account.id());
             Audit.recordSuccess(connection, actor, "change-account",
                     account.name() + " administrator=" + isAdministrator + " disabled=" + isDisabled);
-            return null;
         });
     }
 
@@ -162,14 +160,13 @@ public final class Accounts {
      * MALFORMED and NAME_TAKEN.
      */
     public void setEmail(String name, Optional<String> email, Audit.Actor actor) {
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             Account account = lock(connection, name);
             setEmail(connection, account.id(), email);
             if (account.hasPassword()) {
                 deleteLinks(connection, account.id());
             }
             Audit.recordSuccess(connection, actor, "change-email", account.name());
-            return null;
         });
     }
 
@@ -202,7 +199,7 @@ public final class Accounts {
      * space, because these could give them access again. Throws NOT_FOUND and MALFORMED.
      */
     public void setMember(String groupName, String memberName, boolean isMember, Audit.Actor actor) {
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             Account group = find(connection, BY_NAME, groupName);
             Account member = lock(connection, memberName);
             if (!group.isGroup() || member.isGroup()) {
@@ -212,7 +209,6 @@ public final class Accounts {
             Shares.deleteUnauthorized(connection, member.id());
             Audit.recordSuccess(connection, actor, isMember ? "add-member" : "remove-member",
                     group.name() + " " + member.name());
-            return null;
         });
     }
 
@@ -222,7 +218,7 @@ public final class Accounts {
     }
 
     private Optional<Account> first(String sql, Object key) {
-        return database.autocommit(connection -> Sql.first(connection, sql, Accounts::account, key));
+        return database.first(sql, Accounts::account, key);
     }
 
     private static Account find(Connection connection, String sql, String name) throws SQLException {

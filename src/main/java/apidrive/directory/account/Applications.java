@@ -36,13 +36,12 @@ public final class Applications {
     /** Returns the application; empty if there is none, or the text is not an id. */
     public Optional<Application> find(String clientId) {
         return Optional.of(clientId).filter(text -> text.matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"))
-                .flatMap(id -> database.autocommit(connection ->
-                        Sql.first(connection, BY_ID, Applications::application, UUID.fromString(id))));
+                .flatMap(id -> database.first(BY_ID, Applications::application, UUID.fromString(id)));
     }
 
     /** Returns the applications that an account registered, sorted by name. */
     public List<Application> of(UUID owner) {
-        return database.autocommit(connection -> Sql.rows(connection, OF_OWNER, Applications::application, owner));
+        return database.rows(OF_OWNER, Applications::application, owner);
     }
 
     /** Registers an application. Throws FORBIDDEN if its owner has too many. */

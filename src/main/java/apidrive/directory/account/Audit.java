@@ -57,10 +57,9 @@ public final class Audit {
 
     /** Returns at most {@code limit} rows with a number below {@code before}, newest first. */
     public List<Entry> page(long before, int limit) {
-        return database.autocommit(connection -> Sql.rows(connection, PAGE, row ->
-                new Entry(row.getLong(1), Instants.instant(row, 2), row.getString(3),
-                        Optional.ofNullable(row.getString(4)), row.getString(5), row.getString(6), row.getString(7)),
-                before, limit));
+        return database.rows(PAGE, row -> new Entry(row.getLong(1), Instants.instant(row, 2), row.getString(3),
+                Optional.ofNullable(row.getString(4)), row.getString(5), row.getString(6), row.getString(7)), before,
+                limit);
     }
 
     private static void add(Connection connection, Actor actor, String action, String subject, String outcome)

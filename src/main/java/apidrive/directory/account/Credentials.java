@@ -83,30 +83,28 @@ public final class Credentials {
 
     /** Returns the credential with this text; empty if it is unknown or has ended, or its account is disabled. */
     public Optional<Credential> find(String text) {
-        return TokenText.parse(text).flatMap(token -> database.autocommit(connection -> Sql.first(connection, BY_ID,
-                row -> token.matches(row.getString(10)) ? Optional.of(credential(row)) : Optional.<Credential>empty(),
-                token.id()))).flatMap(found -> found);
+        return TokenText.parse(text).flatMap(token -> database.first(BY_ID, row -> token.matches(row.getString(10))
+                ? Optional.of(credential(row)) : Optional.<Credential>empty(), token.id())).flatMap(found -> found);
     }
 
     /** Authenticates a request, and records the use. Links and grants do not authenticate requests. */
     public Optional<Identity> authenticate(String text) {
         Optional<Credential> found = find(text).filter(credential -> credential.kind().isToken());
-        found.ifPresent(credential -> database.autocommit(connection -> Sql.run(connection, USE, credential.id())));
+        found.ifPresent(credential -> database.update(USE, credential.id()));
         return found.map(Credential::identity);
     }
 
     /** Returns the valid credentials of an account, oldest first; those of the node if {@code account} is empty. */
     public List<Credential> list(Optional<UUID> account) {
-        return database.autocommit(connection -> Sql.rows(connection, account.isPresent() ? OF_ACCOUNT : OF_NODE,
-                Credentials::credential, account.stream().toArray()));
+        return database.rows(account.isPresent() ? OF_ACCOUNT
+                : OF_NODE, Credentials::credential, account.stream().toArray());
     }
 
     /** Deletes a credential of this account, or of the node, and ends its sessions. Throws NOT_FOUND. */
     public void revoke(Optional<UUID> account, UUID id, Audit.Actor actor) {
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             Audit.recordSuccess(connection, actor, "revoke-token",
                     delete(connection, account, id).orElseThrow(() -> NOT_FOUND.because("there is no token " + id)));
-            return null;
         });
     }
 
@@ -116,7 +114,7 @@ public final class Credentials {
     }
 
     void deleteExpired() {
-        database.autocommit(connection -> Sql.run(connection, DELETE_ENDED));
+        database.update(DELETE_ENDED);
     }
 
     private static Optional<String> delete(Connection connection, Optional<UUID> account, UUID id)

@@ -126,7 +126,7 @@ public final class Grants {
     }
 
     private Optional<Grant> find(UUID id) {
-        return database.autocommit(connection -> Sql.first(connection, SELECT, Grants::grant, id));
+        return database.first(SELECT, Grants::grant, id);
     }
 
     private static Grant grant(ResultSet row) throws SQLException {

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
-import apidrive.common.sql.Sql;
 import apidrive.directory.secret.Secret;
 
 /**
@@ -77,7 +76,7 @@ public final class LoginThrottle {
             counters.forEach(this::requireBelowLimit);
             Optional<T> result = check.get();
             if (result.isPresent()) {
-                database.autocommit(connection -> Sql.run(connection, RESET, (Object) both.key()));
+                database.update(RESET, (Object) both.key());
             } else {
                 counters.forEach(this::add);
             }
@@ -96,7 +95,7 @@ public final class LoginThrottle {
 
     /** Deletes expired counters. */
     public void deleteOld(Instant now) {
-        database.autocommit(connection -> Sql.run(connection, DELETE_OLD, now.minus(LOCKOUT)));
+        database.update(DELETE_OLD, now.minus(LOCKOUT));
     }
 
     private Object monitor(String client) {
@@ -105,14 +104,13 @@ public final class LoginThrottle {
 
     private void add(Counter counter) {
         Instant now = clock.instant();
-        database.autocommit(connection -> Sql.run(connection, COUNT, counter.key(), now, now.minus(LOCKOUT),
-                now.minus(LOCKOUT), counter.limit()));
+        database.update(COUNT, counter.key(), now, now.minus(LOCKOUT), now.minus(LOCKOUT), counter.limit());
     }
 
     private void requireBelowLimit(Counter counter) {
         Instant now = clock.instant();
-        Optional<Instant> failedAt = database.autocommit(connection -> Sql.first(connection, LOCKED,
-                row -> Instants.instant(row, 1), counter.key(), counter.limit(), now.minus(LOCKOUT)));
+        Optional<Instant> failedAt = database.first(LOCKED, row -> Instants.instant(row, 1), counter.key(),
+                counter.limit(), now.minus(LOCKOUT));
         if (failedAt.isPresent()) {
             Duration left = Duration.between(now, failedAt.get().plus(LOCKOUT));
             throw LOCKED_OUT.because("there were too many attempts; try again in " + (left.toMinutes() + 1) + " min",

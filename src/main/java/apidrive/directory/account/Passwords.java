@@ -187,8 +187,8 @@ public final class Passwords {
 
     private Optional<Stored> check(String name, String password, String client) {
         return throttle.attempt("account " + name, client, () -> {
-            Optional<Stored> stored = database.autocommit(connection -> Sql.first(connection, SELECT, row ->
-                    new Stored(row.getObject(1, UUID.class), row.getObject(2, UUID.class), row.getString(3)), name));
+            Optional<Stored> stored = database.first(SELECT, row ->
+                    new Stored(row.getObject(1, UUID.class), row.getObject(2, UUID.class), row.getString(3)), name);
             if (stored.isEmpty()) {
                 hash(password);  // so that the response time does not reveal whether the account exists
             }

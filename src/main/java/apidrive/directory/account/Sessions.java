@@ -119,13 +119,13 @@ public final class Sessions {
     private Optional<Identity> authenticate(String text, Set<Kind> kinds) {
         Optional<Session> found = TokenText.parse(text).flatMap(secret -> find(secret.id())
                 .filter(session -> kinds.contains(session.device().kind()) && secret.matches(session.hash())));
-        found.ifPresent(session -> database.autocommit(connection -> Sql.run(connection, USE, session.id())));
+        found.ifPresent(session -> database.update(USE, session.id()));
         return found.map(Session::identity);
     }
 
     /** Returns a session; empty if it has ended, or its account is disabled. */
     public Optional<Session> find(UUID id) {
-        return database.autocommit(connection -> Sql.first(connection, BY_ID, Sessions::session, id));
+        return database.first(BY_ID, Sessions::session, id);
     }
 
     /**
@@ -147,7 +147,7 @@ public final class Sessions {
 
     /** Returns up to 1,000 sessions of an account, the most recently used first. */
     public List<Session> list(UUID account) {
-        return database.autocommit(connection -> Sql.rows(connection, OF_ACCOUNT, Sessions::session, account));
+        return database.rows(OF_ACCOUNT, Sessions::session, account);
     }
 
     /** Ends a session of this account, or one without an account. Returns false if there is no such session. */
@@ -166,7 +166,7 @@ public final class Sessions {
     }
 
     void deleteExpired() {
-        database.autocommit(connection -> Sql.run(connection, DELETE_ENDED));
+        database.update(DELETE_ENDED);
     }
 
     private static Session session(ResultSet row) throws SQLException {

@@ -87,8 +87,7 @@ public final class DumpList implements PeerRoute {
 
     /** Returns the time of the newest dump that this node stored; empty if it stored none. */
     public Optional<Instant> lastStoredAt() {
-        return database.autocommit(connection ->
-                Sql.first(connection, NEWEST, row -> Instants.nullable(row, 1), network.self().uuid())).orElseThrow();
+        return database.first(NEWEST, row -> Instants.nullable(row, 1), network.self().uuid()).orElseThrow();
     }
 
     /** Whether no peer is reachable. */
@@ -105,7 +104,7 @@ public final class DumpList implements PeerRoute {
     }
 
     private long epoch() {
-        return database.autocommit(connection -> Sql.first(connection, EPOCH, row -> row.getLong(1))).orElseThrow();
+        return database.first(EPOCH, row -> row.getLong(1)).orElseThrow();
     }
 
     private void save(Stored dump) {
@@ -137,9 +136,8 @@ public final class DumpList implements PeerRoute {
         if (!request.members().isEmpty()) {
             save(Stored.of(request));
         }
-        List<Document> dumps = database.autocommit(connection -> Sql.rows(connection, ALL, row ->
-                new Stored(new ChunkId(row.getObject(1, UUID.class)), row.getObject(2, UUID.class), row.getLong(3),
-                        row.getString(4), Instants.instant(row, 5)).document()));
+        List<Document> dumps = database.rows(ALL, row -> new Stored(new ChunkId(row.getObject(1, UUID.class)),
+                row.getObject(2, UUID.class), row.getLong(3), row.getString(4), Instants.instant(row, 5)).document());
         return List.of(ByteBuffer.wrap(Format.BSON.write(new Document().with("Dumps", dumps))));
     }
 }

@@ -7,7 +7,6 @@ import java.util.List;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
-import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 
@@ -45,23 +44,21 @@ public final class HifadhiInstances {
 
     /** Returns all instances, sorted by name. */
     public List<Instance> all() {
-        return database.autocommit(connection -> Sql.rows(connection, ALL, row -> new Instance(row.getString(1),
-                row.getString(2), Format.JSON.readDocument(row.getString(3).getBytes(UTF_8)), row.getBoolean(4),
-                Instants.instant(row, 5))));
+        return database.rows(ALL, row -> new Instance(row.getString(1), row.getString(2), Format.JSON.readDocument(
+                row.getString(3).getBytes(UTF_8)), row.getBoolean(4), Instants.instant(row, 5)));
     }
 
     /** Adds or updates an instance. A new one is healthy until a check fails. */
     public void save(String name, String address, Document figures) {
-        database.autocommit(connection ->
-                Sql.run(connection, SAVE, name, address, new String(Format.JSON.write(figures), UTF_8)));
+        database.update(SAVE, name, address, new String(Format.JSON.write(figures), UTF_8));
     }
 
     public void setHealth(String name, boolean isHealthy) {
-        database.autocommit(connection -> Sql.run(connection, SET_HEALTH, isHealthy, name));
+        database.update(SET_HEALTH, isHealthy, name);
     }
 
     /** Deletes the instances that have not been healthy for 30 days. */
     public void deleteDead() {
-        database.autocommit(connection -> Sql.run(connection, DELETE_DEAD));
+        database.update(DELETE_DEAD);
     }
 }

@@ -126,11 +126,10 @@ public final class HifadhiSpace {
 
     /** Creates the group and its space, unless they exist. */
     public void create() {
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             if (Sql.run(connection, INSERT_GROUP, GROUP) > 0) {
                 Spaces.create(connection, NAME, GROUP);
             }
-            return null;
         });
     }
 
@@ -213,7 +212,7 @@ public final class HifadhiSpace {
 
     /** Deletes a batch of expired shares; returns whether there may be more. */
     public boolean deleteExpiredShares() {
-        return database.autocommit(connection -> Sql.run(connection, DELETE_EXPIRED, BATCH)) == BATCH;
+        return database.update(DELETE_EXPIRED, BATCH) == BATCH;
     }
 
     private static void deleteExisting(Change change, PathLookup.Found folder, Target target) throws SQLException {

@@ -62,14 +62,14 @@ public final class Links {
 
     /** Counts a download before its bytes are sent. Throws LINK_NOT_FOUND if the download limit has been reached. */
     public void countDownload(Open open) {
-        if (database.autocommit(connection -> Sql.run(connection, COUNT, open.share().id())) == 0) {
+        if (database.update(COUNT, open.share().id()) == 0) {
             throw ended();
         }
     }
 
     /** Undoes {@link #countDownload} if the response contains no bytes. */
     public void uncountDownload(Open open) {
-        database.autocommit(connection -> Sql.run(connection, UNCOUNT, open.share().id()));
+        database.update(UNCOUNT, open.share().id());
     }
 
     private static RuntimeException ended() {

@@ -89,9 +89,8 @@ public final class PieceDeletions {
 
     /** Schedules the deletion of keys, or changes its time. Recording a piece with such a key cancels it. */
     public void schedule(Collection<Piece.Place> places, Instant at) {
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             schedule(connection, places, at);
-            return null;
         });
     }
 
@@ -115,23 +114,22 @@ public final class PieceDeletions {
 
     /** Postpones scheduled deletions, so that none is due before {@code until}. */
     public void postpone(Instant until) {
-        database.autocommit(connection -> Sql.run(connection, POSTPONE, until, until, until, until));
+        database.update(POSTPONE, until, until, until, until);
     }
 
     /** Returns the working stores that have keys to delete now. */
     public List<UUID> storesWithDue(Instant now) {
-        return database.autocommit(connection -> Sql.rows(connection, STORES_WITH_DUE, PieceDeletions::id, now));
+        return database.rows(STORES_WITH_DUE, PieceDeletions::id, now);
     }
 
     /** Counts the keys of a store that are to be deleted, now or later. */
     public long count(UUID store) {
-        return database.autocommit(connection -> Sql.first(connection, COUNT, row -> row.getLong(1), store))
-                .orElseThrow();
+        return database.first(COUNT, row -> row.getLong(1), store).orElseThrow();
     }
 
     /** Makes the deletions of a store due by this time at the latest. */
     public void expedite(UUID store, Instant dueBy) {
-        database.autocommit(connection -> Sql.run(connection, EXPEDITE, dueBy, store, dueBy));
+        database.update(EXPEDITE, dueBy, store, dueBy);
     }
 
     /** Returns a key that is due; the caller may now delete it. Empty if there is none. */
@@ -145,7 +143,7 @@ public final class PieceDeletions {
 
     /** Records that a store has deleted a key. */
     public void finish(UUID store, UUID key) {
-        database.autocommit(connection -> Sql.run(connection, FINISH, store, key));
+        database.update(FINISH, store, key);
     }
 
     /**

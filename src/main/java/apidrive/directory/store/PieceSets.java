@@ -78,15 +78,13 @@ public final class PieceSets {
 
     /** Returns the object of a private content. Throws FILE_NOT_FOUND. */
     public Movable object(UUID content) {
-        return database.autocommit(connection -> Sql.first(connection, CONTENT,
-                row -> new Movable(row.getInt(1), content, content, Digest.ofBytes(row.getBytes(2))), content))
-                .orElseThrow(() -> FILE_NOT_FOUND.because("the file was deleted"));
+        return database.first(CONTENT, row -> new Movable(row.getInt(1), content, content, Digest.ofBytes(
+                row.getBytes(2))), content).orElseThrow(() -> FILE_NOT_FOUND.because("the file was deleted"));
     }
 
     /** Returns the set that serves the reads of this object of a content; empty if the object is in chunks. */
     public Optional<Active> active(UUID content, Digest root) {
-        return database.autocommit(connection -> Sql.first(connection, ACTIVE,
-                row -> new Active(PieceSet.read(row), row.getLong(6)), content, root.bytes()));
+        return database.first(ACTIVE, row -> new Active(PieceSet.read(row), row.getLong(6)), content, root.bytes());
     }
 
     /**
@@ -115,18 +113,17 @@ public final class PieceSets {
 
     /** Records why writing failed. A writer may claim the set again at {@code retryAt}. */
     public void postpone(PieceSet set, String error, Instant retryAt) {
-        database.autocommit(connection -> Sql.run(connection, POSTPONE, retryAt, error, set.space(), set.id()));
+        database.update(POSTPONE, retryAt, error, set.space(), set.id());
     }
 
     /** Gives up an unfinished set. */
     public void abandon(PieceSet set, Instant now) {
-        database.autocommit(connection ->
-                Sql.run(connection, RETIRE_WRITING, now.plus(restoreWindow), set.space(), set.id()));
+        database.update(RETIRE_WRITING, now.plus(restoreWindow), set.space(), set.id());
     }
 
     /** Gives up the unfinished sets that no writer has claimed since {@code before}. */
     public void abandonIdle(Instant before, Instant now) {
-        database.autocommit(connection -> Sql.run(connection, RETIRE_ABANDONED, now.plus(restoreWindow), before));
+        database.update(RETIRE_ABANDONED, now.plus(restoreWindow), before);
     }
 
     /**

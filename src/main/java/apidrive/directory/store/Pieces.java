@@ -73,8 +73,7 @@ public final class Pieces {
 
     /** Returns a stripe; empty if it is not written yet, or is deleted. */
     public Optional<Stripe> stripe(PieceSet set, int number) {
-        List<Piece> pieces = database.autocommit(connection ->
-                Sql.rows(connection, STRIPE, Pieces::piece, set.space(), set.id(), number));
+        List<Piece> pieces = database.rows(STRIPE, Pieces::piece, set.space(), set.id(), number);
         return pieces.size() == set.layout().pieces() ? Optional.of(new Stripe(set, number, pieces))
                 : Optional.empty();
     }
@@ -127,31 +126,30 @@ public final class Pieces {
 
     /** Records the result of comparing a piece with its hash. */
     public void recordCheck(Piece.Place place, boolean isIntact, Instant now) {
-        database.autocommit(connection -> Sql.run(connection, MARK, !isIntact, now, place.store().id(), place.key()));
+        database.update(MARK, !isIntact, now, place.store().id(), place.key());
     }
 
     /** Returns the piece of a store that was verified longest ago; empty if that was not before this time. */
     public Optional<Piece> nextToVerify(UUID store, Instant before) {
-        return database.autocommit(connection -> Sql.first(connection, UNVERIFIED, Pieces::piece, store, before));
+        return database.first(UNVERIFIED, Pieces::piece, store, before);
     }
 
     /** Makes one piece due for verification. */
     public void verifySoon(Piece.Place place) {
-        database.autocommit(connection -> Sql.run(connection, EXPIRE_ONE, place.store().id(), place.key()));
+        database.update(EXPIRE_ONE, place.store().id(), place.key());
     }
 
     /** Makes all pieces of a store due for verification. */
     public void verifySoon(UUID store, Instant now) {
         int changed;
         do {
-            changed = database.autocommit(connection -> Sql.run(connection, EXPIRE, store, now, EXPIRE_BATCH));
+            changed = database.update(EXPIRE, store, now, EXPIRE_BATCH);
         } while (changed == EXPIRE_BATCH);
     }
 
     /** Counts the undamaged pieces of a store that were last verified before this time. */
     public long countIntact(UUID store, Instant before) {
-        return database.autocommit(connection ->
-                Sql.first(connection, COUNT_INTACT, row -> row.getLong(1), store, before)).orElseThrow();
+        return database.first(COUNT_INTACT, row -> row.getLong(1), store, before).orElseThrow();
     }
 
     /** Returns the spaces that have a damaged piece, or a piece in one of these stores. */

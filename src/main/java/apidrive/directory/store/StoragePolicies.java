@@ -68,14 +68,13 @@ public final class StoragePolicies {
      */
     public void set(String space, StoragePolicy policy, Caller caller) {
         Layout layout = policy.layout();
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             int number = StoreRows.ownSpace(connection, space, caller);
             requireStores(connection, number, layout);
             Sql.run(connection, SET, number, layout.location().text(), layout.data(), layout.parity(),
                     policy.minBytes(), policy.minAge().toSeconds());
             Stores.audit(connection, caller, "set-storage-policy",
                     space + " " + layout.location().text() + " " + layout.data() + "+" + layout.parity());
-            return null;
         });
     }
 
@@ -95,13 +94,12 @@ public final class StoragePolicies {
 
     /** Returns the numbers of the spaces that have set a policy. */
     public List<Integer> spaces() {
-        return database.autocommit(connection -> Sql.rows(connection, SPACES, row -> row.getInt(1)));
+        return database.rows(SPACES, row -> row.getInt(1));
     }
 
     /** Returns the policy of the space with this number. */
     public StoragePolicy of(int space) {
-        return database.autocommit(connection -> Sql.first(connection, SELECT, StoragePolicies::read, space))
-                .orElse(StoragePolicy.DEFAULT);
+        return database.first(SELECT, StoragePolicies::read, space).orElse(StoragePolicy.DEFAULT);
     }
 
     /** Returns at most {@code limit} objects of the space with a pin above {@code after}, in the order of pins. */

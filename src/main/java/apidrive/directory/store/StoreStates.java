@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Sql;
 
 /** The stores of all spaces, as the background jobs read and update them. Thread-safe. */
 public final class StoreStates {
@@ -47,20 +46,20 @@ public final class StoreStates {
 
     /** Adds or updates the row of a server. */
     public void saveServer(UUID id, String url, String zone, boolean isDraining) {
-        database.autocommit(connection -> Sql.run(connection, SAVE_SERVER, id, url, zone, isDraining));
+        database.update(SAVE_SERVER, id, url, zone, isDraining);
     }
 
     public void markHealthy(UUID store, StoreUsage usage) {
-        database.autocommit(connection -> Sql.run(connection, HEALTHY,
-                usage.capacity().map(bytes -> Math.max(0, bytes)).orElse(null), Math.max(0, usage.used()), store));
+        database.update(HEALTHY, usage.capacity().map(bytes -> Math.max(0, bytes)).orElse(null),
+                Math.max(0, usage.used()), store);
     }
 
     public void markFailing(UUID store, String error, Instant now) {
-        database.autocommit(connection -> Sql.run(connection, FAILING, now, error, MAX_ERROR_LENGTH, store));
+        database.update(FAILING, now, error, MAX_ERROR_LENGTH, store);
     }
 
     /** Deletes the row of a store without pieces. Its scheduled deletions must be done, unless it is lost. */
     public void deleteIfEmpty(UUID store, boolean isLost) {
-        database.autocommit(connection -> Sql.run(connection, DELETE_EMPTY, store, isLost));
+        database.update(DELETE_EMPTY, store, isLost);
     }
 }

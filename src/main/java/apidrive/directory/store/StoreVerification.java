@@ -15,9 +15,8 @@ public record StoreVerification(Database database, Stores stores, Pieces pieces,
     public void request(Optional<String> space, UUID id, Caller caller) {
         Store store = stores.list(space, caller).stream().filter(one -> one.id().equals(id)).findFirst()
                 .orElseThrow(() -> NOT_FOUND.because("there is no such store"));
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             Stores.audit(connection, caller, "verify-store", space.orElse("all spaces") + " " + store.name());
-            return null;
         });
         pieces.verifySoon(id, clock.instant());
     }

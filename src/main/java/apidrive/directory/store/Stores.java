@@ -75,9 +75,8 @@ public final class Stores implements StoreSecrets {
 
     /** Adds a store, without contacting it. Throws NAME_TAKEN, or FORBIDDEN if the space has too many. */
     public void add(Optional<String> space, Draft draft, Caller caller) {
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             add(connection, space, draft, caller);
-            return null;
         });
     }
 
@@ -103,7 +102,7 @@ public final class Stores implements StoreSecrets {
      * store is its owner's only way to sign in.
      */
     public void remove(Optional<String> space, UUID id, Caller caller) {
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             Optional<Integer> owner = owner(connection, space, caller);
             if (owner.isPresent() && isOnlySignIn(connection, space.get(), owner.get(), id)) {
                 throw FORBIDDEN.because("this store is the only way to sign in to the account; ask an administrator "
@@ -112,7 +111,6 @@ public final class Stores implements StoreSecrets {
             String name = Sql.first(connection, DRAIN, row -> row.getString(1), id, owner.orElse(null))
                     .orElseThrow(() -> NOT_FOUND.because("there is no such store"));
             audit(connection, caller, "remove-store", space.orElse("all spaces") + " " + name);
-            return null;
         });
     }
 
@@ -123,16 +121,14 @@ public final class Stores implements StoreSecrets {
 
     /** Saves credentials that have been checked. The store counts as healthy until its next health check. */
     public void replaceSecrets(Optional<String> space, UUID id, Map<String, String> secrets, Caller caller) {
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             replaceSecrets(connection, space, id, secrets, caller);
-            return null;
         });
     }
 
     /** Returns the keys of a few pieces that a store should have. */
     public List<UUID> samplePieces(UUID store) {
-        return database.autocommit(connection ->
-                Sql.rows(connection, SAMPLE, row -> row.getObject(1, UUID.class), store));
+        return database.rows(SAMPLE, row -> row.getObject(1, UUID.class), store);
     }
 
     @Override

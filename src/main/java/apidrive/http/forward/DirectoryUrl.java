@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 
 import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Sql;
 import apidrive.common.wire.NodeId;
 
 /**
@@ -44,11 +43,10 @@ public final class DirectoryUrl implements Supplier<URI> {
         Optional<NodeId> found = Stream.concat(network.reachable().stream(), network.unreachable().stream())
                 .filter(one -> network.url(one).filter(configured::equals).isPresent()).findFirst();
         if (found.isPresent()) {
-            database.autocommit(connection -> Sql.run(connection, SAVE, found.get().uuid()));
+            database.update(SAVE, found.get().uuid());
             return found;
         }
-        return database.autocommit(connection ->
-                Sql.first(connection, SAVED, row -> Optional.ofNullable(row.getObject(1, UUID.class))))
+        return database.first(SAVED, row -> Optional.ofNullable(row.getObject(1, UUID.class)))
                 .orElseThrow().map(NodeId::new);
     }
 }

@@ -133,7 +133,7 @@ public final class UploadQuota implements Job {
             }
         }
         Instant oldest = periodOf(now).minus(period.multipliedBy(KEPT_PERIODS));
-        database.autocommit(connection -> Sql.run(connection, DELETE_OLD, oldest));
+        database.update(DELETE_OLD, oldest);
     }
 
     private Allowance tryAcquire(Count count, int chunks, long limit, Duration reset) {

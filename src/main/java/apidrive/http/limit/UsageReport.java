@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.OptionalLong;
 
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Sql;
 
 /** Reports how many chunks each client stored in a period. The numbers lag by a few seconds. */
 public final class UsageReport {
@@ -35,10 +34,10 @@ public final class UsageReport {
 
     /** Returns the top {@code limit} clients of the period, and all clients that have their own limit. */
     public List<Consumer> largest(Instant periodStart, int limit) {
-        return database.autocommit(connection -> Sql.rows(connection, LARGEST, row -> {
+        return database.rows(LARGEST, row -> {
             Long own = row.getObject(4, Long.class);
             return new Consumer(row.getString(1), row.getLong(2), row.getBoolean(3),
                     own == null ? OptionalLong.empty() : OptionalLong.of(own));
-        }, periodStart, limit));
+        }, periodStart, limit);
     }
 }

@@ -58,11 +58,10 @@ public final class DtfcResource {
                 .orElseThrow(() -> NOT_FOUND.because("the HTTP method must be put, get, head or delete"));
         boolean isOff = body.get("Off", Boolean.class)
                 .orElseThrow(() -> MALFORMED.because("Off must be true or false"));
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             switches.set(connection, method, isOff);
             Audit.recordSuccess(connection, AccessFilter.actor(request), "switch-dtfc",
                     method.text() + (isOff ? " off" : " on"));
-            return null;
         });
         return disabledMethods();
     }

@@ -44,8 +44,7 @@ public final class MethodSwitches {
     public Set<DtfcMethod> refresh() {
         long now = System.nanoTime();
         Set<DtfcMethod> off = EnumSet.noneOf(DtfcMethod.class);
-        off.addAll(database.autocommit(connection ->
-                Sql.rows(connection, SELECT, row -> DtfcMethod.ofText(row.getString(1)).orElseThrow())));
+        off.addAll(database.rows(SELECT, row -> DtfcMethod.ofText(row.getString(1)).orElseThrow()));
         cached = new Snapshot(off, now);
         return off;
     }

@@ -36,12 +36,11 @@ public final class Tombstones {
     }
 
     public Optional<Tombstone> find(String sha512) {
-        return database.autocommit(connection -> Sql.first(connection, FIND, row -> row.getInt(1), bytes(sha512)))
-                .flatMap(Tombstone::of);
+        return database.first(FIND, row -> row.getInt(1), bytes(sha512)).flatMap(Tombstone::of);
     }
 
     public void set(String sha512, Tombstone tombstone) {
-        database.autocommit(connection -> Sql.run(connection, SET, bytes(sha512), tombstone.status()));
+        database.update(SET, bytes(sha512), tombstone.status());
     }
 
     /** Returns the hashes that have a tombstone. */
@@ -61,7 +60,7 @@ public final class Tombstones {
 
     /** Removes the tombstone that an administrator set. */
     public void remove(String sha512) {
-        database.autocommit(connection -> Sql.run(connection, REMOVE, bytes(sha512), false));
+        database.update(REMOVE, bytes(sha512), false);
     }
 
     /**
@@ -77,8 +76,7 @@ public final class Tombstones {
 
     /** Returns the SHA-512 of the bytes that were last stored under this sanitized file name. */
     Optional<String> findByName(String fileName) {
-        return database.autocommit(connection ->
-                Sql.first(connection, FIND_NAME, row -> HexFormat.of().formatHex(row.getBytes(1)), fileName));
+        return database.first(FIND_NAME, row -> HexFormat.of().formatHex(row.getBytes(1)), fileName);
     }
 
     private static byte[] bytes(String sha512) {

@@ -4,7 +4,6 @@ import java.util.List;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
-import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.legacy.HifadhiInstances;
@@ -36,9 +35,8 @@ public final class HifadhiResource {
         List<Document> instances = new HifadhiInstances(database).all().stream().map(instance -> new Document()
                 .with("Name", instance.name()).with("Address", instance.address())
                 .with("IsHealthy", instance.isHealthy())).toList();
-        List<Document> shares = database.autocommit(connection -> Sql.rows(connection, SHARES, row -> new Document()
-                .with("Id", row.getString(1)).with("File", row.getString(2)).with("Address", row.getString(3))
-                .with("EndsAt", Instants.instant(row, 4))));
+        List<Document> shares = database.rows(SHARES, row -> new Document().with("Id", row.getString(1)).with("File",
+                row.getString(2)).with("Address", row.getString(3)).with("EndsAt", Instants.instant(row, 4)));
         return new Document().with("Instances", instances).with("Shares", shares);
     }
 }

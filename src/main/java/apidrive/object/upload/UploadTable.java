@@ -87,16 +87,15 @@ final class UploadTable {
     /** Adds an upload. {@code id} is the SHA-256 of its secret. */
     void create(Digest id, Row row) {
         Upload upload = row.upload();
-        database.autocommit(connection -> Sql.run(connection, CREATE, id.bytes(), nullable(upload.length()),
-                upload.metadata(), row.label().mediaType(), row.label().fileName().orElse(null),
-                row.writeConcern().copies(), row.writeConcern().ack(), row.state().tree(), row.state().tail(),
-                row.createdAt(), upload.expiresAt(), row.pin().orElse(null), row.uploader().subject()));
+        database.update(CREATE, id.bytes(), nullable(upload.length()), upload.metadata(), row.label().mediaType(),
+                row.label().fileName().orElse(null), row.writeConcern().copies(), row.writeConcern().ack(),
+                row.state().tree(), row.state().tail(), row.createdAt(), upload.expiresAt(), row.pin().orElse(null),
+                row.uploader().subject());
     }
 
     /** Throws UPLOAD_NOT_FOUND if the upload is unknown or has expired. */
     Upload find(Digest id, Instant now) {
-        return database.autocommit(connection -> Sql.first(connection, FIND, UploadTable::row, id.bytes(), now))
-                .orElseThrow(UploadTable::unknown).upload();
+        return database.first(FIND, UploadTable::row, id.bytes(), now).orElseThrow(UploadTable::unknown).upload();
     }
 
     /** Takes over an upload. Throws UPLOAD_NOT_FOUND, or OFFSET_MISMATCH if it is not at {@code offset}. */
@@ -115,15 +114,13 @@ final class UploadTable {
 
     /** Throws UPLOAD_LOCKED if another request has claimed the upload, or it was deleted. */
     void requireCurrent(Claim claim) {
-        require(database.autocommit(connection ->
-                Sql.rows(connection, IS_CLAIMED, row -> true, claim.id().bytes(), claim.writer())).size());
+        require(database.rows(IS_CLAIMED, row -> true, claim.id().bytes(), claim.writer()).size());
     }
 
     /** Saves the bytes received so far. Throws like {@link #requireCurrent}. */
     void save(Claim claim, Upload upload, ObjectChunker.State state) {
-        require(database.autocommit(connection -> Sql.run(connection, SAVE, nullable(upload.length()),
-                upload.received(), state.tree(), state.tail(), upload.expiresAt(), claim.id().bytes(),
-                claim.writer())));
+        require(database.update(SAVE, nullable(upload.length()), upload.received(), state.tree(), state.tail(),
+                upload.expiresAt(), claim.id().bytes(), claim.writer()));
     }
 
     /**
@@ -141,7 +138,7 @@ final class UploadTable {
 
     /** Removes the lock, if this request still has it. */
     void release(Claim claim) {
-        database.autocommit(connection -> Sql.run(connection, RELEASE, claim.id().bytes(), claim.writer()));
+        database.update(RELEASE, claim.id().bytes(), claim.writer());
     }
 
     /** Deletes an upload and, if it is incomplete, its chunks. Throws UPLOAD_NOT_FOUND if unknown or expired. */

@@ -54,7 +54,7 @@ public final class CloudAccounts {
 
     /** Adds a store, or gives the new tokens to the one in the same account. The caller's session must still exist. */
     public void connect(Optional<String> space, Grant grant, Caller caller, UUID session) {
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             Optional<Integer> owner = Stores.owner(connection, space, caller);
             boolean isOwn = space.isPresent()
                     && caller.account().equals(Optional.of(ExternalSignIn.lock(connection, space.get()).id()));
@@ -69,7 +69,6 @@ public final class CloudAccounts {
             if (isOwn && findSignIn(connection, grant).isEmpty()) {
                 Sql.run(connection, ALLOW_SIGN_IN, existing.orElse(grant.address().id()));
             }
-            return null;
         });
     }
 

@@ -13,7 +13,6 @@ import apidrive.cluster.membership.member.Profile;
 import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.cluster.transport.PeerClient;
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.store.StoreAddress;
@@ -72,8 +71,7 @@ public final class ServerStores implements StoreConnector {
     private UUID directoryId() {
         if (directoryId == null) {
             try {
-                directoryId = directory.autocommit(connection ->
-                        Sql.first(connection, DIRECTORY_ID, row -> row.getObject(1, UUID.class))).orElseThrow();
+                directoryId = directory.first(DIRECTORY_ID, row -> row.getObject(1, UUID.class)).orElseThrow();
             } catch (SqlFailure failure) {
                 throw STORE_UNAVAILABLE.because("the database of the directory failed", failure);
             }
