@@ -1,9 +1,11 @@
 package apidrive;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
@@ -11,14 +13,27 @@ import java.util.List;
 
 import apidrive.app.AdminAccess;
 import apidrive.app.DirectoryRestore;
+import apidrive.cluster.status.Capacity;
+import apidrive.cluster.transport.PeerAddress;
+import apidrive.cluster.transport.PeerFailure;
 import apidrive.directory.Change;
 import apidrive.directory.ChangeTable;
+import apidrive.directory.Directory;
 import apidrive.directory.EntryRows;
 import apidrive.directory.FileLookup;
 import apidrive.directory.FileRows;
 import apidrive.directory.LockRows;
 import apidrive.directory.PathLookup;
+import apidrive.directory.Trash;
 import apidrive.directory.s3.MultipartRows;
+import apidrive.drive.Services;
+import apidrive.object.BlockStream;
+import apidrive.object.ContentKey;
+import apidrive.object.read.OpenObject;
+import apidrive.object.read.RangeReader;
+import apidrive.object.write.UploadPreconditions;
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -30,6 +45,9 @@ import com.tngtech.archunit.lang.ArchRule;
 class PackagesTest {
     private static final List<String> TOP_DOWN = List.of("app", "client", "legacy", "api", "http", "drive", "piece",
             "directory", "object", "cluster", "chunk", "common");
+    private static final DescribedPredicate<JavaClass> PROTOCOLS_FOR_FILES =
+            resideInAnyPackage(patterns(List.of("api.files", "api.s3", "api.dav", "legacy")))
+                    .and(not(resideInAPackage("apidrive.legacy.original")));
 
     @ArchTest
     static final ArchRule EVERY_CLASS_IS_IN_ONE_OF_THE_TWELVE_PACKAGES = classes()
@@ -51,6 +69,20 @@ class PackagesTest {
                     .and(not(resideInAnyPackage("apidrive.app.*", "apidrive.client..", "apidrive.common..")))
                     .or(resideInAPackage("apidrive.common.sql"))
                     .and(not(belongToAnyOf(AdminAccess.class, DirectoryRestore.class))));
+
+    /** Only values of the lower layers may pass, and the check of addresses with which dtfc calls other servers. */
+    @ArchTest
+    static final ArchRule PROTOCOLS_USE_NO_SERVICE_BELOW_THE_DRIVE = noClasses()
+            .that(PROTOCOLS_FOR_FILES)
+            .should().dependOnClassesThat(resideInAnyPackage(patterns(List.of("object", "cluster", "chunk")))
+                    .and(not(belongToAnyOf(OpenObject.class, RangeReader.class, BlockStream.class, ContentKey.class,
+                            Capacity.class, UploadPreconditions.class, PeerAddress.class, PeerFailure.class)))
+                    .or(type(Services.class)));
+
+    @ArchTest
+    static final ArchRule PROTOCOLS_CHANGE_FILES_ONLY_THROUGH_THE_DRIVE = noClasses()
+            .that(PROTOCOLS_FOR_FILES)
+            .should().accessTargetWhere(targetOwner(type(Directory.class).or(type(Trash.class))));
 
     /** These classes check no rights. They are public only for the sub-packages of the directory. */
     @ArchTest

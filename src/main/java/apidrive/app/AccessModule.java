@@ -56,6 +56,7 @@ import apidrive.legacy.cloudstrype.CloudstrypeProtocol;
 import apidrive.legacy.cloudstrype.Route;
 import apidrive.legacy.cloudstrype.auth.AccountMail;
 import apidrive.legacy.cloudstrype.auth.AuthParts;
+import apidrive.legacy.cloudstrype.auth.AuthRoutes;
 import apidrive.legacy.cloudstrype.auth.Mailer;
 import apidrive.legacy.cloudstrype.oauth.ApplicationRoutes;
 import apidrive.legacy.cloudstrype.oauth.ApplicationTokens;
@@ -169,7 +170,7 @@ final class AccessModule implements AutoCloseable {
                 config.url());
         AuthParts auth = new AuthParts(authenticator, accounts, passwords, sessions, credentials,
                 new AccessTokens(jwts, sessions), new Listing(database), mail, config.access().isRegistrationOpen());
-        List<Route> routes = new ArrayList<>(auth.routes());
+        List<Route> routes = new ArrayList<>(new AuthRoutes(auth).routes());
         routes.addAll(new ApplicationRoutes(applications, credentials).routes());
         routes.addAll(new ConsentRoutes(applications, grants).routes());
         routes.addAll(new ClientRoutes(applications, grants, credentials, authenticator).routes());

@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import apidrive.api.dav.DavProtocol;
+import apidrive.api.dav.DavQueries;
 import apidrive.api.files.FileRoutes;
 import apidrive.api.files.FilesHandler;
 import apidrive.api.files.LinkHandler;
@@ -39,14 +40,15 @@ import apidrive.directory.s3.Keys;
 import apidrive.directory.s3.MultipartCleanupJob;
 import apidrive.directory.s3.Multiparts;
 import apidrive.directory.share.Links;
-import apidrive.drive.Files;
-import apidrive.drive.PartJoiner;
+import apidrive.drive.Services;
 import apidrive.drive.Thumbnails;
+import apidrive.http.Drives;
 import apidrive.http.forward.DirectoryProxy;
 import apidrive.http.forward.ForwardedProtocol;
 import apidrive.http.limit.UploadRateLimit;
 import apidrive.http.route.Handler;
 import apidrive.http.route.Protocol;
+import apidrive.legacy.cloudstrype.files.FilesParts;
 import apidrive.legacy.cloudstrype.files.FilesProtocol;
 import apidrive.legacy.hifadhi.HifadhiModule;
 import apidrive.legacy.sos.BlobProtocol;
@@ -61,7 +63,6 @@ import apidrive.legacy.sos.UploadProtocol;
 final class DriveModule implements AutoCloseable {
     private final Directory directory;
     private final Listing listing;
-    private final Files files;
     private final Contents contents;
     private final List<Handler> handlers;
     private final Blobs blobs;
@@ -86,45 +87,42 @@ final class DriveModule implements AutoCloseable {
         this.directory = new Directory(database, clock, config.directory().restoreWindow(),
                 network::requireUniqueIdentity);
         this.listing = new Listing(database);
-        this.files = new Files(directory, listing, objects.writer(), objects.pinner(), objects.reader(),
-                pieces.reader());
         this.contents = new Contents(database);
-        FileRoutes.Parts parts = new FileRoutes.Parts(files, directory, listing, new Trash(directory, database),
-                objects.responder(), chunks, access.authenticator(),
-                new ZipDownloads(files, listing, objects.downloadLimit()), new Thumbnails());
-        this.handlers = List.of(new FilesHandler(parts, rateLimit),
+        Drives drives = new Drives(new Services(directory, listing, new Trash(directory, database), chunks,
+                objects.writer(), objects.pinner(), objects.reader(), pieces.reader(), objects.downloadLimit()),
+                rateLimit);
+        FileRoutes.Parts parts = new FileRoutes.Parts(drives, listing, objects.responder(), access.authenticator(),
+                new ZipDownloads(listing, objects.downloadLimit()), new Thumbnails());
+        this.handlers = List.of(new FilesHandler(parts),
                 new LinkHandler(parts, new Links(database, clock), rateLimit));
-        this.blobs = new Blobs(new Blobs.Services(files, directory, listing, objects.writer(), objects.reader(),
-                objects.responder(), chunks, traffic.addresses()), objects.downloadLimit(), rateLimit,
-                config.protocols().sosStrict());
-        this.dtfc = new DtfcModule(context, storage, this, traffic, isReady);
-        Protocol cloudstrypeFiles = FilesProtocol.of(new FilesProtocol.Parts(files, directory, new Catalog(database),
-                new Annotations(directory, database), parts.trash(), access.shares(directory, database),
-                new Spaces(database), new Accounts(database), chunks, network::slots, pieces.spaces(), pieces.mover(),
-                objects.responder(), rateLimit, access.authenticator()));
+        this.blobs = new Blobs(drives, objects.responder(), traffic.addresses(), config.protocols().sosStrict());
+        this.dtfc = new DtfcModule(context, storage, drives, traffic, isReady);
+        Protocol cloudstrypeFiles = FilesProtocol.of(new FilesParts(drives, new Catalog(database),
+                new Annotations(directory, database), access.shares(directory, database), new Spaces(database),
+                new Accounts(database), network::slots, pieces.spaces(), pieces.mover(), objects.responder(),
+                access.authenticator()));
         this.protocols = Stream.of(new UploadProtocol(blobs), new DownloadProtocol(blobs), new BlobProtocol(blobs),
                         dtfc.protocol(), access.cloudstrype(database), cloudstrypeFiles)
                 .map(protocol -> proxy.<Protocol>map(to -> new ForwardedProtocol(protocol, to)).orElse(protocol))
                 .toList();
-        S3Storage s3Storage = new S3Storage(files, new Buckets(directory, database), new Keys(directory, database),
+        S3Storage s3Storage = new S3Storage(new Buckets(directory, database), new Keys(directory, database),
                 new KeyDeletions(directory), new KeyListing(database), new Multiparts(directory, database),
-                new PartJoiner(directory, objects.writer(), objects.reader(), objects.downloadLimit()),
-                objects.downloadLimit(), chunks, rateLimit);
-        S3Protocol localS3 = new S3Protocol(s3Storage, access.accessKeys(database), access.authenticator(),
+                objects.downloadLimit());
+        S3Protocol localS3 = new S3Protocol(drives, s3Storage, access.accessKeys(database), access.authenticator(),
                 config.protocols().s3Domain(), clock);
         this.s3 = proxy.map(localS3::forwardedTo).orElse(localS3);
-        DavProtocol localDav = new DavProtocol(new DavProtocol.Parts(files, directory, listing,
-                new Resources(database), parts.trash(), new Spaces(database), access.shares(directory, database),
-                objects.responder(), chunks.writeConcern(null, null), rateLimit, access.authenticator()));
+        DavProtocol localDav = new DavProtocol(drives, new DavQueries(directory, new Resources(database),
+                new Spaces(database), access.shares(directory, database)), objects.responder(),
+                access.authenticator());
         this.dav = proxy.map(localDav::forwardedTo).orElse(localDav);
         jobs.add(new TrashCleanupJob(database, config.directory().restoreWindow()));
         jobs.add(new MultipartCleanupJob(database, config.directory().restoreWindow()));
         NetworkCapacity capacity =
                 new NetworkCapacity(network.membership(), storage.local().service(), config.network().copies());
-        this.hifadhi = new HifadhiModule(config.hifadhi(), new HifadhiModule.Parts(files, directory,
+        this.hifadhi = new HifadhiModule(config.hifadhi(), new HifadhiModule.Parts(drives,
                 new HifadhiSpace(directory, database, access.shares(directory, database)),
                 new HifadhiInstances(database), objects.responder(), objects.downloadLimit(),
-                chunks.writeConcern(null, null), rateLimit, access.authenticator(), capacity), proxy, clock);
+                access.authenticator(), capacity), proxy, clock);
         jobs.addAll(hifadhi.jobs());
         if (config.directory().isLocal()) {
             config.network().key().ifPresent(key ->
@@ -145,10 +143,6 @@ final class DriveModule implements AutoCloseable {
 
     Listing listing() {
         return listing;
-    }
-
-    Files files() {
-        return files;
     }
 
     Contents contents() {

@@ -4,6 +4,7 @@ import java.util.function.BooleanSupplier;
 
 import apidrive.cluster.transport.PeerAddress;
 import apidrive.common.config.NodeConfig;
+import apidrive.http.Drives;
 import apidrive.http.route.Protocol;
 import apidrive.legacy.dtfc.CopyRules;
 import apidrive.legacy.dtfc.DownloadHandler;
@@ -25,19 +26,17 @@ final class DtfcModule implements AutoCloseable {
     private final Protocol protocol;
 
     /** {@code isReady} is the readiness check of the node. */
-    DtfcModule(NodeContext context, StorageModules storage, DriveModule drive, ClientTraffic traffic,
+    DtfcModule(NodeContext context, StorageModules storage, Drives drives, ClientTraffic traffic,
             BooleanSupplier isReady) {
         NodeConfig config = context.config();
-        ObjectModule objects = storage.objects();
         PeerAddress peerAddresses = storage.network().addresses();
         NodeConfig.Dtfc settings = config.protocols().dtfc();
         this.switches = new MethodSwitches(context.database());
         this.tombstones = new Tombstones(context.directoryDatabase());
-        this.contents = new DtfcFiles(drive.files(), drive.directory(), drive.listing(), objects.reader(), tombstones,
-                settings.permanentDeletes());
-        UploadHandler uploads = new UploadHandler(objects.writer(), storage.replication().chunks(), contents,
-                traffic.rateLimit(), new CopyRules(settings.copies()), traffic.addresses());
-        DownloadHandler downloads = new DownloadHandler(objects.reader(), objects.responder());
+        this.contents = new DtfcFiles(drives, tombstones, settings.permanentDeletes());
+        UploadHandler uploads =
+                new UploadHandler(drives, contents, new CopyRules(settings.copies()), traffic.addresses());
+        DownloadHandler downloads = new DownloadHandler(drives, storage.objects().responder());
         this.peers = new PeerReader(peerAddresses, PeerReader.Timeouts.DEFAULT, config.objects().maxBytes());
         PeerFetch peerFetch = new PeerFetch(new PeerList(settings.peerFile(), config.url(), peerAddresses), peers,
                 uploads, contents);

@@ -10,7 +10,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import apidrive.api.objects.ObjectDownload;
 import apidrive.api.objects.ObjectResource;
 import apidrive.api.objects.TusFilter;
 import apidrive.api.objects.UploadResource;
@@ -83,7 +82,7 @@ final class ObjectModule implements AutoCloseable {
         this.handoff = new ObjectHandoffJob(pins, reader, pinner, network, client);
         this.responder = new ObjectResponder(downloadLimit);
         this.resources =
-                List.of(new ObjectResource(writer, reader, pins, peers, chunks, new ObjectDownload(downloadLimit),
+                List.of(new ObjectResource(writer, reader, pins, peers, chunks, responder,
                 traffic.rateLimit(), traffic.addresses(), authenticator),
                 new UploadResource(uploads, chunks, traffic.rateLimit(), authenticator), new TusFilter());
     }

@@ -94,6 +94,20 @@ public final class Directory {
         });
     }
 
+    /** Checks that a file or folder can be copied or moved to another space, before its bytes are copied. */
+    public void requireSource(FilePath path, Caller caller, Precondition condition, boolean isMove) {
+        database.inSnapshot(connection -> {
+            Found source = FileLookup.requireRead(connection, path, caller);
+            condition.require(path.isFolder() ? Optional.empty()
+                    : Optional.of(FileLookup.current(connection, source)));
+            if (isMove) {
+                source.rights().require(path, Right.CHANGE, Right.DELETE);
+                LockRows.requireRemovable(connection, source.space(), path, caller);
+            }
+            return source;
+        });
+    }
+
     /** Returns how a space stores new files. Throws NOT_FOUND. */
     public SpaceSettings settings(String space) {
         return new Spaces(database).settings(space);

@@ -2,6 +2,7 @@ package apidrive.drive;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
@@ -15,7 +16,6 @@ import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Digest;
-import apidrive.directory.Directory;
 import apidrive.directory.PrivateContent;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.s3.Multipart;
@@ -25,29 +25,22 @@ import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
 import apidrive.object.PartList;
 import apidrive.object.read.MovedObjects;
-import apidrive.object.read.ObjectReader;
 import apidrive.object.read.RangeReader;
 import apidrive.object.write.ObjectCommitter;
-import apidrive.object.write.ObjectWriter;
 import apidrive.object.write.UploadPreconditions;
 
-/** Makes one content from stored parts, without storing their bytes again. Thread-safe. */
+/** Makes one content from stored parts, without storing their bytes again. */
 public final class PartJoiner {
     /** Parts in order, with the size and hashes of all their bytes. */
     public record Joined(Multiparts.WithParts chosen, long size, ObjectDigests digests, String md5) {
     }
 
-    private final Directory directory;
-    private final ObjectWriter writer;
-    private final ObjectReader reader;
-    private final Bulkhead downloadLimit;
+    private final ContentWriter contents;
+    private final Services services;
 
-    /** Reading the parts counts against {@code downloadLimit}. */
-    public PartJoiner(Directory directory, ObjectWriter writer, ObjectReader reader, Bulkhead downloadLimit) {
-        this.directory = directory;
-        this.writer = writer;
-        this.reader = reader;
-        this.downloadLimit = downloadLimit;
+    PartJoiner(ContentWriter contents) {
+        this.contents = contents;
+        this.services = contents.services();
     }
 
     /**
@@ -56,11 +49,12 @@ public final class PartJoiner {
      */
     public Joined hash(Multiparts.WithParts chosen, Consumer<byte[]> observer) {
         long size = chosen.parts().stream().mapToLong(Multipart.Part::size).sum();
-        writer.requireAllowed(size, UploadPreconditions.NONE);
+        services.writer().requireAllowed(size, UploadPreconditions.NONE);
         ObjectHasher hasher = new ObjectHasher();
         MessageDigest md5 = Digest.begin("MD5");
-        Bulkhead.Permit permit = downloadLimit.acquire();
-        try (permit; RangeReader all = reader.openRange(objects(chosen), MovedObjects.NONE, 0, size)) {
+        Bulkhead.Permit permit = services.downloadLimit().acquire();
+        try (permit;
+             RangeReader all = services.reader().openRange(objects(chosen), MovedObjects.NONE, 0, size)) {
             for (byte[] block = all.next(); block != null; block = all.next()) {
                 hasher.update(block);
                 md5.update(block);
@@ -71,21 +65,20 @@ public final class PartJoiner {
     }
 
     /** Stores the list of the parts; {@code commit} then runs the transaction that makes it a file. */
-    public <T> T storeAndCommit(Joined joined, WriteConcern writeConcern, Runnable admission,
-            Function<VersionDraft, T> commit) throws IOException {
+    public <T> T storeAndCommit(Joined joined, Function<VersionDraft, T> commit) throws IOException {
         Multipart upload = joined.chosen().upload();
         Multipart.Settings settings = upload.settings();
         ContentEncoding encoding = new ContentEncoding(ContentKey.random(), ContentEncoding.Layout.PART_LIST);
         String tag = Multipart.entityTag(joined.chosen().parts().stream().map(Multipart.Part::md5).toList());
         PrivateContent content = new PrivateContent(encoding, joined.md5(), Optional.of(tag));
-        ObjectCommitter<T> committer = new DirectoryCommitter<>(directory, (list, pin) -> {
-            StoredObject file = new StoredObject(list.root(), joined.size(), joined.digests(), settings.label());
+        ObjectCommitter<T> committer = new DirectoryCommitter<>(services.directory(), (stored, pin) -> {
+            StoredObject file = new StoredObject(stored.root(), joined.size(), joined.digests(), settings.label());
             return commit.apply(new VersionDraft(pin, file, Optional.of(content), settings.metadata()));
         });
-        Optional<Integer> copies = directory.settings(upload.key().space()).copies();
-        return writer.writeEncrypted(new ByteArrayInputStream(PartList.encode(objects(joined.chosen()))), encoding,
-                UploadPreconditions.NONE, Label.NONE, copies.map(writeConcern::withDefault).orElse(writeConcern),
-                admission, committer);
+        WriteConcern writeConcern = contents.writeConcern(services.directory().settings(upload.key().space()));
+        InputStream list = new ByteArrayInputStream(PartList.encode(objects(joined.chosen())));
+        return services.writer().writeEncrypted(list, encoding, UploadPreconditions.NONE, Label.NONE, writeConcern,
+                contents.limit().admit(), committer);
     }
 
     private static List<PartList.Part> objects(Multiparts.WithParts chosen) {

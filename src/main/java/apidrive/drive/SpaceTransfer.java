@@ -5,63 +5,63 @@ import static apidrive.common.problem.Problem.FILE_EXISTS;
 import java.io.IOException;
 import java.util.Optional;
 
-import apidrive.cluster.replication.write.WriteConcern;
-import apidrive.common.tree.Label;
-import apidrive.common.tree.StoredObject;
+import apidrive.common.problem.ProblemException;
 import apidrive.directory.Directory;
 import apidrive.directory.Entry;
 import apidrive.directory.FilePath;
+import apidrive.directory.FileVersion;
 import apidrive.directory.Listing;
 import apidrive.directory.Precondition;
-import apidrive.directory.Trash;
+import apidrive.directory.dav.DeadProperties;
 import apidrive.directory.right.Caller;
-import apidrive.directory.right.Right;
 import apidrive.object.read.RangeReader;
-import apidrive.object.write.UploadPreconditions;
 
 /**
  * One copy or move to another space. Each space has its own contents and keys, so the bytes are stored again, file by
  * file, without older versions and shares. After a failure, the original is unchanged and the finished copies stay.
  *
- * @param isOverwrite whether existing files get a new version, and existing folders are merged; otherwise FILE_EXISTS
- * @param admission   runs before each chunk is stored, and throws if the client exceeds its limits
+ * @param condition the condition on {@code from}
+ * @param overwrite the condition on which an existing file gets a new version, and an existing folder is merged; if
+ *                  empty, they cause FILE_EXISTS
  */
-public record SpaceTransfer(Files files, Directory directory, Listing listing, Caller caller, boolean isOverwrite,
-        WriteConcern writeConcern, Runnable admission) {
+record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FilePath to, Precondition condition,
+        Optional<Precondition> overwrite) {
     private static final int PAGE = 1_000;
 
-    /** Copies a version of a file, or a folder, with the parameters and errors of {@link Directory#copy}. */
-    public FilePath copy(FilePath from, Optional<Integer> version, FilePath to, Precondition condition)
-            throws IOException {
-        FilePath target = from.destination(to);
+    /** Copies a version of the file, or the folder, with its WebDAV properties. */
+    FilePath copy(Optional<Integer> version) throws IOException {
+        Directory directory = services().directory();
+        directory.requireSource(from, caller, condition, false);
         if (from.isFolder()) {
-            copyFolder(from, target);
+            copyFolder();
         } else {
-            condition.require(Optional.of(listing.describe(from, caller)));
-            copyFile(from, version, target);
+            copyFile(from, version, to);
         }
-        return target;
+        if (!from.isTop() && !to.isTop()) {
+            new DeadProperties(directory).copy(from, to, caller);
+        }
+        return to;
     }
 
     /** Copies, then moves the original to the trash, where older versions and concurrent changes can be restored. */
-    public FilePath move(FilePath from, FilePath to, Precondition condition, Trash trash) throws IOException {
-        listing.require(from, caller, Right.CHANGE, Right.READ, Right.DELETE);
-        FilePath target = copy(from, Optional.empty(), to, condition);
-        trash.add(from, caller, condition);
-        return target;
+    FilePath move() throws IOException {
+        services().directory().requireSource(from, caller, condition, true);
+        copy(Optional.empty());
+        services().trash().add(from, caller, condition);
+        return to;
     }
 
-    private void copyFolder(FilePath from, FilePath to) throws IOException {
-        listing.require(from, caller, Right.READ);
-        if (!directory.createFolder(to, caller)) {
-            requireOverwrite(to);
+    private void copyFolder() throws IOException {
+        if (!services().directory().createFolder(to, caller) && overwrite.isEmpty()) {
+            throw exists(to);
         }
         Optional<String> after = Optional.of("");
         while (after.isPresent()) {
-            Listing.Page page = listing.page(from, caller, new Listing.Query("", after.get(), PAGE, true));
+            Listing.Page page = services().listing().page(from, caller,
+                    new Listing.Query("", after.get(), PAGE, true));
             for (Entry entry : page.entries()) {
                 if (entry.isFolder()) {
-                    directory.createFolder(to.resolve(entry.name() + "/"), caller);
+                    services().directory().createFolder(to.resolve(entry.name() + "/"), caller);
                 } else {
                     copyFile(from.resolve(entry.name()), Optional.empty(), to.resolve(entry.name()));
                 }
@@ -70,26 +70,26 @@ public record SpaceTransfer(Files files, Directory directory, Listing listing, C
         }
     }
 
-    private void copyFile(FilePath from, Optional<Integer> version, FilePath to) throws IOException {
-        copyFile(from, version, to, existing -> existing.ifPresent(file -> requireOverwrite(to)));
-    }
-
-    /** Copies a version of a file. {@code toCondition} alone decides whether an existing file gets a new version. */
-    public void copyFile(FilePath from, Optional<Integer> version, FilePath to, Precondition toCondition)
-            throws IOException {
-        Files.Open source = files.open(from, caller, version);
-        StoredObject object = source.version().object();
-        Label label = object.label().withFileName(to.name());
-        try (RangeReader all = source.object().openRange(0, object.size())) {
-            directory.requirePut(to, caller, toCondition);  // put stores small public files before it checks rights
-            files.put(to, caller, toCondition, new Files.Upload(all.stream(), object.size(), label,
-                    source.version().metadata(), UploadPreconditions.NONE, writeConcern, admission));
+    private void copyFile(FilePath source, Optional<Integer> number, FilePath copy) throws IOException {
+        FileVersion version = services().listing().open(source, caller, number);
+        Precondition onCopy = overwrite.orElse(existing -> {
+            if (existing.isPresent()) {
+                throw exists(copy);
+            }
+        });
+        long size = version.object().size();
+        try (RangeReader all = services().open(version).openRange(0, size)) {
+            contents.write(services().file(copy, caller, onCopy),
+                    new Upload(all.stream(), size, version.object().label().withFileName(copy.name()),
+                            version.metadata()));
         }
     }
 
-    private void requireOverwrite(FilePath path) {
-        if (!isOverwrite) {
-            throw FILE_EXISTS.because("'" + path + "' exists already");
-        }
+    private Services services() {
+        return contents.services();
+    }
+
+    private static ProblemException exists(FilePath path) {
+        return FILE_EXISTS.because("'" + path + "' exists already");
     }
 }

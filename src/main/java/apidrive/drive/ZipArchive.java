@@ -26,7 +26,6 @@ import java.util.zip.ZipOutputStream;
 import apidrive.directory.Entry;
 import apidrive.directory.FilePath;
 import apidrive.directory.Listing;
-import apidrive.directory.right.Caller;
 import apidrive.object.read.OpenObject;
 import apidrive.object.read.RangeReader;
 
@@ -44,21 +43,17 @@ public final class ZipArchive implements AutoCloseable {
     private record Item(String path, String name, Instant modifiedAt) {
     }
 
-    private final Files files;
-    private final Listing listing;
+    private final Drive drive;
     private final FilePath folder;
-    private final Caller caller;
     private final Semaphore memory;
     private final ZipNames names = new ZipNames();
     private final List<Item> items = new ArrayList<>();
     private int usedKib;
 
     /** {@code memory} is shared by all archives, and has {@link #SHARED_KIB} permits. */
-    public ZipArchive(Files files, Listing listing, FilePath folder, Caller caller, Semaphore memory) {
-        this.files = files;
-        this.listing = listing;
+    public ZipArchive(Drive drive, FilePath folder, Semaphore memory) {
+        this.drive = drive;
         this.folder = folder;
-        this.caller = caller;
         this.memory = memory;
     }
 
@@ -106,7 +101,7 @@ public final class ZipArchive implements AutoCloseable {
     private void list(String prefix, boolean isRecursive, Consumer<Entry> action) {
         Optional<String> after = Optional.of("");
         while (after.isPresent()) {
-            Listing.Page page = listing.page(folder, caller,
+            Listing.Page page = drive.list(folder,
                     new Listing.Query(prefix, after.get(), PAGE, isRecursive));
             page.entries().forEach(action);
             after = page.next();
@@ -130,7 +125,7 @@ public final class ZipArchive implements AutoCloseable {
         ZipEntry entry = new ZipEntry(item.name()).setLastModifiedTime(FileTime.from(item.modifiedAt()));
         zip.putNextEntry(entry);
         if (!entry.isDirectory()) {
-            OpenObject file = files.open(folder.resolve(item.path()), caller, Optional.empty()).object();
+            OpenObject file = drive.open(folder.resolve(item.path()), Optional.empty()).object();
             try (RangeReader all = file.openRange(0, file.object().size())) {
                 all.writeTo(zip);
             }

@@ -12,6 +12,8 @@ import java.util.Optional;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import jakarta.servlet.http.HttpServletResponse;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.StreamingOutput;
 
 /** An HTTP response: a status, header fields in the order added, and an optional body. */
 public final class Answer {
@@ -21,7 +23,7 @@ public final class Answer {
     public static final String NO_LINGER = "apidrive.no-linger";
     private static final String SET_COOKIE = "Set-Cookie";
 
-    private final int status;
+    private int status;
     private final Map<String, String> headers = new LinkedHashMap<>();
     private final List<String> cookies = new ArrayList<>();
     private List<ByteBuffer> body;  // one after another, each from its first byte up to its limit
@@ -108,6 +110,18 @@ public final class Answer {
     public Answer onComplete(Runnable onComplete) {
         this.onComplete = onComplete;
         return this;
+    }
+
+    public Answer status(int code) {
+        status = code;
+        return this;
+    }
+
+    /** Converts an answer without cookies, whose body is streamed or missing, for a JAX-RS resource. */
+    public Response toResponse() {
+        Response.ResponseBuilder response = Response.status(status);
+        headers.forEach(response::header);
+        return response.entity(stream == null ? null : (StreamingOutput) stream::writeTo).build();
     }
 
     public int status() {

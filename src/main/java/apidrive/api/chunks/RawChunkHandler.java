@@ -25,7 +25,7 @@ import apidrive.http.Conditions;
 import apidrive.http.ContentNegotiation;
 import apidrive.http.RequestPath;
 import apidrive.http.UploadRequest;
-import apidrive.http.download.ByteRange;
+import apidrive.http.download.ByteRanges;
 import apidrive.http.limit.UploadRateLimit;
 import apidrive.http.route.Handler;
 import jakarta.servlet.http.HttpServletRequest;
@@ -68,13 +68,13 @@ public final class RawChunkHandler implements Handler {
         }
         String ifRange = request.getHeader("If-Range");
         boolean rangeApplies = ifRange == null || ifRange.strip().equals(tag);
-        Optional<ByteRange> part = rangeApplies ? ByteRange.parse(request.getHeader("Range"), chunk.size())
-                : Optional.empty();
+        Optional<ByteRanges.Span> part =
+                rangeApplies ? ByteRanges.parseOne(request.getHeader("Range"), chunk.size()) : Optional.empty();
         if (part.isEmpty()) {
             return withHeaders(200, tag).body(OCTETS, stored.bytes());
         }
         return withHeaders(206, tag).with("Content-Range", part.get().of(chunk.size()))
-                .body(OCTETS, Arrays.copyOfRange(chunk.data(), part.get().first(), part.get().last() + 1));
+                .body(OCTETS, Arrays.copyOfRange(chunk.data(), (int) part.get().first(), (int) part.get().last() + 1));
     }
 
     /** Answers like GET, but neither reads the bytes nor renews the lease. {@code here=true} checks only this node. */

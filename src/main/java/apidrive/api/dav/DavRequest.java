@@ -2,37 +2,48 @@ package apidrive.api.dav;
 
 import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.METHOD_NOT_ALLOWED;
 
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
+import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.HeaderText;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Precondition;
 import apidrive.directory.dav.Resource;
 import apidrive.directory.right.Caller;
+import apidrive.drive.Drive;
 import apidrive.http.Conditions;
+import apidrive.http.Drives;
 import jakarta.servlet.http.HttpServletRequest;
 import org.apache.jackrabbit.webdav.DavConstants;
 import org.apache.jackrabbit.webdav.header.DepthHeader;
 
 /** A WebDAV request: its caller, path, headers and conditions. Methods throw MALFORMED. */
 final class DavRequest {
+    static final String METHODS =
+            "OPTIONS, GET, HEAD, PUT, DELETE, MKCOL, COPY, MOVE, PROPFIND, PROPPATCH, LOCK, UNLOCK";
+
     private final HttpServletRequest http;
     private final DavUrls urls;
     private final FilePath path;
     private final IfHeader ifHeader;
     private final DavTree tree;
+    private final Drive drive;
     private final Map<FilePath, IfHeader.State> states = new HashMap<>();
 
-    DavRequest(HttpServletRequest http, Caller caller, DavProtocol.Parts parts) {
+    DavRequest(HttpServletRequest http, Caller caller, Drives drives, DavQueries queries) {
         this.http = http;
         this.urls = DavUrls.of(http);
         this.path = DavUrls.requestPath(http);
         this.ifHeader = IfHeader.parse(header(DavConstants.HEADER_IF).orElse(""), path, urls);
-        this.tree = new DavTree(parts, caller.withLockTokens(ifHeader.tokens()));
+        this.tree = new DavTree(queries, caller.withLockTokens(ifHeader.tokens()));
+        this.drive = drives.of(tree.caller(), http);
     }
 
     HttpServletRequest http() {
@@ -45,6 +56,15 @@ final class DavRequest {
 
     DavTree tree() {
         return tree;
+    }
+
+    Drive drive() {
+        return drive;
+    }
+
+    ProblemException notAllowed(String detail) {
+        return METHOD_NOT_ALLOWED.because(detail).with("Allow", Stream.of(METHODS.split(", "))
+                .filter(method -> !method.equals(http.getMethod())).collect(Collectors.joining(", ")));
     }
 
     Caller caller() {

@@ -22,7 +22,7 @@ import apidrive.directory.share.Share;
  * The tree that one caller sees: a root with a folder for each space. A share appears at its real path. The folders
  * above it, which the caller may not see, are virtual: they contain only the way to the caller's shares.
  */
-record DavTree(DavProtocol.Parts parts, Caller caller) {
+record DavTree(DavQueries queries, Caller caller) {
     /** The folder that contains the spaces. No space has an empty name. */
     static final FilePath ROOT = FilePath.parse("", "");
     /** The date of virtual folders. Some file systems cannot store one before 1980. */
@@ -30,8 +30,8 @@ record DavTree(DavProtocol.Parts parts, Caller caller) {
 
     /** Finds a file or folder that the caller may see. Clients often omit the slash after the name of a folder. */
     Optional<Resource> findVisible(FilePath path) {
-        Optional<Resource> exact = parts.resources().find(path, caller);
-        return exact.isPresent() || path.isFolder() ? exact : parts.resources().find(path.asFolder(), caller);
+        Optional<Resource> exact = queries.resources().find(path, caller);
+        return exact.isPresent() || path.isFolder() ? exact : queries.resources().find(path.asFolder(), caller);
     }
 
     /** Finds a visible file or folder, or a virtual folder. */
@@ -54,11 +54,11 @@ record DavTree(DavProtocol.Parts parts, Caller caller) {
     /** Visits what a folder contains. Throws FILE_NOT_FOUND if the folder has disappeared. */
     void forEachChild(Resource folder, Resources.Visitor visitor) throws IOException {
         if (!folder.equals(virtual(folder.path()))) {
-            parts.resources().forEachChild(folder.path(), caller, visitor);
+            queries.resources().forEachChild(folder.path(), caller, visitor);
             return;
         }
         for (FilePath child : virtualChildren(folder.path()).distinct().toList()) {
-            Optional<Resource> visible = parts.resources().find(child, caller);
+            Optional<Resource> visible = queries.resources().find(child, caller);
             if (visible.isPresent() || child.isFolder()) {
                 visitor.visit(visible.orElse(virtual(child)));
             }
@@ -66,16 +66,16 @@ record DavTree(DavProtocol.Parts parts, Caller caller) {
     }
 
     Optional<Resources.Quota> quota(String space) {
-        return parts.resources().quota(space, caller);
+        return queries.resources().quota(space, caller);
     }
 
     List<UUID> lockTokens(FilePath path) {
-        return parts.resources().lockTokens(path, caller);
+        return queries.resources().lockTokens(path, caller);
     }
 
     private Stream<FilePath> virtualChildren(FilePath folder) {
         if (folder.equals(ROOT)) {
-            List<String> spaces = new ArrayList<>(caller.account().map(parts.spaces()::of).orElse(List.of()));
+            List<String> spaces = new ArrayList<>(caller.account().map(queries.spaces()::of).orElse(List.of()));
             received().map(FilePath::space).forEach(spaces::add);
             spaces.add("public");
             return spaces.stream().map(space -> FilePath.parse(space, ""));
@@ -85,8 +85,8 @@ record DavTree(DavProtocol.Parts parts, Caller caller) {
     }
 
     private Stream<FilePath> received() {
-        return Stream.iterate(parts.shares().received(caller, new UUID(0, 0)), page -> !page.isEmpty(),
-                        page -> parts.shares().received(caller, page.get(page.size() - 1).id()))
+        return Stream.iterate(queries.shares().received(caller, new UUID(0, 0)), page -> !page.isEmpty(),
+                        page -> queries.shares().received(caller, page.get(page.size() - 1).id()))
                 .flatMap(List::stream).map(Share::path);
     }
 

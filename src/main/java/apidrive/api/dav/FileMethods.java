@@ -16,35 +16,34 @@ import java.util.function.Function;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.Label;
+import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.dav.DavCopyOrMove;
 import apidrive.directory.dav.Resource;
-import apidrive.drive.Files;
-import apidrive.drive.SpaceTransfer;
+import apidrive.drive.MediaTypes;
+import apidrive.drive.Upload;
 import apidrive.http.Answer;
 import apidrive.http.UploadRequest;
+import apidrive.http.download.ObjectResponder;
 import apidrive.object.write.UploadPreconditions;
 import org.apache.jackrabbit.webdav.header.OverwriteHeader;
-import org.apache.tika.Tika;
-import org.apache.tika.mime.MimeTypes;
-import org.apache.tika.parser.EmptyParser;
 
 /** GET, HEAD, PUT, MKCOL, DELETE, COPY and MOVE. Thread-safe. */
-record FileMethods(DavProtocol.Parts parts) {
+record FileMethods(Directory directory, ObjectResponder responder) {
     private static final String FOLDER_TEXT =
             "This is a WebDAV folder. Open its address in a file manager, and sign in with an app password.\n";
 
     Answer get(DavRequest request) {
         FilePath path = request.path();
-        Optional<FileVersion> found = path.isFolder() ? Optional.empty() : parts.files().find(path, request.caller());
+        Optional<FileVersion> found = path.isFolder() ? Optional.empty() : request.drive().find(path);
         if (found.isEmpty() && request.resource().path().isFolder()) {
             return Answer.of(200).body("text/plain" + Answer.CHARSET, FOLDER_TEXT.getBytes(UTF_8));
         }
         FileVersion file = found.orElseThrow(() -> FILE_NOT_FOUND.because("there is no file '" + path + "'"));
-        return parts.responder().of(parts.files().open(file), EntityTags.of(file), file.object().label(),
+        return responder.of(request.drive().open(file), EntityTags.of(file), file.object().label(),
                 file.modifiedAt(), Map.of(), request.http());
     }
 
@@ -55,22 +54,20 @@ record FileMethods(DavProtocol.Parts parts) {
             request.tree().requireParent(path);
         }
         if (existing.map(Resource::path).orElse(path).isFolder()) {
-            throw DavProtocol.notAllowed(request, "PUT cannot write a folder");
+            throw request.notAllowed("PUT cannot write a folder");
         }
         UploadRequest sent = UploadRequest.of(request.http(), "");  // the path gives the name
         PutBody body = new PutBody(request.http());
-        WrittenVersion written = parts.files().put(path, request.caller(), request.condition(path),
-                new Files.Upload(body, body.length(), label(sent.label(), path), Map.of(),
-                        UploadPreconditions.ofSha256(sent.condition().expected()), parts.writeConcern(),
-                        admission(request)));
+        Upload upload = new Upload(body, body.length(), label(sent.label(), path), Map.of(),
+                UploadPreconditions.ofSha256(sent.condition().expected()));
+        WrittenVersion written = request.drive().write(path, upload, request.condition(path));
         return Answer.of(written.isNew() ? 201 : 204).with("ETag", EntityTags.of(written.version()));
     }
 
     /** Stores an empty content for the request's path; {@code commit} then adds the file. */
     void storeEmpty(DavRequest request, Function<VersionDraft, WrittenVersion> commit) throws IOException {
-        parts.files().storeAndCommit(request.path().parent(), request.caller(),
-                new Files.Upload(InputStream.nullInputStream(), 0, label(Label.NONE, request.path()), Map.of(),
-                        UploadPreconditions.NONE, parts.writeConcern(), admission(request)), commit);
+        request.drive().write(request.drive().fileIn(request.path().parent(), commit),
+                new Upload(InputStream.nullInputStream(), 0, label(Label.NONE, request.path()), Map.of()));
     }
 
     Answer createFolder(DavRequest request) throws IOException {
@@ -79,16 +76,16 @@ record FileMethods(DavProtocol.Parts parts) {
         }
         if (request.tree().find(request.path().withoutSlash()).isEmpty()) {
             request.tree().requireParent(request.path());
-            if (parts.directory().createFolder(request.path().asFolder(), request.caller())) {
+            if (request.drive().createFolder(request.path().asFolder())) {
                 return Answer.of(201);
             }
         }
-        throw DavProtocol.notAllowed(request, "a file or folder of this name exists");
+        throw request.notAllowed("a file or folder of this name exists");
     }
 
     Answer delete(DavRequest request) {
         FilePath path = source(request, true);
-        parts.trash().add(path, request.caller(), request.condition(path));
+        request.drive().moveToTrash(path, request.condition(path));
         return Answer.of(204);
     }
 
@@ -107,45 +104,19 @@ record FileMethods(DavProtocol.Parts parts) {
         if (replaced.isPresent() && !isOverwrite) {
             throw PRECONDITION_FAILED.because("the destination exists, and Overwrite is not T");
         }
+        DavCopyOrMove transfer = new DavCopyOrMove(directory, request.caller(), from, to, replaced,
+                request.condition(from), request.ifCondition(replaced.orElse(to)));
         try {
-            run(request, new DavCopyOrMove(parts.directory(), request.caller(), from, to, replaced,
-                    request.condition(from), request.ifCondition(replaced.orElse(to))), isMove);
+            if (from.isFolder() && !request.isRecursive()) {
+                transfer.copyFolderOnly();
+            } else {
+                request.drive().replace(transfer, isMove);
+            }
         } catch (ProblemException e) {
             // Another client has created the destination meanwhile.
             throw e.problem() == FILE_EXISTS && !isOverwrite ? PRECONDITION_FAILED.because(e.detail(), e) : e;
         }
         return Answer.of(replaced.isPresent() ? 204 : 201);
-    }
-
-    private void run(DavRequest request, DavCopyOrMove transfer, boolean isMove) throws IOException {
-        if (transfer.from().isFolder() && !request.isRecursive()) {
-            transfer.copyFolderOnly();
-        } else if (!transfer.from().space().equals(transfer.to().space())) {
-            transferToOtherSpace(request, transfer, isMove);
-        } else if (isMove) {
-            transfer.move();
-        } else {
-            transfer.copy();
-        }
-    }
-
-    private void transferToOtherSpace(DavRequest request, DavCopyOrMove transfer, boolean isMove) throws IOException {
-        transfer.prepareOtherSpace(isMove);
-        SpaceTransfer bytes = new SpaceTransfer(parts.files(), parts.directory(), parts.listing(), request.caller(),
-                false, parts.writeConcern(), admission(request));
-        if (transfer.isNewVersion()) {
-            bytes.copyFile(transfer.from(), Optional.empty(), transfer.to(), transfer.toCondition());
-        } else {
-            bytes.copy(transfer.from(), Optional.empty(), transfer.to(), transfer.condition());
-        }
-        transfer.finishOtherSpace();
-        if (isMove) {
-            parts.trash().add(transfer.from(), request.caller(), transfer.condition());
-        }
-    }
-
-    private Runnable admission(DavRequest request) {
-        return () -> parts.rateLimit().admit(request.http());
     }
 
     /** Returns the exact path of what is to be copied or removed. */
@@ -162,10 +133,7 @@ record FileMethods(DavProtocol.Parts parts) {
 
     /** Most file managers send no media type, so the name decides: the web page needs a type for its previews. */
     private static Label label(Label sent, FilePath path) {
-        String extension = path.name().substring(Math.max(0, path.name().lastIndexOf('.')));
-        String type = sent.mediaType().equals(Label.OCTETS)
-                ? new Tika(MimeTypes.getDefaultMimeTypes(), EmptyParser.INSTANCE).detect("file" + extension)
-                : sent.mediaType();
-        return new Label(type, Optional.of(path.name()), sent.headers());
+        return new Label(MediaTypes.declaredOrOfName(sent.mediaType(), path.name()), Optional.of(path.name()),
+                sent.headers());
     }
 }

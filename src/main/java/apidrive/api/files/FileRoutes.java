@@ -3,7 +3,6 @@ package apidrive.api.files;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,28 +10,25 @@ import java.util.Optional;
 import java.util.Set;
 
 import apidrive.api.objects.UploadResource;
-import apidrive.cluster.replication.ReplicatedChunks;
-import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Disposition;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.DriveRequest;
-import apidrive.directory.Directory;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Listing;
-import apidrive.directory.Spaces;
-import apidrive.directory.Trash;
 import apidrive.directory.WrittenVersion;
-import apidrive.directory.right.Caller;
-import apidrive.drive.Files;
+import apidrive.drive.Drive;
+import apidrive.drive.OpenFile;
 import apidrive.drive.Thumbnail;
 import apidrive.drive.Thumbnails;
+import apidrive.drive.Upload;
 import apidrive.http.Answer;
+import apidrive.http.Drives;
+import apidrive.http.LazyBody;
 import apidrive.http.MetadataHeaders;
 import apidrive.http.UploadRequest;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.download.ObjectResponder;
-import apidrive.http.limit.UploadRateLimit;
 import apidrive.http.route.Handler;
 import apidrive.object.ContentKey;
 import apidrive.object.write.UploadPreconditions;
@@ -46,34 +42,32 @@ public abstract class FileRoutes implements Handler {
     private static final int BATCH = 1_000;  // entries in memory with their metadata, which can be large
 
     /** The objects that the handlers call. */
-    public record Parts(Files files, Directory directory, Listing listing, Trash trash, ObjectResponder responder,
-            ReplicatedChunks chunks, Authenticator authenticator, ZipDownloads zips, Thumbnails thumbnails) {
+    public record Parts(Drives drives, Listing listing, ObjectResponder responder, Authenticator authenticator,
+            ZipDownloads zips, Thumbnails thumbnails) {
     }
 
     final Parts parts;
-    final UploadRateLimit rateLimit;
 
-    FileRoutes(Parts parts, UploadRateLimit rateLimit) {
-        this.rateLimit = rateLimit;
+    FileRoutes(Parts parts) {
         this.parts = parts;
     }
 
     /** Answers with a page of a folder. */
-    final Answer list(FileRequest request, Caller caller) {
+    final Answer list(FileRequest request, Drive drive) {
         List<Document> entries = new ArrayList<>();
         Optional<String> next = Optional.of(request.text("after"));
         while (next.isPresent() && entries.size() < request.limit()) {
-            Listing.Page page = parts.listing().page(request.path(), caller, new Listing.Query(request.text("prefix"),
+            Listing.Page page = drive.list(request.path(), new Listing.Query(request.text("prefix"),
                     next.get(), Math.min(BATCH, request.limit() - entries.size()), request.isSet("recursive")));
             page.entries().forEach(entry -> entries.add(FileDocuments.entry(entry)));
             next = page.next();
         }
         return request.answer(new Document().with("Entries", entries).with("Next", next.orElse(null))
-                .with("Rights", parts.listing().rights(request.path(), caller).texts()));
+                .with("Rights", parts.listing().rights(request.path(), drive.caller()).texts()));
     }
 
     /** Answers with a thumbnail. A browser may cache it if the URL contains the file's entity tag. */
-    final Answer thumbnail(FileRequest request, Files.Open file) {
+    final Answer thumbnail(FileRequest request, OpenFile file) {
         Thumbnail thumbnail = parts.thumbnails().of(file.object(), request.number("thumbnail"));
         boolean hasTag = request.text("tag").contains(file.version().object().digests().sha256());
         return Answer.of(200).body(thumbnail.mediaType(), thumbnail.bytes()).with("X-Content-Type-Options", "nosniff")
@@ -81,7 +75,7 @@ public abstract class FileRoutes implements Handler {
     }
 
     /** Answers with the bytes of a file, or with the range that the client asks for. */
-    final Answer bytes(FileRequest request, Files.Open file) {
+    final Answer bytes(FileRequest request, OpenFile file) {
         FileVersion version = file.version();
         Map<String, String> fields = FileDocuments.fields(version);
         fields.put("Cache-Control", CACHE_CONTROL);
@@ -92,64 +86,35 @@ public abstract class FileRoutes implements Handler {
                 request.http());
     }
 
-    /** Answers 204 if rights, conditions and the quota allow a file of the given size. Writes nothing. */
-    final Answer check(FileRequest request, Caller caller) {
-        if (parts.directory().requirePut(request.path(), caller, request.condition()) < request.number("size")) {
-            throw Spaces.quotaExceeded();
-        }
+    /** Answers 204 if rights, conditions and limits allow a file of the given size. Writes nothing. */
+    final Answer check(FileRequest request, Drive drive) {
+        drive.requireWritable(request.path(), request.number("size"), request.condition());
         return Answer.of(204);
     }
 
     /** Writes a file from the body, or from the object that {@code root} names, such as a resumable upload. */
-    final WrittenVersion write(FileRequest request, Caller caller) throws IOException {
-        if (!request.has("root")) {
-            return parts.files().put(request.path(), caller, request.condition(), upload(request));
-        }
-        parts.authenticator().requireSignInUnlessPublic(request.http());  // a share gives no right to read objects
-        Files.Source source = new Files.Source(
-                ChunkId.parse(request.text("root")).orElseThrow(() -> MALFORMED.because("root is not a GUID")),
-                Optional.ofNullable(request.http().getHeader(UploadResource.KEY)).map(ContentKey::parse));
-        rateLimit.admit(request.http());
-        return parts.files().putFromObject(request.path(), caller, request.condition(), source, upload(request));
-    }
-
-    /** Builds an upload from the body and headers of a PUT. */
-    private Files.Upload upload(FileRequest request) {
+    final WrittenVersion write(FileRequest request, Drive drive) throws IOException {
         HttpServletRequest http = request.http();
         UploadRequest sent = UploadRequest.of(http, "");  // the path gives the name, not Content-Disposition
-        return new Files.Upload(new LazyBody(http), sent.length(),
-                sent.label().withFileName(request.path().name()), MetadataHeaders.read(http),
-                UploadPreconditions.ofSha256(sent.condition().expected()), writeConcern(request),
-                () -> rateLimit.admit(http));
+        Upload upload = new Upload(new LazyBody(http), sent.length(), sent.label().withFileName(request.path().name()),
+                MetadataHeaders.read(http), UploadPreconditions.ofSha256(sent.condition().expected()));
+        if (!request.has("root")) {
+            return withCopies(drive, request).write(request.path(), upload, request.condition());
+        }
+        parts.authenticator().requireSignInUnlessPublic(http);  // a share gives no right to read objects
+        ChunkId root = ChunkId.parse(request.text("root")).orElseThrow(() -> MALFORMED.because("root is not a GUID"));
+        Optional<ContentKey> key = Optional.ofNullable(http.getHeader(UploadResource.KEY)).map(ContentKey::parse);
+        return withCopies(drive, request).writeFromObject(request.path(), root, key, upload, request.condition());
     }
 
-    /** The write concern that the client asks for with the parameters {@code copies} and {@code ack}. */
-    final WriteConcern writeConcern(FileRequest request) {
-        return parts.chunks().writeConcern(request.has("copies") ? DriveRequest.copies(request.text("copies")) : null,
+    /** Applies the write concern that the client asks for with the parameters {@code copies} and {@code ack}. */
+    static Drive withCopies(Drive drive, FileRequest request) {
+        return drive.withCopies(request.has("copies") ? DriveRequest.copies(request.text("copies")) : null,
                 request.has("ack") ? DriveRequest.ack(request.text("ack")) : null);
     }
 
     /** Keeps an answer out of shared caches. */
     static Answer asPrivate(Answer answer) {
         return answer.with("Cache-Control", "private, " + answer.header("Cache-Control").orElse(CACHE_CONTROL));
-    }
-
-    /** Opens the body on first read: Jetty sends 100 Continue on opening, so rights must be checked before that. */
-    private static final class LazyBody extends InputStream {
-        private final HttpServletRequest request;
-
-        LazyBody(HttpServletRequest request) {
-            this.request = request;
-        }
-
-        @Override
-        public int read() throws IOException {
-            return request.getInputStream().read();
-        }
-
-        @Override
-        public int read(byte[] into, int offset, int length) throws IOException {
-            return request.getInputStream().read(into, offset, length);
-        }
     }
 }

@@ -17,21 +17,19 @@ import apidrive.directory.FileVersion;
 import apidrive.directory.Precondition;
 import apidrive.directory.Trash;
 import apidrive.directory.WrittenVersion;
-import apidrive.directory.right.Caller;
 import apidrive.directory.secret.Secret;
-import apidrive.drive.Files;
-import apidrive.drive.SpaceTransfer;
+import apidrive.drive.Drive;
+import apidrive.drive.OpenFile;
 import apidrive.http.Answer;
 import apidrive.http.Conditions;
 import apidrive.http.FileUrl;
 import apidrive.http.auth.AuthHeaders;
-import apidrive.http.limit.UploadRateLimit;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Serves files and folders by their paths. */
 public final class FilesHandler extends FileRoutes {
-    public FilesHandler(Parts parts, UploadRateLimit rateLimit) {
-        super(parts, rateLimit);
+    public FilesHandler(Parts parts) {
+        super(parts);
     }
 
     @Override
@@ -48,15 +46,15 @@ public final class FilesHandler extends FileRoutes {
             parts.authenticator().requireSignInUnlessPublic(http);
         }
         String secret = AuthHeaders.secret(http).orElseGet(Secret::random);
-        Caller caller = parts.authenticator().caller(http, Optional.of(secret));
-        String shownSecret = caller.account().isEmpty() ? secret : null;
+        Drive drive = parts.drives().of(parts.authenticator().caller(http, Optional.of(secret)), http);
+        String shownSecret = drive.caller().account().isEmpty() ? secret : null;
         try {
             Answer answer = switch (http.getMethod()) {
-                case "PUT" -> put(request, caller, isPublic ? shownSecret : null);
-                case "POST" -> request.has("zip") ? parts.zips().select(request, caller)
-                        : change(request, caller, shownSecret);
-                case "DELETE" -> delete(request, caller);
-                default -> get(request, caller);
+                case "PUT" -> put(request, drive, isPublic ? shownSecret : null);
+                case "POST" -> request.has("zip") ? parts.zips().select(request, drive)
+                        : change(request, drive, shownSecret);
+                case "DELETE" -> delete(request, drive);
+                default -> get(request, drive);
             };
             return isPublic ? answer : asPrivate(answer);
         } catch (ProblemException e) {
@@ -67,39 +65,39 @@ public final class FilesHandler extends FileRoutes {
         }
     }
 
-    private Answer get(FileRequest request, Caller caller) {
+    private Answer get(FileRequest request, Drive drive) {
         FilePath path = request.path();
         if (request.has("trash")) {
-            List<Trash.Item> items = parts.trash().items(path.space(), caller, request.number("after"),
-                    request.limit());
+            List<Trash.Item> items = drive.trash(path.space(), request.number("after"), request.limit());
             String next = items.size() < request.limit() ? null : Long.toString(items.get(items.size() - 1).number());
             return request.answer(new Document().with("Entries", items.stream().map(FileDocuments::item).toList())
                     .with("Next", next));
         }
         if (path.isFolder()) {
-            return request.has("zip") ? parts.zips().download(request, caller) : list(request, caller);
+            return request.has("zip") ? parts.zips().download(request, drive) : list(request, drive);
         }
         if (request.has("versions")) {
-            Map<Integer, String> authors = parts.listing().authors(path, caller);
-            return request.answer(new Document().with("Entries", parts.listing().versions(path, caller).stream()
+            Map<Integer, String> authors = parts.listing().authors(path, drive.caller());
+            List<FileVersion> versions = parts.listing().versions(path, drive.caller());
+            return request.answer(new Document().with("Entries", versions.stream()
                     .map(version -> FileDocuments.file(path.name(), version)
                             .with("ModifiedBy", authors.get(version.number()))).toList()));
         }
         if (request.isSet("info")) {
-            FileVersion version = parts.listing().open(path, caller, request.version());
+            FileVersion version = parts.listing().open(path, drive.caller(), request.version());
             return request.answer(FileDocuments.info(path, version)
-                    .with("ModifiedBy", parts.listing().authors(path, caller).get(version.number()))
-                    .with("Rights", parts.listing().rights(path, caller).texts()));
+                    .with("ModifiedBy", parts.listing().authors(path, drive.caller()).get(version.number()))
+                    .with("Rights", parts.listing().rights(path, drive.caller()).texts()));
         }
-        Files.Open file = parts.files().open(path, caller, request.version());
+        OpenFile file = drive.open(path, request.version());
         return request.has("thumbnail") ? thumbnail(request, file) : bytes(request, file);
     }
 
     /** Writes a file, or creates a folder. The answer for a new one contains {@code secret}, which may be null. */
-    private Answer put(FileRequest request, Caller caller, String secret) throws IOException {
+    private Answer put(FileRequest request, Drive drive, String secret) throws IOException {
         FilePath path = request.path();
         if (path.isFolder()) {
-            boolean isNew = parts.directory().createFolder(path, caller);
+            boolean isNew = drive.createFolder(path);
             if (!isNew) {
                 Conditions.require(request.http(), Optional.of(Conditions.FOLDER_TAG), Optional.empty());
             }
@@ -107,58 +105,51 @@ public final class FilesHandler extends FileRoutes {
                     new Document().with("Path", path.toString()).with("Secret", isNew ? secret : null));
         }
         if (request.isSet("check")) {
-            return check(request, caller);
+            return check(request, drive);
         }
-        WrittenVersion written = write(request, caller);
+        WrittenVersion written = write(request, drive);
         return request.answer(written.isNew() ? 201 : 200, FileDocuments.file(path.name(), written.version())
                 .with("Path", path.toString()).with("Secret", written.isNew() ? secret : null))
                 .with("ETag", FileDocuments.tag(written.version())).with("Location", FileUrl.of(request.http(), path));
     }
 
     /** Moves or copies a file or folder, moves it to the trash, or restores it. */
-    private Answer change(FileRequest request, Caller caller, String secret) throws IOException {
+    private Answer change(FileRequest request, Drive drive, String secret) throws IOException {
         FilePath path = request.path();
         Precondition condition = request.condition();
         boolean isOverwrite = request.isSet("overwrite");
         if (request.has("move")) {
-            FilePath to = request.path("move");
-            return to.space().equals(path.space())
-                    ? moved(request, parts.directory().move(path, to, caller, condition, isOverwrite), null)
-                    : moved(request, transfer(request, caller).move(path, to, condition, parts.trash()), secret);
+            return moved(request, withCopies(drive, request).move(path, request.path("move"), condition, isOverwrite),
+                    secret);
         }
         if (request.has("copy")) {
-            FilePath to = request.path("copy");
-            return moved(request, to.space().equals(path.space())
-                    ? parts.directory().copy(path, request.version(), to, caller, condition, isOverwrite)
-                    : transfer(request, caller).copy(path, request.version(), to, condition), secret);
+            return moved(request, withCopies(drive, request).copy(path, request.version(), request.path("copy"),
+                    condition, isOverwrite), secret);
         }
         if (request.has("trash")) {
-            parts.trash().add(path, caller, condition);
+            drive.moveToTrash(path, condition);
             return Answer.of(204);
         }
         if (request.has("restore")) {
-            return moved(request, parts.trash().restore(path.space(), request.number("restore"), caller), null);
+            return moved(request, drive.restore(path.space(), request.number("restore")), secret);
         }
         throw MALFORMED.because("the query needs one of the parameters move, copy, trash, restore and zip");
     }
 
-    private SpaceTransfer transfer(FileRequest request, Caller caller) {
-        return new SpaceTransfer(parts.files(), parts.directory(), parts.listing(), caller, request.isSet("overwrite"),
-                writeConcern(request), () -> rateLimit.admit(request.http()));
-    }
-
-    private Answer delete(FileRequest request, Caller caller) {
+    private Answer delete(FileRequest request, Drive drive) {
         if (request.has("trash")) {
-            parts.trash().delete(request.path().space(), request.number("trash"), caller);
+            drive.deleteFromTrash(request.path().space(), request.number("trash"));
         } else {
-            parts.directory().delete(request.path(), caller, request.condition(), request.isSet("recursive"));
+            drive.delete(request.path(), request.condition(), request.isSet("recursive"));
         }
         return Answer.of(204);
     }
 
+    /** A copy, or a file from another space, is new, so its answer has the secret that a new public file gets. */
     private static Answer moved(FileRequest request, FilePath path, String secret) {
         Document document = new Document().with("Path", path.toString());
-        return request.answer(secret != null && path.isPublic() ? document.with("Secret", secret) : document)
+        boolean isNew = request.has("copy") || !path.space().equals(request.path().space());
+        return request.answer(isNew && secret != null && path.isPublic() ? document.with("Secret", secret) : document)
                 .with("Location", FileUrl.of(request.http(), path));
     }
 }

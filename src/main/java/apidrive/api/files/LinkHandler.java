@@ -16,12 +16,12 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.FilePath;
 import apidrive.directory.WrittenVersion;
-import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.secret.Secret;
 import apidrive.directory.share.Links;
 import apidrive.directory.share.Share;
-import apidrive.drive.Files;
+import apidrive.drive.Drive;
+import apidrive.drive.OpenFile;
 import apidrive.http.Answer;
 import apidrive.http.FileUrl;
 import apidrive.http.auth.AuthHeaders;
@@ -39,9 +39,11 @@ public final class LinkHandler extends FileRoutes {
     private static final int MAX_UNLOCK_BYTES = 16_384;
 
     private final Links links;
+    private final UploadRateLimit rateLimit;
 
     public LinkHandler(Parts parts, Links links, UploadRateLimit rateLimit) {
-        super(parts, rateLimit);
+        super(parts);
+        this.rateLimit = rateLimit;
         this.links = links;
     }
 
@@ -66,13 +68,13 @@ public final class LinkHandler extends FileRoutes {
             throw FORBIDDEN.because("a link cannot delete the shared folder itself");
         }
         FileRequest request = new FileRequest(http, shared.resolve(inLink.toString()));
-        Caller caller = link.caller(parts.authenticator().client(http));
+        Drive drive = parts.drives().of(link.caller(parts.authenticator().client(http)), http);
         try {
             return asPrivate(switch (http.getMethod()) {
-                case "PUT" -> put(request, caller);
-                case "DELETE" -> delete(request, caller);
-                default -> request.has("info") ? request.answer(info(link, request.path(), caller))
-                        : get(request, link, caller);
+                case "PUT" -> put(request, drive);
+                case "DELETE" -> delete(request, drive);
+                default -> request.has("info") ? request.answer(info(link, request.path(), drive))
+                        : get(request, link, drive);
             }).with("Referrer-Policy", "no-referrer").with("X-Robots-Tag", "noindex");
         } catch (ProblemException e) {
             if (e.problem() != FILE_NOT_FOUND) {
@@ -114,23 +116,23 @@ public final class LinkHandler extends FileRoutes {
     }
 
     /** Describes the link, and the requested file or else the shared folder. */
-    private Document info(Links.Open link, FilePath requested, Caller caller) {
+    private Document info(Links.Open link, FilePath requested, Drive drive) {
         Share share = link.share();
         FilePath path = requested.isFolder() ? share.path() : requested;
         Document info = path.isFolder()
                 ? new Document().with("Name", path.isTop() ? path.space() : path.name()).with("Kind", "folder")
-                : FileDocuments.file(path.name(), parts.listing().describe(path, caller));
+                : FileDocuments.file(path.name(), parts.listing().describe(path, drive.caller()));
         return info.with("SharedBy", share.createdBy()).with("Rights", share.rights().texts())
                 .with("EndsAt", share.endsAt().orElse(null)).with("DownloadsLeft",
                         link.link().maxDownloads().map(limit -> limit - link.link().downloads()).orElse(null));
     }
 
-    private Answer get(FileRequest request, Links.Open link, Caller caller) {
+    private Answer get(FileRequest request, Links.Open link, Drive drive) {
         if (request.path().isFolder()) {
-            return request.has("zip") ? counted(request, link, () -> parts.zips().download(request, caller))
-                    : list(request, caller);
+            return request.has("zip") ? counted(request, link, () -> parts.zips().download(request, drive))
+                    : list(request, drive);
         }
-        Files.Open file = parts.files().open(request.path(), caller, Optional.empty());
+        OpenFile file = drive.open(request.path(), Optional.empty());
         if (!request.has("thumbnail")) {
             return counted(request, link, () -> bytes(request, file));
         }
@@ -158,25 +160,25 @@ public final class LinkHandler extends FileRoutes {
         }
     }
 
-    private Answer put(FileRequest request, Caller caller) throws IOException {
+    private Answer put(FileRequest request, Drive drive) throws IOException {
         FilePath path = request.path();
         if (path.isFolder()) {
             if (request.http().getInputStream().read() >= 0) {
                 throw MALFORMED.because("this is a folder; add a slash and the name of the file to the link");
             }
             rateLimit.admit(request.http());
-            return request.answer(parts.directory().createFolder(path, caller) ? 201 : 200,
+            return request.answer(drive.createFolder(path) ? 201 : 200,
                     new Document().with("Name", path.name()).with("Kind", "folder"));
         }
         if (request.isSet("check")) {
-            return check(request, caller);
+            return check(request, drive);
         }
-        WrittenVersion written = write(request, caller);
+        WrittenVersion written = write(request, drive);
         return request.answer(written.isNew() ? 201 : 200, FileDocuments.file(path.name(), written.version()));
     }
 
-    private Answer delete(FileRequest request, Caller caller) {
-        parts.trash().add(request.path(), caller, request.condition());
+    private Answer delete(FileRequest request, Drive drive) {
+        drive.moveToTrash(request.path(), request.condition());
         return Answer.of(204);
     }
 

@@ -16,10 +16,9 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.FilePath;
 import apidrive.directory.Listing;
-import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.secret.Secret;
-import apidrive.drive.Files;
+import apidrive.drive.Drive;
 import apidrive.drive.ZipArchive;
 import apidrive.http.AbortedResponseFilter;
 import apidrive.http.Answer;
@@ -38,7 +37,6 @@ public final class ZipDownloads {
     private static final int CACHE_ENTRY_BYTES = 256;
     private static final Duration SELECTION_LIFETIME = Duration.ofMinutes(10);
 
-    private final Files files;
     private final Listing listing;
     private final Bulkhead downloadLimit;
     private final Semaphore memory = new Semaphore(ZipArchive.SHARED_KIB);
@@ -48,15 +46,14 @@ public final class ZipDownloads {
             .expireAfterWrite(SELECTION_LIFETIME).executor(Runnable::run).build();
 
     /** {@code downloadLimit} limits concurrent downloads. */
-    public ZipDownloads(Files files, Listing listing, Bulkhead downloadLimit) {
-        this.files = files;
+    public ZipDownloads(Listing listing, Bulkhead downloadLimit) {
         this.listing = listing;
         this.downloadLimit = downloadLimit;
     }
 
     /** Saves a selection, and answers with the query that downloads it. */
-    Answer select(FileRequest request, Caller caller) throws IOException {
-        listing.require(request.path(), caller, Right.READ);
+    Answer select(FileRequest request, Drive drive) throws IOException {
+        listing.require(request.path(), drive.caller(), Right.READ);
         HttpServletRequest http = request.http();
         byte[] body = Bodies.read(http.getInputStream(), Bodies.contentLength(http), MAX_SELECTION_BYTES);
         if (!request.path().isFolder() || !names(body).stream().allMatch(ZipDownloads::isOneName)) {
@@ -68,9 +65,9 @@ public final class ZipDownloads {
     }
 
     /** Answers with the zip file. Throws TOO_LARGE and BUSY. A failure while it is sent aborts the connection. */
-    Answer download(FileRequest request, Caller caller) {
+    Answer download(FileRequest request, Drive drive) {
         FilePath folder = request.path();
-        listing.require(folder, caller, Right.READ);
+        listing.require(folder, drive.caller(), Right.READ);
         String name = (folder.isTop() ? folder.space() : folder.name()) + ".zip";
         Answer answer = Answer.of(200).with("Content-Type", "application/zip").with("Cache-Control", "no-store")
                 .with("Content-Disposition", Disposition.of(true, Optional.of(name)));
@@ -78,7 +75,7 @@ public final class ZipDownloads {
             return answer.body(OutputStream::flush);  // otherwise the container adds Content-Length: 0
         }
         Bulkhead.Permit permit = downloadLimit.acquire();
-        ZipArchive archive = new ZipArchive(files, listing, folder, caller, memory);
+        ZipArchive archive = new ZipArchive(drive, folder, memory);
         Runnable release = () -> {
             archive.close();
             permit.close();

@@ -6,12 +6,18 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.common.tree.Label;
+import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Disposition;
@@ -22,6 +28,8 @@ import apidrive.directory.right.Caller;
 import apidrive.http.UploadRequest;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Authenticator;
+import apidrive.http.download.ContentHeaders;
+import apidrive.http.download.ObjectResponder;
 import apidrive.http.limit.ClientAddressResolver;
 import apidrive.http.limit.ClientAddresses;
 import apidrive.http.limit.UploadRateLimit;
@@ -50,6 +58,8 @@ import jakarta.ws.rs.core.Response;
 /** Stores, returns and deletes objects of any size. */
 @Path("/api/drive/object")
 public final class ObjectResource {
+    /** The bytes of a root never change, but the media type and the file name can. */
+    private static final String CACHE_CONTROL = "max-age=86400, no-transform";
     static final String PATH = "/api/drive/object/";
 
     private final ObjectWriter writer;
@@ -57,13 +67,13 @@ public final class ObjectResource {
     private final ObjectPins pins;
     private final ObjectPeers peers;
     private final ReplicatedChunks chunks;
-    private final ObjectDownload downloads;
+    private final ObjectResponder downloads;
     private final UploadRateLimit rateLimit;
     private final ClientAddresses addresses;
     private final Authenticator authenticator;
 
     public ObjectResource(ObjectWriter writer, ObjectReader reader, ObjectPins pins, ObjectPeers peers,
-            ReplicatedChunks chunks, ObjectDownload downloads, UploadRateLimit rateLimit, ClientAddresses addresses,
+            ReplicatedChunks chunks, ObjectResponder downloads, UploadRateLimit rateLimit, ClientAddresses addresses,
             Authenticator authenticator) {
         this.writer = writer;
         this.reader = reader;
@@ -100,7 +110,13 @@ public final class ObjectResource {
     @Produces(MediaType.WILDCARD)
     public Response get(@PathParam("root") String root, @QueryParam("download") String download,
             @QueryParam("name") String name, @Context HttpServletRequest request) {
-        return downloads.get(reader.open(root), new ObjectDownload.Options(download, name), request).build();
+        OpenObject open = reader.open(root);
+        ObjectDigests digests = open.object().digests();
+        Map<String, String> fields = new HashMap<>(ContentHeaders.fields(open.object().label(),
+                download != null && !download.equals("false"), Label.of(null, name).fileName()));
+        fields.put(UploadRequest.REPR_DIGEST,
+                "sha-256=:" + base64(digests.sha256()) + ":, sha-512=:" + base64(digests.sha512()) + ":");
+        return downloads.of(open, fields, request).with(HttpHeaders.CACHE_CONTROL, CACHE_CONTROL).toResponse();
     }
 
     /** Returns the headers that a GET without ranges would return. */
@@ -109,8 +125,7 @@ public final class ObjectResource {
     @Produces(MediaType.WILDCARD)
     public Response head(@PathParam("root") String root, @QueryParam("download") String download,
             @QueryParam("name") String name, @Context HttpServletRequest request) {
-        return downloads.head(reader.open(root).object(), new ObjectDownload.Options(download, name),
-                request).build();
+        return get(root, download, name, request);
     }
 
     /**
@@ -141,7 +156,7 @@ public final class ObjectResource {
         URI self = URI.create(base(request));  // comes first, because the client may not reach the other nodes
         Function<ChunkId, Stream<URI>> servers = id -> Stream.concat(Stream.of(self), chunks.peerUrls(id));
         boolean isHead = request.getMethod().equals("HEAD");  // writes no body, so it would never release a permit
-        return Response.ok(isHead ? null : downloads.manifest(name, object, servers, request))
+        return Response.ok(isHead ? null : new ManifestExport(name, object, servers, downloads.permit(), request))
                 .header(HttpHeaders.CONTENT_TYPE, Format.JSON_TYPE).header("X-Content-Type-Options", "nosniff")
                 .header(HttpHeaders.CONTENT_DISPOSITION, Disposition.of(true, Optional.of(name + ".apidrive")))
                 .header(HttpHeaders.CACHE_CONTROL, "no-store").build();
@@ -174,7 +189,7 @@ public final class ObjectResource {
         StoredObject object = stored.object();
         return Response.status(Response.Status.CREATED)
                 .entity(ObjectDocument.of(object).with("EndsAt", stored.endsAt().orElse(null)))
-                .tag(ObjectDownload.tag(object))
+                .header(HttpHeaders.ETAG, ObjectResponder.tag(object))
                 .header(AuthHeaders.SECRET, client.newSecret())
                 .header(HttpHeaders.LOCATION, location(httpRequest, object.id())).build();
     }
@@ -185,5 +200,9 @@ public final class ObjectResource {
         String scheme = ClientAddressResolver.isSecure(addresses, request) ? "https" : request.getScheme();
         return scheme + url.substring(url.indexOf(':'), url.length() - request.getRequestURI().length())
                 + request.getContextPath();
+    }
+
+    private static String base64(String hex) {
+        return Base64.getEncoder().encodeToString(HexFormat.of().parseHex(hex));
     }
 }

@@ -46,13 +46,13 @@ record MultipartCompletion(S3Storage storage, S3Call call) {
         Precondition condition = S3Conditions.ofWrite(call.request());
         storage.keys().requirePut(chosen.upload().key(), call.caller(), condition);
         Optional<MultipartChecksum> checksum = MultipartChecksum.of(chosen.upload().settings(), call.request());
-        PartJoiner.Joined joined = storage.joiner().hash(chosen, block -> {
+        PartJoiner.Joined joined = call.drive().parts().hash(chosen, block -> {
             checksum.ifPresent(sum -> sum.update(block));
             onProgress.run();
         });
         requireSize(joined.size());
         Map<String, String> sums = checksum.map(sum -> sum.finish(chosen.parts())).orElse(Map.of());
-        return storage.joiner().storeAndCommit(joined, call.writeConcern(), call.admission(),
+        return call.drive().parts().storeAndCommit(joined,
                 list -> storage.multiparts().complete(chosen, call.caller(), list, sums, condition))
                 .orElseThrow(() -> BUSY.because("a part was replaced during the completion; try again", RETRY));
     }

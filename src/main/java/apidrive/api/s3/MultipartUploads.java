@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.LongSupplier;
 import java.util.zip.CheckedInputStream;
 
 import apidrive.api.s3.request.S3Request;
@@ -16,8 +17,8 @@ import apidrive.common.tree.Label;
 import apidrive.directory.s3.Multipart;
 import apidrive.directory.s3.Multiparts;
 import apidrive.directory.s3.ObjectKey;
-import apidrive.drive.Files;
-import apidrive.object.write.UploadPreconditions;
+import apidrive.drive.Destination;
+import apidrive.drive.Upload;
 import jakarta.servlet.http.HttpServletResponse;
 import org.gaul.s3proxy.checksum.FlexChecksum;
 import software.amazon.awssdk.checksums.SdkChecksum;
@@ -64,15 +65,13 @@ record MultipartUploads(S3Storage storage, S3Call call) {
         Optional<String> algorithm = upload.settings().checksumAlgorithm();
         Optional<SdkChecksum> checksum = algorithm.map(name -> FlexChecksum.valueOf(name).newChecksum());
         InputStream summed = checksum.isEmpty() ? bytes : new CheckedInputStream(bytes, checksum.get());
-        Files.Upload part = new Files.Upload(summed, length, Label.NONE, Map.of(), UploadPreconditions.NONE,
-                call.writeConcern(), call.admission());
-        long room = storage.multiparts().room(upload, number);
+        LongSupplier room = () -> storage.multiparts().room(upload, number);
         try {
-            return storage.files().storeAndCommit(call.space(), room, part, draft -> {
+            return call.drive().write(new Destination<>(call.space(), room, draft -> {
                 Map<String, String> sums = checksum.map(sum -> Map.of(algorithm.get(), MultipartChecksum.text(sum)))
                         .orElseGet(this::sentChecksum);
                 return storage.multiparts().putPart(upload, call.caller(), number, draft, sums);
-            });
+            }), new Upload(summed, length, Label.NONE, Map.of()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -94,7 +94,7 @@ final class ObjectReads implements AutoCloseable {
     /** Waits for the first bytes, so that a failure to read them is still answered with an error. */
     private InputStream open(FileVersion file, ByteRanges.Span span) {
         onClose.add(storage.downloadLimit().acquire()::close);
-        RangeReader bytes = storage.files().open(file).openRange(span.first(), span.last() + 1);
+        RangeReader bytes = call.drive().open(file).openRange(span.first(), span.last() + 1);
         onClose.add(bytes::close);
         return bytes.await().stream();
     }

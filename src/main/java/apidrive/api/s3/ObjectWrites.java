@@ -8,14 +8,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 import apidrive.api.s3.request.S3Request;
-import apidrive.common.tree.Label;
 import apidrive.directory.Precondition;
 import apidrive.directory.s3.KeyAttributes;
 import apidrive.directory.s3.KeyVersion;
 import apidrive.directory.s3.Keys;
 import apidrive.directory.s3.ObjectKey;
-import apidrive.drive.Files;
-import apidrive.object.write.UploadPreconditions;
+import apidrive.drive.Destination;
+import apidrive.drive.Upload;
 import software.amazon.awssdk.services.s3.model.CopyObjectRequest;
 import software.amazon.awssdk.services.s3.model.CopyObjectResponse;
 import software.amazon.awssdk.services.s3.model.MetadataDirective;
@@ -28,7 +27,7 @@ record ObjectWrites(S3Storage storage, S3Call call) {
     PutObjectResponse put(PutObjectRequest put, InputStream bytes) {
         S3Request request = call.request();
         Map<String, String> tags = Tagging.ofHeader(request);
-        Files.Upload upload = upload(bytes, request.body().length().orElse(-1),
+        Upload upload = new Upload(bytes, request.body().length().orElse(-1),
                 ObjectHeaders.label(put.contentType(), request), ObjectHeaders.metadata(put.metadata()));
         KeyVersion written = store(call.key(put.bucket(), put.key()), upload, () -> new KeyAttributes(tags,
                 request.body().checksum().map(sum -> Map.of(sum.algorithm().name(), sum.value())).orElse(Map.of())));
@@ -69,25 +68,20 @@ record ObjectWrites(S3Storage storage, S3Call call) {
         Optional<KeyVersion> source = storage.keys().find(copy.source(), copy.versionId(), call.caller());
         copy.check().accept(source);
         return source.filter(version -> version.file().isEmpty()).map(folder -> {
-            Files.Upload empty = upload(InputStream.nullInputStream(), 0,
+            Upload empty = new Upload(InputStream.nullInputStream(), 0,
                     copy.label().orElse(ObjectHeaders.label(folder)), copy.metadata().orElse(Map.of()));
             return new Keys.Copied(folder,
                     store(to, empty, () -> new KeyAttributes(copy.tags().orElse(Map.of()), Map.of())));
         });
     }
 
-    private Files.Upload upload(InputStream bytes, long length, Label label, Map<String, String> metadata) {
-        return new Files.Upload(bytes, length, label, metadata, UploadPreconditions.NONE, call.writeConcern(),
-                call.admission());
-    }
-
     /** Gets the attributes after the bytes, because the checksum may be in a trailer. */
-    private KeyVersion store(ObjectKey key, Files.Upload upload, Supplier<KeyAttributes> attributes) {
+    private KeyVersion store(ObjectKey key, Upload upload, Supplier<KeyAttributes> attributes) {
         Precondition condition = S3Conditions.ofWrite(call.request());
-        long room = storage.keys().requirePut(key, call.caller(), condition);
         try {
-            return storage.files().storeAndCommit(key.space(), room, upload,
-                    draft -> storage.keys().put(key, call.caller(), draft, attributes.get(), condition));
+            return call.drive().write(new Destination<>(key.space(),
+                    () -> storage.keys().requirePut(key, call.caller(), condition),
+                    draft -> storage.keys().put(key, call.caller(), draft, attributes.get(), condition)), upload);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -48,7 +48,7 @@ record PartCopy(S3Storage storage, S3Call call) {
         ByteRanges.Span span = header("-range").map(range -> span(range, source.size()))
                 .orElse(new ByteRanges.Span(0, source.size() - 1));
         FileVersion file = source.file().orElseThrow(() -> MALFORMED.because("the source is a folder"));
-        try (RangeReader bytes = storage.files().open(file).openRange(span.first(), span.last() + 1)) {
+        try (RangeReader bytes = call.drive().open(file).openRange(span.first(), span.last() + 1)) {
             return new MultipartUploads(storage, call).store(new BlockStream(() -> {
                 onProgress.run();
                 return bytes.next();

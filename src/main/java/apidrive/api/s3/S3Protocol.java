@@ -17,6 +17,7 @@ import apidrive.directory.account.AccessKeys;
 import apidrive.directory.right.Caller;
 import apidrive.http.AbortedResponseFilter;
 import apidrive.http.Answer;
+import apidrive.http.Drives;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.forward.DirectoryProxy;
 import apidrive.http.forward.ForwardedProtocol;
@@ -27,6 +28,7 @@ import jakarta.servlet.http.HttpServletResponse;
 
 /** The S3 protocol: authenticates each request, and passes it to S3Proxy's handler. Thread-safe. */
 public final class S3Protocol implements Protocol {
+    private final Drives drives;
     private final S3Storage storage;
     private final AccessKeys keys;
     private final Signatures signatures;
@@ -36,8 +38,9 @@ public final class S3Protocol implements Protocol {
     private final Supplier<Handler> handler = Suppliers.memoize(Handler::new);
 
     /** {@code domain} is the setting APIDRIVE_S3_DOMAIN. */
-    public S3Protocol(S3Storage storage, AccessKeys keys, Authenticator authenticator, Optional<String> domain,
-            InstantSource clock) {
+    public S3Protocol(Drives drives, S3Storage storage, AccessKeys keys, Authenticator authenticator,
+            Optional<String> domain, InstantSource clock) {
+        this.drives = drives;
         this.storage = storage;
         this.keys = keys;
         this.signatures = new Signatures(keys, clock);
@@ -108,8 +111,7 @@ public final class S3Protocol implements Protocol {
         keys.recordUse(request.identity());
         Features.check(request);
         Caller caller = authenticator.caller(http, Optional.of(request.identity()), Optional.empty());
-        S3Call call = new S3Call(request, caller, request.identity().name(), storage.chunks().writeConcern(null, null),
-                () -> storage.rateLimit().admit(http));
+        S3Call call = new S3Call(request, drives.of(caller, http), request.identity().name());
         if (request.parameter("tagging").isPresent()) {
             new Tagging(storage, call).answer(response);
             return;

@@ -15,7 +15,6 @@ import apidrive.directory.EntryRows;
 import apidrive.directory.FileLookup;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
-import apidrive.directory.LockRows;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.Precondition;
@@ -83,27 +82,11 @@ public record DavCopyOrMove(Directory directory, Caller caller, FilePath from, F
         });
     }
 
-    /** Checks the source and frees the destination, before the bytes are copied to another space. */
-    public void prepareOtherSpace(boolean isMove) {
+    /** Frees the destination, before the bytes are copied from another space. */
+    public void freeDestination() {
         replace(change -> {
-            Found source = FileLookup.requireRead(change.connection(), from, caller);
-            condition.require(Resources.version(change.connection(), source));
-            if (isMove) {
-                source.rights().require(from, Right.CHANGE, Right.DELETE);
-                LockRows.requireRemovable(change.connection(), source.space(), from, caller);
-            }
             if (!isNewVersion()) {
                 change.destinationFolder(to).require(Right.ADD);
-            }
-        });
-    }
-
-    /** Copies the properties, after the bytes have been copied to another space. */
-    public void finishOtherSpace() {
-        directory.run(Action.COPY, to, caller, change -> {
-            // By now the path may belong to another client's file.
-            if (PathLookup.require(change.connection(), to, caller).rights().has(Right.CHANGE)) {
-                copyProperties(change);
             }
         });
     }

@@ -10,6 +10,7 @@ import java.util.Set;
 import apidrive.common.sql.Sql;
 import apidrive.directory.Action;
 import apidrive.directory.Directory;
+import apidrive.directory.FileLookup;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileRows;
 import apidrive.directory.PathLookup;
@@ -17,6 +18,8 @@ import apidrive.directory.PathLookup.Found;
 import apidrive.directory.Precondition;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.PATCH;
 
 /**
  * The properties that WebDAV clients set on a file or folder, and that the server only stores (RFC 4918 §4). They
@@ -70,6 +73,17 @@ public final class DeadProperties {
                 throw TOO_LARGE.because("the properties of a file or folder have at most " + MAX_BYTES + " bytes");
             }
             change.log(found.space(), Action.ANNOTATE, path.toString());
+        });
+    }
+
+    /** Copies the properties after the bytes were copied to another space, if the caller may change the copy. */
+    public void copy(FilePath original, FilePath copy, Caller caller) {
+        directory.run(Action.COPY, copy, caller, change -> {
+            // By now the path may belong to another client's file.
+            Found found = PathLookup.find(change.connection(), copy, caller);
+            if (found.isVisible() && found.rights().has(Right.CHANGE)) {
+                copy(change.connection(), FileLookup.requireRead(change.connection(), original, caller), found);
+            }
         });
     }
 

@@ -5,6 +5,7 @@ import static apidrive.common.problem.Problem.RANGE_NOT_SATISFIABLE;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -62,24 +63,38 @@ public final class ByteRanges {
             }
         }
         if (hasRange && spans.isEmpty()) {
-            throw RANGE_NOT_SATISFIABLE.because("the object has " + size + " bytes")
+            throw RANGE_NOT_SATISFIABLE.because("there are only " + size + " bytes")
                     .with("Content-Range", "bytes */" + size);
         }
         List<Span> merged = merge(spans);
         return merged.size() > MAX_RANGES ? List.of() : merged;
     }
 
+    /** Returns the range if the field has exactly one; empty means all bytes. Throws like {@link #parse}. */
+    public static Optional<Span> parseOne(String field, long size) {
+        return field == null || field.contains(",") ? Optional.empty() : parse(field, size).stream().findFirst();
+    }
+
+    /** A number of any length is valid (RFC 9110 §14.1.2), so large ones are capped. */
+    private static long number(String digits) {
+        try {
+            return Long.parseLong(digits);
+        } catch (NumberFormatException e) {
+            return Long.MAX_VALUE;
+        }
+    }
+
     /** Returns null for an invalid range, and for a suffix of an empty object; the whole object is sent then. */
     private static Span span(String first, String last, long size) {
         if (first.isEmpty()) {
-            long suffix = ByteRange.number(last);
+            long suffix = number(last);
             if (size == 0 && suffix > 0) {
                 return null;
             }
             return new Span(suffix == 0 ? size : Math.max(0, size - suffix), size - 1);
         }
-        long from = ByteRange.number(first);
-        long to = last.isEmpty() ? Long.MAX_VALUE : ByteRange.number(last);
+        long from = number(first);
+        long to = last.isEmpty() ? Long.MAX_VALUE : number(last);
         return to < from ? null : new Span(from, Math.min(to, size - 1));
     }
 

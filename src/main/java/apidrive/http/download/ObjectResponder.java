@@ -1,6 +1,7 @@
 package apidrive.http.download;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -15,7 +16,7 @@ import apidrive.http.HttpDate;
 import apidrive.object.read.OpenObject;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** Answers reads of objects through other protocols, with entity tags, conditions and ranges. */
+/** Answers downloads of files and objects, with entity tags, conditions and ranges (RFC 9110 §13, §14). */
 public final class ObjectResponder {
     private final Bulkhead downloadLimit;
 
@@ -42,20 +43,24 @@ public final class ObjectResponder {
         if (Conditions.isNotModified(request, tag, changed)) {
             return withValidators(Answer.of(304), tag, changed);
         }
-        boolean isHead = request.getMethod().equals("HEAD");
-        RangeResponse ranges = isHead ? null
-                : RangeResponse.of(object, request, Conditions.rangeApplies(request, tag, changed), downloadLimit);
-        Answer answer = withValidators(Answer.of(isHead ? 200 : ranges.status()), tag, changed)
-                .with("Accept-Ranges", "bytes");
-        ContentHeaders.fields(label, false, Optional.empty()).forEach(answer::with);
-        // A stored Content-Disposition or Cache-Control must not replace the safe value that the node chooses.
-        object.object().label().contentEncoding().ifPresent(value -> answer.with(Label.CONTENT_ENCODING, value));
-        fields.forEach(answer::with);
-        if (isHead) {
-            return answer.with("Content-Length", object.object().size());
+        return send(withValidators(Answer.of(200), tag, changed), object, label, fields,
+                Conditions.rangeApplies(request, tag, changed), request);
+    }
+
+    /** Returns the answer to a GET or HEAD of an object that is no file, and so has no date. */
+    public Answer of(OpenObject object, Map<String, String> fields, HttpServletRequest request) {
+        String tag = tag(object.object());
+        if (Conditions.isNotModified(request, tag)) {
+            return Answer.of(304).with("ETag", tag);
         }
-        ranges.fields().forEach(answer::with);
-        return answer.body(ranges::writeTo);
+        String ifRange = request.getHeader("If-Range");
+        return send(Answer.of(200).with("ETag", tag), object, object.object().label(), fields,
+                ifRange == null || ifRange.strip().equals(tag), request);
+    }
+
+    /** Counts a long answer that the caller writes itself as a download, until the permit is closed. Throws BUSY. */
+    public Bulkhead.Permit permit() {
+        return downloadLimit.acquire();
     }
 
     /** Returns the conditions of a request that changes a file. They refer to its ETag and Last-Modified. */
@@ -67,6 +72,40 @@ public final class ObjectResponder {
     /** The strong tag of an object's bytes, in its quotes. */
     public static String tag(StoredObject object) {
         return '"' + object.digests().sha256() + '"';
+    }
+
+    /** Waits for the first bytes, so that a failure to read them is still answered with an error. */
+    private Answer send(Answer answer, OpenObject object, Label label, Map<String, String> fields,
+            boolean rangeApplies, HttpServletRequest request) {
+        long size = object.object().size();
+        Optional<String> encoding = object.object().label().contentEncoding();
+        ContentHeaders.fields(label, false, Optional.empty()).forEach(answer.with("Accept-Ranges", "bytes")::with);
+        // A stored Content-Disposition or Cache-Control must not replace the safe value that the node chooses.
+        encoding.ifPresent(value -> answer.with(Label.CONTENT_ENCODING, value));
+        fields.forEach(answer::with);
+        if (request.getMethod().equals("HEAD")) {
+            return answer.with("Content-Length", size);
+        }
+        List<ByteRanges.Span> spans = rangeApplies ? ByteRanges.parse(request.getHeader("Range"), size) : List.of();
+        // Clients would try to decode a multipart body that has a Content-Encoding.
+        boolean isWhole = spans.isEmpty() || spans.size() > 1 && encoding.isPresent();
+        RangeBody body = open(object, isWhole ? List.of(new ByteRanges.Span(0, size - 1)) : spans, request);
+        if (!isWhole) {
+            boolean isOne = spans.size() == 1;
+            answer.status(206).with(isOne ? "Content-Range" : "Content-Type",
+                    isOne ? spans.get(0).of(size) : body.type());
+        }
+        return answer.with("Content-Length", body.length()).body(body::write);
+    }
+
+    private RangeBody open(OpenObject object, List<ByteRanges.Span> spans, HttpServletRequest request) {
+        Bulkhead.Permit permit = permit();
+        try {
+            return new RangeBody(object, spans, permit, request);
+        } catch (RuntimeException | Error e) {
+            permit.close();
+            throw e;
+        }
     }
 
     private static Answer withValidators(Answer answer, String tag, Instant changed) {

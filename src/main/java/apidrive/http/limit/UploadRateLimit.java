@@ -3,6 +3,7 @@ package apidrive.http.limit;
 import java.util.Map;
 import java.util.Optional;
 
+import apidrive.drive.UploadLimit;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;
@@ -25,6 +26,11 @@ public final class UploadRateLimit implements ContainerResponseFilter {
     public UploadRateLimit(ClientAddresses addresses, UploadQuota quota) {
         this.addresses = addresses;
         this.quota = quota;
+    }
+
+    /** Returns the limit of the request's client. */
+    public UploadLimit of(HttpServletRequest request) {
+        return new UploadLimit(chunks -> requireRemaining(request, chunks), () -> admit(request));
     }
 
     /** Counts one chunk against the client's quota, or throws RATE_LIMITED. */

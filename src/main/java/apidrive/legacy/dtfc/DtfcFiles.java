@@ -1,6 +1,5 @@
 package apidrive.legacy.dtfc;
 
-import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.OBJECT_DELETED;
 import static apidrive.common.problem.Problem.PRECONDITION_FAILED;
@@ -13,15 +12,16 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Listing;
 import apidrive.directory.Precondition;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.right.Caller;
-import apidrive.drive.Files;
-import apidrive.object.read.ObjectReader;
+import apidrive.drive.Destination;
+import apidrive.drive.Drive;
+import apidrive.drive.Upload;
+import apidrive.http.Drives;
 
 /**
  * The bytes that clients of dtfc can read, by their SHA-512: files in the space {@code dtfc}, whose names are the
@@ -32,20 +32,13 @@ public final class DtfcFiles {
     static final String FILE_NAME = "file-name";
     private static final FilePath ALL = FilePath.parse(SPACE, "");
 
-    private final Files files;
-    private final Directory directory;
-    private final Listing listing;
-    private final ObjectReader reader;
+    private final Drives drives;
     private final Tombstones tombstones;
     private final boolean isDeleteFinal;
 
     /** If {@code isDeleteFinal} is true, deleted bytes cannot be stored again. */
-    public DtfcFiles(Files files, Directory directory, Listing listing, ObjectReader reader, Tombstones tombstones,
-            boolean isDeleteFinal) {
-        this.files = files;
-        this.directory = directory;
-        this.listing = listing;
-        this.reader = reader;
+    public DtfcFiles(Drives drives, Tombstones tombstones, boolean isDeleteFinal) {
+        this.drives = drives;
         this.tombstones = tombstones;
         this.isDeleteFinal = isDeleteFinal;
     }
@@ -57,9 +50,10 @@ public final class DtfcFiles {
     Optional<DtfcFile> find(String sha512, Caller caller) {
         Optional<Tombstone> tombstone = tombstones.find(sha512);
         requireAllowed(tombstone);
+        Drive drive = drives.withoutUploads(caller);
         return tombstone.isPresent() ? Optional.empty()
-                : files.find(path(sha512), caller).map(DtfcFiles::content)
-                .or(() -> reader.openByHash(sha512).map(open ->
+                : drive.find(path(sha512)).map(DtfcFiles::content)
+                .or(() -> drive.openByHash(sha512).map(open ->
                         new DtfcFile(FileNames.sanitize(open.object().label().fileName().orElse("")), open.object(),
                                 Instant.EPOCH)));
     }
@@ -84,13 +78,14 @@ public final class DtfcFiles {
 
     /**
      * Stores an upload, whose metadata must contain {@link #FILE_NAME}. Throws FORBIDDEN or OBJECT_DELETED if a
-     * tombstone prevents this, and whatever {@link Files#put} throws.
+     * tombstone prevents this, and whatever {@link Drive#write} throws.
      */
-    DtfcFile put(Caller caller, Files.Upload upload) throws IOException {
-        WrittenVersion written = files.put(object -> {
-            requireStorable(object.digests().sha512());
-            return path(object.digests().sha512());
-        }, caller, Precondition.NONE, upload);
+    DtfcFile put(Drive drive, Upload upload) throws IOException {
+        WrittenVersion written = drive.write(Destination.inPublic(SPACE, draft -> {
+            String sha512 = draft.object().digests().sha512();
+            requireStorable(sha512);
+            return drive.commit(path(sha512), draft, Precondition.NONE);
+        }), upload);
         DtfcFile content = content(written.version());
         tombstones.recordStore(content.sha512(), content.fileName());
         return content;
@@ -112,7 +107,7 @@ public final class DtfcFiles {
 
     /** Returns a page of the files that clients of dtfc stored, sorted by their hashes. */
     Listing.Page page(String after, int limit, Caller caller) {
-        return listing.page(ALL, caller, new Listing.Query("", after, limit, false));
+        return drives.withoutUploads(caller).list(ALL, new Listing.Query("", after, limit, false));
     }
 
     /**
@@ -133,10 +128,9 @@ public final class DtfcFiles {
 
     private boolean deleteFile(String sha512, Caller caller, Precondition condition) {
         try {
-            directory.delete(path(sha512), caller, condition, false);
-            return true;
+            return drives.withoutUploads(caller).deleteIfPresent(path(sha512), condition);
         } catch (ProblemException e) {
-            if (e.problem() == FILE_NOT_FOUND || e.problem() == PRECONDITION_FAILED) {
+            if (e.problem() == PRECONDITION_FAILED) {
                 return false;
             }
             throw e;

@@ -1,16 +1,12 @@
 package apidrive.legacy.dtfc;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-import org.apache.tika.metadata.Metadata;
-import org.apache.tika.metadata.TikaCoreProperties;
-import org.apache.tika.mime.MediaType;
-import org.apache.tika.mime.MimeTypes;
+import apidrive.common.tree.Label;
+import apidrive.drive.MediaTypes;
 
 /** Sanitizes file names as dtfc does, and finds their media types. */
 final class FileNames {
@@ -20,7 +16,6 @@ final class FileNames {
     /** The file extensions for which dtfc uses an unusual media type. */
     private static final Map<String, String> TYPES =
             Map.of("md", "text/x-markdown; charset=utf-8", "mkv", "video/webm");
-    private static final String TEXT = "text";
     private static final String CHARSET = "; charset=utf-8";
 
     private FileNames() {
@@ -43,14 +38,7 @@ final class FileNames {
         if (own != null) {
             return Optional.of(own);
         }
-        Metadata metadata = new Metadata();
-        metadata.set(TikaCoreProperties.RESOURCE_NAME_KEY, sanitized);
-        try {
-            MediaType type = MimeTypes.getDefaultMimeTypes().detect(null, metadata);
-            return type.equals(MediaType.OCTET_STREAM) ? Optional.empty()
-                    : Optional.of(type.getType().equals(TEXT) ? type + CHARSET : type.toString());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);  // cannot happen without a stream
-        }
+        return Optional.of(MediaTypes.ofName(sanitized)).filter(type -> !type.equals(Label.OCTETS))
+                .map(type -> type.startsWith("text/") ? type + CHARSET : type);
     }
 }

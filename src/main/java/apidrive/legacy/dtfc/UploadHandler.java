@@ -7,36 +7,30 @@ import java.io.InputStream;
 import java.util.Map;
 import java.util.Optional;
 
-import apidrive.cluster.replication.ReplicatedChunks;
-import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.common.tree.Label;
 import apidrive.directory.right.Caller;
-import apidrive.drive.Files;
+import apidrive.drive.Drive;
+import apidrive.drive.Upload;
 import apidrive.http.Conditions;
+import apidrive.http.Drives;
+import apidrive.http.LazyBody;
 import apidrive.http.UploadRequest;
 import apidrive.http.download.ObjectResponder;
 import apidrive.http.limit.ClientAddressResolver;
 import apidrive.http.limit.ClientAddresses;
-import apidrive.http.limit.UploadRateLimit;
-import apidrive.object.write.ObjectWriter;
 import apidrive.object.write.UploadPreconditions;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Stores and deletes files. */
 public final class UploadHandler {
-    private final ObjectWriter writer;
-    private final ReplicatedChunks chunks;
+    private final Drives drives;
     private final DtfcFiles files;
-    private final UploadRateLimit rateLimit;
     private final CopyRules rules;
     private final ClientAddresses addresses;
 
-    public UploadHandler(ObjectWriter writer, ReplicatedChunks chunks, DtfcFiles files, UploadRateLimit rateLimit,
-            CopyRules rules, ClientAddresses addresses) {
-        this.writer = writer;
-        this.chunks = chunks;
+    public UploadHandler(Drives drives, DtfcFiles files, CopyRules rules, ClientAddresses addresses) {
+        this.drives = drives;
         this.files = files;
-        this.rateLimit = rateLimit;
         this.rules = rules;
         this.addresses = addresses;
     }
@@ -47,10 +41,8 @@ public final class UploadHandler {
             throw MALFORMED.because("a file cannot be stored in parts");
         }
         Label label = Label.of(FileNames.type(fileName).orElse(request.getHeader("Content-Type")), fileName);
-        writer.requireAllowed(request.getContentLengthLong(), UploadPreconditions.NONE);
-        rateLimit.requireRemaining(request, ObjectWriter.chunks(Math.max(0, request.getContentLengthLong())));
-        return write(request.getInputStream(), UploadPreconditions.NONE, UploadRequest.withHeaders(label, request),
-                label.fileName().orElseThrow(), request);
+        return write(new LazyBody(request), request.getContentLengthLong(), UploadPreconditions.NONE,
+                UploadRequest.withHeaders(label, request), label.fileName().orElseThrow(), request);
     }
 
     /**
@@ -60,15 +52,14 @@ public final class UploadHandler {
     DtfcFile storeDownload(String sha512, PeerDownload download, HttpServletRequest request) throws IOException {
         String fileName = download.fileName().orElse(sha512);
         Label label = Label.of(FileNames.type(fileName).orElse(null), fileName);
-        return write(download, UploadPreconditions.ofSha512(sha512), label, fileName, request);
+        return write(download, -1, UploadPreconditions.ofSha512(sha512), label, fileName, request);
     }
 
-    private DtfcFile write(InputStream in, UploadPreconditions condition, Label label, String fileName,
+    private DtfcFile write(InputStream in, long length, UploadPreconditions condition, Label label, String fileName,
             HttpServletRequest request) throws IOException {
         String sanitized = FileNames.sanitize(fileName);
-        WriteConcern writeConcern = chunks.writeConcern(rules.of(sanitized, label.plainType()), null);
-        return files.put(caller(request), new Files.Upload(in, -1, label, Map.of(DtfcFiles.FILE_NAME, sanitized),
-                condition, writeConcern, () -> rateLimit.admit(request)));
+        Drive drive = drives.of(caller(request), request).withCopies(rules.of(sanitized, label.plainType()), null);
+        return files.put(drive, new Upload(in, length, label, Map.of(DtfcFiles.FILE_NAME, sanitized), condition));
     }
 
     Optional<DtfcFile> delete(String sha512, HttpServletRequest request) {

@@ -5,7 +5,7 @@ import java.io.OutputStream;
 import java.util.List;
 
 import apidrive.directory.legacy.HifadhiInstances.Instance;
-import apidrive.drive.Files;
+import apidrive.drive.OpenFile;
 import apidrive.http.Answer;
 import apidrive.legacy.hifadhi.ShardClient.Message;
 import apidrive.object.read.RangeReader;
@@ -41,7 +41,7 @@ record CacheRoutes(LocalFiles local, RemoteFiles remote, FileCache cache, Shard 
         Instance owner = shard.find(file.instance()).orElseThrow(() ->
                 shard.isMember() ? HifadhiError.unknownInstance(file)
                 : new HifadhiError(500, "Shard Retrival Failure"));
-        Files.Open copy = remote.copy(owner, file, request);
+        OpenFile copy = remote.copy(owner, file, request);
         if (priority != SAME_PRIORITY) {
             cache.setPriority(file, priority);
         }
@@ -71,7 +71,7 @@ record CacheRoutes(LocalFiles local, RemoteFiles remote, FileCache cache, Shard 
     }
 
     /** Reads a file once, which puts its chunks into the node's cache of chunks. */
-    private static void loadIntoMemory(Files.Open file) throws IOException {
+    private static void loadIntoMemory(OpenFile file) throws IOException {
         try (RangeReader all = file.object().openRange(0, file.version().object().size())) {
             all.writeTo(OutputStream.nullOutputStream());
         }

@@ -15,7 +15,7 @@ import apidrive.directory.FilePath;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.legacy.HifadhiSpace;
 import apidrive.directory.right.Caller;
-import apidrive.drive.Files;
+import apidrive.drive.OpenFile;
 import apidrive.object.write.UploadPreconditions;
 
 /**
@@ -53,7 +53,7 @@ final class FileCache {
     }
 
     /** Whether a cached copy still matches the owner's file. */
-    static boolean isFresh(Files.Open copy, OwnerDownload download) {
+    static boolean isFresh(OpenFile copy, OwnerDownload download) {
         Map<String, String> metadata = copy.version().metadata();
         return isPublic(metadata) == download.isPublic()
                 && download.validator().filter(current -> current.equals(metadata.get(VALIDATOR))).isPresent();
@@ -68,12 +68,12 @@ final class FileCache {
         return Math.min(configuredLimit, capacity.get().total() / CAPACITY_DIVISOR);
     }
 
-    Optional<Files.Open> open(QueryString file) {
+    Optional<OpenFile> open(QueryString file) {
         return files.tryOpen(path(file), NODE);
     }
 
     /** Stores a copy; returns empty if the file is too large, or if another request is copying or deleting it. */
-    Optional<Files.Open> store(QueryString file, OwnerDownload download, HifadhiRequest request) throws IOException {
+    Optional<OpenFile> store(QueryString file, OwnerDownload download, HifadhiRequest request) throws IOException {
         if (download.size() > Math.min(limit(), capacity.get().free())) {
             delete(file);  // an older version may have fitted
             return Optional.empty();

@@ -6,28 +6,24 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.cluster.status.Capacity;
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.config.HifadhiConfig;
 import apidrive.common.job.Job;
-import apidrive.directory.Directory;
 import apidrive.directory.legacy.HifadhiInstances;
 import apidrive.directory.legacy.HifadhiSpace;
-import apidrive.drive.Files;
+import apidrive.http.Drives;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.download.ObjectResponder;
 import apidrive.http.forward.DirectoryProxy;
 import apidrive.http.forward.ForwardedProtocol;
-import apidrive.http.limit.UploadRateLimit;
 import apidrive.http.route.Protocol;
 
 /** Creates the parts of the protocol, and owns their threads and connections. */
 public final class HifadhiModule implements AutoCloseable {
     /** The drive services that the protocol depends on. */
-    public record Parts(Files files, Directory directory, HifadhiSpace space, HifadhiInstances instances,
-            ObjectResponder responder, Bulkhead downloads, WriteConcern writeConcern, UploadRateLimit rateLimit,
-            Authenticator authenticator, Supplier<Capacity> capacity) {
+    public record Parts(Drives drives, HifadhiSpace space, HifadhiInstances instances, ObjectResponder responder,
+            Bulkhead downloads, Authenticator authenticator, Supplier<Capacity> capacity) {
     }
 
     private final Shard shard;
@@ -36,7 +32,7 @@ public final class HifadhiModule implements AutoCloseable {
 
     /** {@code proxy} is present if another node has the directory; that node then answers all requests. */
     public HifadhiModule(HifadhiConfig config, Parts parts, Optional<DirectoryProxy> proxy, InstantSource clock) {
-        LocalFiles local = new LocalFiles(parts, config.ownName());
+        LocalFiles local = new LocalFiles(parts.drives(), parts.space(), config.ownName());
         FileCache cache = new FileCache(local, parts.space(), parts.capacity(), config.cacheBytes());
         ShardClient client = new ShardClient(config.key());
         InstanceStatistics statistics = new InstanceStatistics(parts.space(), parts.capacity());

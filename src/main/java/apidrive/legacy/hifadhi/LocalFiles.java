@@ -21,18 +21,22 @@ import apidrive.directory.Precondition;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.legacy.HifadhiSpace;
 import apidrive.directory.right.Caller;
-import apidrive.drive.Files;
+import apidrive.drive.Destination;
+import apidrive.drive.Drive;
+import apidrive.drive.OpenFile;
+import apidrive.drive.Upload;
+import apidrive.http.Drives;
 import apidrive.object.write.UploadPreconditions;
 
 /** The files of the instances in this directory. Thread-safe. */
 final class LocalFiles {
-    private final HifadhiModule.Parts parts;
+    private final Drives drives;
     private final HifadhiSpace space;
     private final String ownName;
 
-    LocalFiles(HifadhiModule.Parts parts, String ownName) {
-        this.parts = parts;
-        this.space = parts.space();
+    LocalFiles(Drives drives, HifadhiSpace space, String ownName) {
+        this.drives = drives;
+        this.space = space;
         this.ownName = ownName;
     }
 
@@ -55,10 +59,10 @@ final class LocalFiles {
      * Opens a file, or throws {@link HifadhiError}. A concurrent overwrite hides the file for a moment, so access is
      * denied only if the same entry existed before and after an attempt.
      */
-    Files.Open open(QueryString file, Caller caller) {
+    OpenFile open(QueryString file, Caller caller) {
         Set<Long> entries = new HashSet<>();
         do {
-            Optional<Files.Open> open = tryOpen(file.path(), caller);
+            Optional<OpenFile> open = tryOpen(file.path(), caller);
             if (open.isPresent()) {
                 return open.get();
             }
@@ -67,9 +71,9 @@ final class LocalFiles {
     }
 
     /** Opens a file; empty if there is none that the caller may read. */
-    Optional<Files.Open> tryOpen(FilePath path, Caller caller) {
+    Optional<OpenFile> tryOpen(FilePath path, Caller caller) {
         try {
-            return Optional.of(parts.files().open(path, caller, Optional.empty()));
+            return Optional.of(drives.withoutUploads(caller).open(path, Optional.empty()));
         } catch (ProblemException e) {
             if (e.problem() == FILE_NOT_FOUND || e.problem() == FORBIDDEN) {
                 return Optional.empty();
@@ -82,22 +86,14 @@ final class LocalFiles {
     WrittenVersion write(HifadhiRequest request, InputStream bytes, UploadPreconditions condition,
             Map<String, String> metadata, Supplier<HifadhiSpace.Target> target) throws IOException {
         space.create();
-        Files.Upload upload = new Files.Upload(bytes, -1, Label.NONE, metadata, condition, parts.writeConcern(),
-                () -> parts.rateLimit().admit(request.http()));
-        return parts.files().storeAndCommit(FilePath.parse(HifadhiSpace.NAME, ""), request.owner(), upload,
-                draft -> space.put(target.get(), draft, request.owner()));
+        Drive drive = drives.of(request.owner(), request.http());
+        Destination<WrittenVersion> file = drive.fileIn(FilePath.parse(HifadhiSpace.NAME, ""),
+                draft -> space.put(target.get(), draft, drive.caller()));
+        return drive.write(file, new Upload(bytes, -1, Label.NONE, metadata, condition));
     }
 
     /** Deletes a file; returns false if there is none. */
     boolean delete(FilePath path, Caller caller) {
-        try {
-            parts.directory().delete(path, caller, Precondition.NONE, false);
-            return true;
-        } catch (ProblemException e) {
-            if (e.problem() == FILE_NOT_FOUND) {
-                return false;
-            }
-            throw e;
-        }
+        return drives.withoutUploads(caller).deleteIfPresent(path, Precondition.NONE);
     }
 }

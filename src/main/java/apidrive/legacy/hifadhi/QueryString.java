@@ -11,9 +11,7 @@ import apidrive.common.config.HifadhiConfig;
 import apidrive.common.tree.Label;
 import apidrive.directory.FilePath;
 import apidrive.directory.legacy.HifadhiSpace;
-import org.apache.tika.Tika;
-import org.apache.tika.mime.MimeTypes;
-import org.apache.tika.parser.EmptyParser;
+import apidrive.drive.MediaTypes;
 
 /** A file id, {@code instance@name}, which Hifadhi calls a "query string". Names that could be paths are refused. */
 record QueryString(String instance, String name) {
@@ -48,9 +46,7 @@ record QueryString(String instance, String name) {
 
     /** The name, and the media type of its extension. */
     Label label() {
-        String extension = name.substring(Math.max(0, name.lastIndexOf('.')));
-        return new Label(new Tika(MimeTypes.getDefaultMimeTypes(), EmptyParser.INSTANCE).detect("file" + extension),
-                Optional.of(name));
+        return new Label(MediaTypes.ofName(name), Optional.of(name));
     }
 
     /** Percent-encoded, for a path or a form. */

@@ -9,7 +9,7 @@ import apidrive.common.tree.Label;
 import apidrive.common.wire.Disposition;
 import apidrive.directory.legacy.HifadhiInstances.Instance;
 import apidrive.directory.right.Caller;
-import apidrive.drive.Files;
+import apidrive.drive.OpenFile;
 import apidrive.http.Answer;
 import apidrive.http.download.ContentHeaders;
 import apidrive.http.download.ObjectResponder;
@@ -55,7 +55,7 @@ final class ReadRoutes {
     }
 
     private Answer readLocal(QueryString file, HifadhiRequest request, boolean isDownload) {
-        Files.Open open = local.open(file, request.reader());
+        OpenFile open = local.open(file, request.reader());
         hotFiles.countRead(file);
         return isDownload ? attachment(open, file, request) : asStream(file,
                 responder.of(open.object(), file.label(), open.version().modifiedAt(), Map.of(), request.http()));
@@ -82,12 +82,12 @@ final class ReadRoutes {
         // An original instance passes a client's signature on unescaped, so the client can add "&internal" to it.
         boolean isInternal = request.query("internal").isPresent() && request.header(ShardClient.CLIENT).isEmpty();
         Caller caller = isInternal ? request.owner() : request.remoteReader();
-        Files.Open open = local.open(file, caller);
+        OpenFile open = local.open(file, caller);
         return attachment(open, file, request).with("Cache-Control", CACHE_CONTROL)
                 .with("Last-Updated", Answers.stamp(open.version().modifiedAt()));
     }
 
-    private Answer attachment(Files.Open open, QueryString file, HifadhiRequest request) {
+    private Answer attachment(OpenFile open, QueryString file, HifadhiRequest request) {
         String disposition = file.name().matches("[\\w.+-]+") ? "attachment; filename=" + file.name()
                 : Disposition.of(true, Optional.of(file.name()));
         return responder.of(open.object(), Label.NONE, open.version().modifiedAt(), Map.of(DISPOSITION, disposition),

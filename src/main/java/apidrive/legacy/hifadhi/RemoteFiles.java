@@ -9,7 +9,7 @@ import java.util.Optional;
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.problem.ProblemException;
 import apidrive.directory.legacy.HifadhiInstances.Instance;
-import apidrive.drive.Files;
+import apidrive.drive.OpenFile;
 import apidrive.http.Answer;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.download.ObjectResponder;
@@ -51,7 +51,7 @@ final class RemoteFiles {
 
     /** Answers a client's GET or HEAD. A file that cannot be cached is passed on from its owner. */
     Answer read(Instance owner, QueryString file, HifadhiRequest request) {
-        Optional<Files.Open> copy;
+        Optional<OpenFile> copy;
         try {
             try (OwnerDownload download = downloadForClient(owner, file, request)) {
                 copy = freshCopy(file, download, request);
@@ -63,13 +63,13 @@ final class RemoteFiles {
             copy = cache.open(file)
                     .filter(open -> FileCache.isPublic(open.version().metadata()) && request.mayReadPublic());
         }
-        Files.Open open = copy.orElseThrow(() -> HifadhiError.unreachable(file));
+        OpenFile open = copy.orElseThrow(() -> HifadhiError.unreachable(file));
         cache.countRead(file);
         return responder.of(open.object(), file.label(), open.version().modifiedAt(), Map.of(), request.http());
     }
 
     /** Copies a public or private file, unless the cache has it already. */
-    Files.Open copy(Instance owner, QueryString file, HifadhiRequest request) {
+    OpenFile copy(Instance owner, QueryString file, HifadhiRequest request) {
         try (OwnerDownload download = download(owner, file, Entitlement.INTERNAL)) {
             return freshCopy(file, download, request).orElseThrow(() ->
                     new HifadhiError(409, "The cache has no room for the file, or is copying it now"));
@@ -78,10 +78,10 @@ final class RemoteFiles {
         }
     }
 
-    private Optional<Files.Open> freshCopy(QueryString file, OwnerDownload download, HifadhiRequest request)
+    private Optional<OpenFile> freshCopy(QueryString file, OwnerDownload download, HifadhiRequest request)
             throws IOException {
         try {
-            Optional<Files.Open> cached = cache.open(file).filter(copy -> FileCache.isFresh(copy, download));
+            Optional<OpenFile> cached = cache.open(file).filter(copy -> FileCache.isFresh(copy, download));
             return cached.isPresent() ? cached : cache.store(file, download, request);
         } catch (ProblemException e) {
             if (e.problem() == DIGEST_MISMATCH) {

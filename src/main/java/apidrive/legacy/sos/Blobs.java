@@ -1,6 +1,5 @@
 package apidrive.legacy.sos;
 
-import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 import static apidrive.common.problem.Problem.PRECONDITION_FAILED;
 
 import java.io.IOException;
@@ -9,12 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-import apidrive.cluster.replication.ReplicatedChunks;
-import apidrive.common.batch.Bulkhead;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.StoredObject;
-import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Listing;
@@ -22,16 +18,17 @@ import apidrive.directory.Precondition;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.right.Caller;
-import apidrive.drive.Files;
+import apidrive.drive.Destination;
+import apidrive.drive.Drive;
+import apidrive.drive.Upload;
 import apidrive.http.Answer;
+import apidrive.http.Drives;
+import apidrive.http.LazyBody;
 import apidrive.http.UploadRequest;
 import apidrive.http.download.ObjectResponder;
 import apidrive.http.limit.ClientAddressResolver;
 import apidrive.http.limit.ClientAddresses;
-import apidrive.http.limit.UploadRateLimit;
-import apidrive.object.read.ObjectReader;
 import apidrive.object.read.OpenObject;
-import apidrive.object.write.ObjectWriter;
 import apidrive.object.write.UploadPreconditions;
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -45,28 +42,20 @@ public final class Blobs {
     private static final Pattern ID = Pattern.compile("[a-z0-9]+");
     private static final Pattern SHA1 = Pattern.compile("[0-9a-f]{40}");
 
-    /** The services that write and read blobs. */
-    public record Services(Files files, Directory directory, Listing listing, ObjectWriter writer, ObjectReader reader,
-            ObjectResponder responder, ReplicatedChunks chunks, ClientAddresses addresses) {
-    }
-
     /** A blob that was stored. */
     record Stored(String id, long size) {
     }
 
-    private final Services services;
-    private final Bulkhead downloadLimit;
-    private final UploadRateLimit rateLimit;
+    private final Drives drives;
+    private final ObjectResponder responder;
+    private final ClientAddresses addresses;
     private final boolean isStrict;
 
-    /**
-     * {@code downloadLimit} limits how many downloads run at the same time. If {@code isStrict}, an id that looks like
-     * a SHA-1 must be the SHA-1 of the bytes.
-     */
-    public Blobs(Services services, Bulkhead downloadLimit, UploadRateLimit rateLimit, boolean isStrict) {
-        this.services = services;
-        this.downloadLimit = downloadLimit;
-        this.rateLimit = rateLimit;
+    /** If {@code isStrict}, an id that looks like a SHA-1 must be the SHA-1 of the bytes. */
+    public Blobs(Drives drives, ObjectResponder responder, ClientAddresses addresses, boolean isStrict) {
+        this.drives = drives;
+        this.responder = responder;
+        this.addresses = addresses;
         this.isStrict = isStrict;
     }
 
@@ -82,16 +71,14 @@ public final class Blobs {
         Map<String, String> metadata = Metadata.of(request);
         UploadPreconditions condition = id.filter(this::mustMatchSha1).map(UploadPreconditions::ofSha1)
                 .orElse(UploadPreconditions.NONE);
-        services.writer().requireAllowed(request.getContentLengthLong(), condition);
-        rateLimit.requireRemaining(request, ObjectWriter.chunks(Math.max(0, request.getContentLengthLong())));
-        Files.Upload upload = new Files.Upload(request.getInputStream(), request.getContentLengthLong(),
-                UploadRequest.withHeaders(Metadata.label(metadata), request), metadata, condition,
-                services.chunks().writeConcern(null, null), () -> rateLimit.admit(request));
-        WrittenVersion written = services.files().storePublic(upload, draft -> {
+        Upload upload = new Upload(new LazyBody(request), request.getContentLengthLong(),
+                UploadRequest.withHeaders(Metadata.label(metadata), request), metadata, condition);
+        Drive drive = drive(request);
+        WrittenVersion written = drive.write(Destination.inPublic(SPACE, draft -> {
             FilePath path = path(id.orElse(draft.object().digests().sha1()));
             return metadata.isEmpty() ? commitKeepingMetadata(path, request, draft, draft)
-                    : services.directory().put(path, caller(request), ObjectResponder.precondition(request), draft);
-        });
+                    : drive.commit(path, draft, ObjectResponder.precondition(request));
+        }), upload);
         StoredObject object = written.version().object();
         return new Stored(id.orElse(object.digests().sha1()), object.size());
     }
@@ -101,38 +88,29 @@ public final class Blobs {
      * throws.
      */
     Optional<Answer> get(String id, HttpServletRequest request) {
-        Optional<FileVersion> found = services.files().find(path(id), caller(request))
+        Drive drive = drive(request);
+        Optional<FileVersion> found = drive.find(path(id))
                 .filter(file -> !mustMatchSha1(id) || file.object().digests().sha1().equals(id));
         if (found.isPresent()) {
             FileVersion file = found.get();
-            return Optional.of(services.responder().of(services.reader().open(file.object()),
+            return Optional.of(responder.of(drive.open(file),
                     Label.of(file.object().label().mediaType(), null), file.modifiedAt(),
                     Metadata.fields(file.metadata()), request));
         }
-        Optional<OpenObject> other = isSha1(id) ? services.reader().openByHash(id) : Optional.empty();
-        return other.map(object ->
-                services.responder().of(object, object.object().label(), Instant.EPOCH, Map.of(), request));
+        Optional<OpenObject> other = isSha1(id) ? drive.openByHash(id) : Optional.empty();
+        return other.map(object -> responder.of(object, object.object().label(), Instant.EPOCH, Map.of(), request));
     }
 
     /** Deletes a blob; returns false if there is none. Other files with the same bytes stay. */
     public boolean delete(String id, Caller administrator) {
-        try {
-            services.directory().delete(path(id), administrator, Precondition.NONE, false);
-            return true;
-        } catch (ProblemException e) {
-            if (e.problem() == FILE_NOT_FOUND) {
-                return false;
-            }
-            throw e;
-        }
+        return drives.withoutUploads(administrator).deleteIfPresent(path(id), Precondition.NONE);
     }
 
     /** Returns all ids in order. */
     IdList list(HttpServletRequest request) {
-        Caller caller = caller(request);
-        return new IdList(after ->
-                services.listing().page(ALL, caller, new Listing.Query("", after, IdList.PAGE, false)),
-                downloadLimit.acquire());
+        Drive drive = drive(request);
+        return new IdList(after -> drive.list(ALL, new Listing.Query("", after, IdList.PAGE, false)),
+                responder.permit());
     }
 
     /**
@@ -143,17 +121,17 @@ public final class Blobs {
             VersionDraft expected) {
         Precondition ofClient = ObjectResponder.precondition(request);
         try {
-            return services.directory().put(path, caller(request), current -> {
+            return drive(request).commit(path, expected, current -> {
                 ofClient.require(current);
                 if (!withMetadataOf(current, sent).equals(expected)) {
                     throw PRECONDITION_FAILED.because("the blob has other metadata");
                 }
-            }, expected);
+            });
         } catch (ProblemException e) {
             if (e.problem() != PRECONDITION_FAILED) {
                 throw e;
             }
-            Optional<FileVersion> current = services.files().find(path, caller(request));
+            Optional<FileVersion> current = drive(request).find(path);
             ofClient.require(current);
             return commitKeepingMetadata(path, request, sent, withMetadataOf(current, sent));
         }
@@ -169,8 +147,8 @@ public final class Blobs {
         }).orElse(sent);
     }
 
-    private Caller caller(HttpServletRequest request) {
-        return Caller.ofProtocol(SPACE, ClientAddressResolver.client(services.addresses(), request));
+    private Drive drive(HttpServletRequest request) {
+        return drives.of(Caller.ofProtocol(SPACE, ClientAddressResolver.client(addresses, request)), request);
     }
 
     private static FilePath path(String id) {

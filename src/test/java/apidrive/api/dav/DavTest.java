@@ -368,6 +368,23 @@ class DavTest {
     }
 
     @Test
+    void a_native_move_to_another_space_keeps_the_properties() {
+        proppatch(ada, file, "<Z:note>kept</Z:note>");
+
+        browser.ok("POST", FILES + file + "?space=public&move=" + name + "a.txt");
+
+        assertThat(property(ada, "public/" + name + "a.txt", "note")).containsExactly("kept");
+    }
+
+    @Test
+    void a_native_move_of_a_locked_file_publishes_no_copy() {
+        lock(ada, file);
+
+        assertThat(browser.status("POST", FILES + file + "?space=public&move=" + name + "a.txt")).isEqualTo(423);
+        assertThat(ada.status("GET", "public/" + name + "a.txt")).isEqualTo(404);
+    }
+
+    @Test
     void one_of_several_conditional_copies_from_another_space_wins() {
         ada.write("public/source", "second");
         TestClient editor = ada.with("If", "</dav/" + file + "> ([" + property(ada, file, "getetag").get(0) + "])");

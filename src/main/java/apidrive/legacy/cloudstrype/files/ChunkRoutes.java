@@ -12,7 +12,7 @@ import apidrive.legacy.cloudstrype.Call;
 import apidrive.legacy.cloudstrype.Route;
 
 /** The chunk service: stores bytes under a new random id. */
-record ChunkRoutes(FilesProtocol.Parts parts, FileBytes transfers) {
+record ChunkRoutes(FilesParts parts, FileBytes transfers) {
     /** Cloudstrype's documentation puts chunks at the service's root, but its code puts them below {@code /chunk}. */
     private static final String SERVICE = "/api/chunk(?:/chunk)?";
     private static final String CHUNK = SERVICE + "/([0-9a-f-]{36})";
@@ -35,7 +35,7 @@ record ChunkRoutes(FilesProtocol.Parts parts, FileBytes transfers) {
     }
 
     private Answer delete(Call call) {
-        parts.directory().delete(path(call, call.group(1)), call.caller(), Precondition.NONE, false);
+        parts.drive(call).delete(path(call, call.group(1)), Precondition.NONE, false);
         return Answer.of(204);
     }
 

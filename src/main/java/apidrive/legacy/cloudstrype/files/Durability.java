@@ -3,6 +3,7 @@ package apidrive.legacy.cloudstrype.files;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -20,9 +21,9 @@ record Durability(Optional<Integer> copies, boolean isMirrored) {
     private static final Pattern RAID1 = Pattern.compile("raid1(?:\\((\\d+)\\)|-(\\d+))");
 
     /** Reads the field {@code durability}, or else {@code replicas}. Throws MALFORMED and {@link InvalidField}. */
-    static Durability of(UploadBody body) {
-        return body.field("durability").map(text -> parse(text.strip().toLowerCase(Locale.ROOT)))
-                .or(() -> body.field("replicas").map(text -> mirrored(text.strip())))
+    static Durability of(Function<String, Optional<String>> fields) {
+        return fields.apply("durability").map(text -> parse(text.strip().toLowerCase(Locale.ROOT)))
+                .or(() -> fields.apply("replicas").map(text -> mirrored(text.strip())))
                 .orElse(new Durability(Optional.empty(), false));
     }
 

@@ -18,7 +18,7 @@ import apidrive.legacy.cloudstrype.Input;
 import apidrive.legacy.cloudstrype.Route;
 
 /** The first generation's directories and files, by path or uid. */
-record EntryRoutes(FilesProtocol.Parts parts, Locator locator, FileBytes transfers) {
+record EntryRoutes(FilesParts parts, Locator locator, FileBytes transfers) {
     List<Route> routes() {
         return List.of(
                 Route.of("GET", Locator.FOLDER, this::list),
@@ -42,14 +42,14 @@ record EntryRoutes(FilesProtocol.Parts parts, Locator locator, FileBytes transfe
 
     private Answer createFolder(Call call) {
         FilePath folder = locator.requireUnambiguous(call, locator.path(call));
-        parts.directory().createFolder(folder, call.caller());
+        parts.drive(call).createFolder(folder);
         return describe(call, folder);
     }
 
     /** Deletes a file permanently, unless another file has taken its path since its uid was resolved. */
     private Answer deleteFile(Call call) {
         EntryDetails file = locator.entry(call);
-        parts.directory().delete(file.path(), call.caller(), current -> {
+        parts.drive(call).delete(file.path(), current -> {
             if (!current.orElseThrow().object().equals(file.current().object())) {
                 throw PRECONDITION_FAILED.because("the file has just been changed; try again");
             }
@@ -69,15 +69,15 @@ record EntryRoutes(FilesProtocol.Parts parts, Locator locator, FileBytes transfe
         return transfers.download(call, file.path(), Optional.of(version.number()));
     }
 
-    private Answer moveOrCopy(Call call) {
+    private Answer moveOrCopy(Call call) throws IOException {
         FilePath from = locator.path(call);
         Input input = Input.of(call);
         FilePath to = locator.requireUnambiguous(call,
                 from.destination(Locator.parse(from.space(), input.required("path"))));
         boolean isOverwrite = input.flag("overwrite").orElse(false);
         return describe(call, call.group(4).equals("move")
-                ? parts.directory().move(from, to, call.caller(), Precondition.NONE, isOverwrite)
-                : parts.directory().copy(from, Optional.empty(), to, call.caller(), Precondition.NONE, isOverwrite));
+                ? parts.drive(call).move(from, to, Precondition.NONE, isOverwrite)
+                : parts.drive(call).copy(from, Optional.empty(), to, Precondition.NONE, isOverwrite));
     }
 
     private Answer describe(Call call, FilePath path) {

@@ -5,51 +5,55 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.common.tree.Label;
 import apidrive.common.wire.Disposition;
 import apidrive.directory.FilePath;
+import apidrive.directory.WrittenVersion;
 import apidrive.directory.legacy.EntryDetails;
-import apidrive.drive.Files;
+import apidrive.drive.Destination;
+import apidrive.drive.Drive;
+import apidrive.drive.OpenFile;
+import apidrive.drive.Upload;
 import apidrive.http.Answer;
 import apidrive.http.UploadRequest;
 import apidrive.http.download.ContentHeaders;
 import apidrive.http.download.ObjectResponder;
 import apidrive.legacy.cloudstrype.Call;
-import apidrive.object.write.UploadPreconditions;
 
 /** Uploads and downloads the bytes of files and chunks. */
-record FileBytes(FilesProtocol.Parts parts) {
+record FileBytes(FilesParts parts) {
     /** Writes a file, or a new version of it. */
     EntryDetails upload(Call call, FilePath path, UploadBody body) throws IOException {
         // The precondition runs again at commit, when the form fields that follow the file have been read.
-        parts.files().put(path, call.caller(), current -> {
+        drive(call, body).write(path, content(call, body, path.name()), current -> {
             body.checkFields();
             ObjectResponder.precondition(call.request()).require(current);
-        }, content(call, body, path.name()));
+        });
         return parts.catalog().get(path, call.caller());
     }
 
     /** Writes a file whose path may come after its bytes in the form. */
     EntryDetails uploadNamedLater(Call call, String space, Supplier<FilePath> path, UploadBody body)
             throws IOException {
-        parts.files().putNamedLater(FilePath.parse(space, ""), path, call.caller(), current -> body.checkFields(),
-                content(call, body, body.fileName().orElse("")));
+        Drive drive = drive(call, body);
+        Destination<WrittenVersion> file = drive.fileIn(FilePath.parse(space, ""),
+                draft -> drive.commit(path.get(), draft, current -> body.checkFields()));
+        drive.write(file, content(call, body, body.fileName().orElse("")));
         return parts.catalog().get(path.get(), call.caller());
     }
 
     /** Answers with a version of a file, or a range of it; with the current version if {@code number} is empty. */
     Answer download(Call call, FilePath path, Optional<Integer> number) {
-        Files.Open file = parts.files().open(path, call.caller(), number);
+        OpenFile file = parts.drive(call).open(path, number);
         return send(call, file, file.version().object().label());
     }
 
     /** Answers with a file as bytes of no particular type. */
     Answer downloadChunk(Call call, FilePath path) {
-        return send(call, parts.files().open(path, call.caller(), Optional.empty()), Label.NONE);
+        return send(call, parts.drive(call).open(path, Optional.empty()), Label.NONE);
     }
 
-    private Answer send(Call call, Files.Open file, Label label) {
+    private Answer send(Call call, OpenFile file, Label label) {
         boolean isHarmless = ContentHeaders.isSafeInline(label.plainType()) || label.plainType().equals(Label.OCTETS);
         String disposition = Disposition.of(call.query("download").isPresent() || !isHarmless, label.fileName());
         Map<String, String> fields = Map.of("Cache-Control", "private, no-cache, no-transform",
@@ -57,10 +61,12 @@ record FileBytes(FilesProtocol.Parts parts) {
         return parts.responder().of(file.object(), label, file.version().modifiedAt(), fields, call.request());
     }
 
-    private Files.Upload content(Call call, UploadBody body, String name) {
-        WriteConcern writeConcern = parts.chunks().writeConcern(body.durability().copies().orElse(null), null);
+    private Drive drive(Call call, UploadBody body) {
+        return parts.drive(call).withCopies(body.durability().copies().orElse(null), null);
+    }
+
+    private static Upload content(Call call, UploadBody body, String name) {
         Label label = UploadRequest.withHeaders(new Label(body.mediaType(name), Optional.empty()), call.request());
-        return new Files.Upload(body.bytes(), -1, label, Map.of(),
-                UploadPreconditions.NONE, writeConcern, () -> parts.rateLimit().admit(call.request()));
+        return new Upload(body.bytes(), -1, label, Map.of());
     }
 }

@@ -1,47 +1,25 @@
 package apidrive.legacy.cloudstrype.files;
 
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.common.config.ProtocolName;
-import apidrive.directory.Directory;
-import apidrive.directory.Spaces;
-import apidrive.directory.Trash;
-import apidrive.directory.account.Accounts;
-import apidrive.directory.legacy.Annotations;
-import apidrive.directory.legacy.Catalog;
-import apidrive.directory.share.Shares;
 import apidrive.directory.store.Location;
-import apidrive.drive.Files;
 import apidrive.http.Answer;
-import apidrive.http.auth.Authenticator;
-import apidrive.http.download.ObjectResponder;
-import apidrive.http.limit.UploadRateLimit;
 import apidrive.http.route.Protocol;
 import apidrive.legacy.cloudstrype.CloudstrypeProtocol;
 import apidrive.legacy.cloudstrype.Route;
-import apidrive.piece.PieceMover;
-import apidrive.piece.SpaceStorage;
 
 /** Creates the protocol {@code cloudstrype-files}. */
 public final class FilesProtocol {
     private static final Pattern PREFIXES = Pattern.compile("/app/$|/api/(filesystem|chunk|array|cloud"
             + "|v1/clouds|v1/me/(dirs|files|tags|options|clouds|shares|trash))([/.]|$)");
 
-    /** The objects that the routes call. */
-    public record Parts(Files files, Directory directory, Catalog catalog, Annotations annotations, Trash trash,
-            Shares shares, Spaces spaces, Accounts accounts, ReplicatedChunks chunks, Supplier<NetworkSlots> slots,
-            SpaceStorage storage, PieceMover mover, ObjectResponder responder, UploadRateLimit rateLimit,
-            Authenticator authenticator) {
-    }
-
     private FilesProtocol() {
     }
 
-    public static Protocol of(Parts parts) {
+    public static Protocol of(FilesParts parts) {
         Locator locator = new Locator(parts.catalog());
         FileBytes transfers = new FileBytes(parts);
         Route app = Route.open("GET", "/app",
@@ -54,7 +32,7 @@ public final class FilesProtocol {
                 new EntryRoutes(parts, locator, transfers).routes(),
                 new TagRoutes(parts.annotations(), parts.catalog(), locator).routes(),
                 new ShareRoutes(parts, locator).routes(),
-                new TrashRoutes(parts.trash(), parts.catalog(), locator).routes(),
+                new TrashRoutes(parts, locator).routes(),
                 new OptionRoutes(parts).routes(),
                 new StatisticsRoutes(parts).routes(),
                 List.of(app)).flatMap(List::stream).toList();

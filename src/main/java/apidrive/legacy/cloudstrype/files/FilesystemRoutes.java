@@ -19,7 +19,7 @@ import apidrive.legacy.cloudstrype.InvalidField;
 import apidrive.legacy.cloudstrype.Route;
 
 /** The filesystem service: the hierarchy, and the metadata and bytes of files by id. */
-record FilesystemRoutes(FilesProtocol.Parts parts, Locator locator, FileBytes transfers) {
+record FilesystemRoutes(FilesParts parts, Locator locator, FileBytes transfers) {
     private static final String INFO = "/api/filesystem/info";
     private static final String ID = "/([^/]+)";
     /** The first generation's {@code fs} command says {@code file} instead of {@code data}. */
@@ -67,14 +67,16 @@ record FilesystemRoutes(FilesProtocol.Parts parts, Locator locator, FileBytes tr
         return document(entry).with("dirs", folders).with("files", files);
     }
 
-    private Answer save(Call call) {
+    private Answer save(Call call) throws IOException {
         FilePath path = locator.byUid(call, call.group(1));
         Input input = Input.of(call);
         Optional<FilePath> renamed = input.text("name").filter(name -> !name.equals(path.name()))
                 .map(name -> path.destination(Locator.child(path.isTop() ? path : path.parent(), name)))
                 .map(to -> locator.requireUnambiguous(call, to));
         parts.annotations().edit(path, call.caller(), MetadataUpdate.of(input));
-        renamed.ifPresent(to -> parts.directory().move(path, to, call.caller(), Precondition.NONE, false));
+        if (renamed.isPresent()) {
+            parts.drive(call).move(path, renamed.get(), Precondition.NONE, false);
+        }
         return describe(call, renamed.orElse(path));
     }
 

@@ -12,12 +12,13 @@ import apidrive.http.Answer;
 import apidrive.legacy.cloudstrype.Call;
 import apidrive.legacy.cloudstrype.Input;
 import apidrive.legacy.cloudstrype.Route;
+import jakarta.ws.rs.OPTIONS;
 
 /**
  * A user's RAID options, which are a view of the storage policy. They choose the layout and keep the location. Levels
  * 0 and 1 are both plain copies, because every content is striped anyway; an attribute remembers which one was chosen.
  */
-record OptionRoutes(FilesProtocol.Parts parts) {
+record OptionRoutes(FilesParts parts) {
     private static final String OPTIONS = "/api/v1/me/options";
     private static final String LEVEL = "raid_level";
     private static final int STRIPE = 0;
@@ -53,7 +54,7 @@ record OptionRoutes(FilesProtocol.Parts parts) {
             if (!layout.equals(old) || old.isCopiesOnServers()) {  // an equal policy keeps its minimum size and age
                 parts.storage().setPolicy(call.account(), StoragePolicy.of(layout), call.caller());
             }
-            parts.directory().createFolder(hiddenFolder(call), call.caller());
+            parts.drive(call).createFolder(hiddenFolder(call));
             parts.annotations().edit(hiddenFolder(call), call.caller(),
                     (tags, attributes) -> attributes.put(LEVEL, newLevel));
         }

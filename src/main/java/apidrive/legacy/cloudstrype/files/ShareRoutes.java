@@ -23,7 +23,7 @@ import apidrive.legacy.cloudstrype.Input;
 import apidrive.legacy.cloudstrype.Route;
 
 /** Shares files and folders with users and groups, who reach them by uid. */
-record ShareRoutes(FilesProtocol.Parts parts, Locator locator) {
+record ShareRoutes(FilesParts parts, Locator locator) {
     private static final String SHARES = "/api/v1/me/shares";
     private static final String ID = "/(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})";
 

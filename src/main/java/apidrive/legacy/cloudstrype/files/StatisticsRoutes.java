@@ -12,7 +12,7 @@ import apidrive.legacy.cloudstrype.Call;
 import apidrive.legacy.cloudstrype.Route;
 
 /** The statistics of clouds. All servers together are one cloud, and each other store is one. */
-record StatisticsRoutes(FilesProtocol.Parts parts) {
+record StatisticsRoutes(FilesParts parts) {
     List<Route> routes() {
         return List.of(
                 Route.of("GET", "/api/v1/me/clouds", this::ownClouds),

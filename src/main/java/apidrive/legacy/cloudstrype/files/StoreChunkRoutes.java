@@ -23,7 +23,7 @@ import apidrive.legacy.cloudstrype.Route;
  *
  * @param service {@code array} or {@code cloud}
  */
-record StoreChunkRoutes(FilesProtocol.Parts parts, FileBytes transfers, String service, Location location) {
+record StoreChunkRoutes(FilesParts parts, FileBytes transfers, String service, Location location) {
     private static final int DEFAULT_COPIES = 1;  // as in Cloudstrype
 
     List<Route> routes() {
@@ -45,9 +45,9 @@ record StoreChunkRoutes(FilesProtocol.Parts parts, FileBytes transfers, String s
         FileVersion version = transfers.upload(call, unfinished, body).current();
         try {
             moveToStores(version, layout);
-            parts.directory().move(unfinished, path(call, id), call.caller(), Precondition.NONE, true);
+            parts.drive(call).move(unfinished, path(call, id), Precondition.NONE, true);
         } catch (RuntimeException e) {
-            parts.directory().delete(unfinished, call.caller(), Precondition.NONE, false);
+            parts.drive(call).delete(unfinished, Precondition.NONE, false);
             throw e;
         }
         return call.answer(201, new Document().with("chunk_id", id).with("replicas", layout.pieces()));
@@ -65,7 +65,7 @@ record StoreChunkRoutes(FilesProtocol.Parts parts, FileBytes transfers, String s
     }
 
     private Answer delete(Call call) {
-        parts.directory().delete(path(call, call.group(1)), call.caller(), Precondition.NONE, false);
+        parts.drive(call).delete(path(call, call.group(1)), Precondition.NONE, false);
         return Answer.of(204);
     }
 

@@ -12,7 +12,7 @@ import apidrive.legacy.cloudstrype.Call;
 import apidrive.legacy.cloudstrype.Route;
 
 /** Soft deletion: moves files and folders to the trash of their space, and back. */
-record TrashRoutes(Trash trash, Catalog catalog, Locator locator) {
+record TrashRoutes(FilesParts parts, Locator locator) {
     private static final String TRASH = "/api/v1/me/trash";
     private static final String ITEM = TRASH + "/(\\d{1,18})";
 
@@ -26,12 +26,12 @@ record TrashRoutes(Trash trash, Catalog catalog, Locator locator) {
     }
 
     private Answer add(Call call) {
-        trash.add(locator.path(call), call.caller(), Precondition.NONE);
+        parts.drive(call).moveToTrash(locator.path(call), Precondition.NONE);
         return Answer.of(200);
     }
 
     private Answer list(Call call) {
-        List<Trash.Item> items = trash.items(locator.space(call), call.caller(), 0, Catalog.MAX_ROWS + 1);
+        List<Trash.Item> items = parts.drive(call).trash(locator.space(call), 0, Catalog.MAX_ROWS + 1);
         if (items.size() > Catalog.MAX_ROWS) {
             throw Catalog.tooLarge();
         }
@@ -41,12 +41,12 @@ record TrashRoutes(Trash trash, Catalog catalog, Locator locator) {
     }
 
     private Answer restore(Call call) {
-        FilePath path = trash.restore(locator.space(call), Long.parseLong(call.group(1)), call.caller());
-        return call.ok(EntryDocuments.of(catalog.get(path, call.caller())));
+        FilePath path = parts.drive(call).restore(locator.space(call), Long.parseLong(call.group(1)));
+        return call.ok(EntryDocuments.of(parts.catalog().get(path, call.caller())));
     }
 
     private Answer delete(Call call) {
-        trash.delete(locator.space(call), Long.parseLong(call.group(1)), call.caller());
+        parts.drive(call).deleteFromTrash(locator.space(call), Long.parseLong(call.group(1)));
         return Answer.of(204);
     }
 }

@@ -6,22 +6,19 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
-import java.io.UncheckedIOException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import apidrive.common.tree.Label;
+import apidrive.drive.MediaTypes;
 import apidrive.http.UploadRequest;
 import apidrive.http.form.FilePart;
 import apidrive.http.form.Form;
 import apidrive.legacy.cloudstrype.Call;
 import apidrive.legacy.cloudstrype.InvalidField;
 import jakarta.servlet.http.HttpServletRequest;
-import org.apache.tika.metadata.Metadata;
-import org.apache.tika.metadata.TikaCoreProperties;
-import org.apache.tika.mime.MimeTypes;
 
 /** The bytes and fields of an upload. Only the first bytes are kept in memory. Not thread-safe. */
 final class UploadBody {
@@ -44,7 +41,7 @@ final class UploadBody {
         } catch (IOException e) {
             throw MALFORMED.because("the body is incomplete", e);
         }
-        this.durability = Durability.of(this);
+        this.durability = Durability.of(this::field);
         checkFields();
     }
 
@@ -88,33 +85,14 @@ final class UploadBody {
         if (!ENCRYPTION.matcher(field("encryption").orElse("none").strip()).matches()) {
             throw new InvalidField("encryption", "only AES-256 is supported, for example as aes256-md5");
         }
-        if (!Durability.of(this).equals(durability)) {
+        if (!Durability.of(this::field).equals(durability)) {
             throw new InvalidField("durability", "send this field before the data");
         }
     }
 
     /** Returns the declared media type; without one, detects it from the name, and then from the bytes. */
     String mediaType(String name) {
-        String declared = Label.of(file.mediaType().orElse(null), null).mediaType();
-        if (!declared.equals(Label.OCTETS)) {
-            return declared;
-        }
-        String byName = detect(null, "a" + EntryDocuments.extension(name));
-        if (!byName.equals(Label.OCTETS)) {
-            return byName;
-        }
-        String byBytes = detect(new ByteArrayInputStream(head), null);
-        boolean canRunScripts = byBytes.endsWith("html") || byBytes.endsWith("xml");
-        return canRunScripts ? "text/plain" : byBytes;
-    }
-
-    private static String detect(InputStream bytes, String name) {
-        Metadata metadata = new Metadata();
-        metadata.set(TikaCoreProperties.RESOURCE_NAME_KEY, name);
-        try {
-            return MimeTypes.getDefaultMimeTypes().detect(bytes, metadata).getBaseType().toString();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);  // cannot happen with bytes in memory
-        }
+        String type = MediaTypes.declaredOrOfName(Label.of(file.mediaType().orElse(null), null).mediaType(), name);
+        return type.equals(Label.OCTETS) ? MediaTypes.ofBytes(head) : type;
     }
 }

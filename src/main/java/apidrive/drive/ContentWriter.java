@@ -1,0 +1,90 @@
+package apidrive.drive;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Digest;
+import apidrive.directory.FilePath;
+import apidrive.directory.PrivateContent;
+import apidrive.directory.SpaceSettings;
+import apidrive.directory.Spaces;
+import apidrive.directory.VersionDraft;
+import apidrive.object.ContentEncoding;
+import apidrive.object.ContentKey;
+import apidrive.object.read.OpenObject;
+import apidrive.object.read.RangeReader;
+import apidrive.object.write.ObjectCommitter;
+import apidrive.object.write.ObjectWriter;
+import apidrive.object.write.UploadPreconditions;
+
+/** Stores the bytes of one request in the form that their space needs, and then lets the directory commit them. */
+record ContentWriter(Services services, WriteConcern writeConcern, UploadLimit limit) {
+    /** The checks of every upload before its first byte: largest size, quota and rate limit. */
+    void requireRoom(long room, long length) {
+        services.writer().requireAllowed(length, UploadPreconditions.NONE);
+        if (length > room) {
+            throw Spaces.quotaExceeded();
+        }
+        limit.requireRemaining().accept(ObjectWriter.chunks(Math.max(0, length)));
+    }
+
+    <T> T write(Destination<T> destination, Upload upload) throws IOException {
+        long room = destination.room().getAsLong();
+        requireRoom(room, upload.length());
+        InputStream bytes = new QuotaStream(upload.bytes(), room);
+        if (FilePath.isPublic(destination.space())) {
+            return services.writer().write(bytes, upload.condition(), upload.label(), writeConcern, limit.admit(),
+                    committer(destination, upload, Optional::empty));
+        }
+        SpaceSettings settings = services.directory().settings(destination.space());
+        ContentEncoding encoding = new ContentEncoding(ContentKey.random(), settings.isCompressed());
+        MessageDigest md5 = Digest.begin("MD5");
+        return services.writer().writeEncrypted(new DigestInputStream(bytes, md5), encoding, upload.condition(),
+                upload.label(), writeConcern(settings), limit.admit(),
+                committer(destination, upload, () -> Optional.of(privateContent(encoding, md5))));
+    }
+
+    /** Pins the chunks of an existing object; stores its bytes again only if the space needs another form. */
+    <T> T writeFromObject(Destination<T> destination, ChunkId root, Optional<ContentKey> key, Upload upload)
+            throws IOException {
+        OpenObject stored = services.reader().open(root);
+        long size = stored.object().size();
+        requireRoom(destination.room().getAsLong(), size);
+        MessageDigest md5 = Digest.begin("MD5");
+        OpenObject plain = services.writer().openPlaintext(stored, key, upload.condition(), data -> {
+            limit.admit().run();
+            md5.update(data);
+        });
+        SpaceSettings settings = services.directory().settings(destination.space());
+        boolean isDefault = settings.copies().isEmpty() && !settings.isCompressed();
+        if (isDefault && FilePath.isPublic(destination.space()) == key.isEmpty()) {
+            return services.pinner().pinAndCommit(plain, upload.label(), committer(destination, upload,
+                    () -> key.map(secret -> privateContent(new ContentEncoding(secret, false), md5))));
+        }
+        try (RangeReader all = plain.openRange(0, size)) {
+            return write(destination, new Upload(all.stream(), size, upload.label(), upload.metadata()));
+        }
+    }
+
+    /** The copies that the client asked for; otherwise those of the space; otherwise those of the node. */
+    WriteConcern writeConcern(SpaceSettings settings) {
+        return settings.copies().map(writeConcern::withDefault).orElse(writeConcern);
+    }
+
+    private static PrivateContent privateContent(ContentEncoding encoding, MessageDigest md5) {
+        return new PrivateContent(encoding, HexFormat.of().formatHex(md5.digest()), Optional.empty());
+    }
+
+    private <T> ObjectCommitter<T> committer(Destination<T> destination, Upload upload,
+            Supplier<Optional<PrivateContent>> encrypted) {
+        return new DirectoryCommitter<>(services.directory(), (object, pin) ->
+                destination.commit().apply(new VersionDraft(pin, object, encrypted.get(), upload.metadata())));
+    }
+}

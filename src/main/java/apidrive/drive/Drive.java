@@ -1,0 +1,229 @@
+package apidrive.drive;
+
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
+import apidrive.directory.FilePath;
+import apidrive.directory.FileVersion;
+import apidrive.directory.Listing;
+import apidrive.directory.Precondition;
+import apidrive.directory.Trash;
+import apidrive.directory.VersionDraft;
+import apidrive.directory.WrittenVersion;
+import apidrive.directory.dav.DavCopyOrMove;
+import apidrive.directory.right.Caller;
+import apidrive.object.ContentKey;
+import apidrive.object.read.OpenObject;
+
+/**
+ * All that one caller can do with files, whatever the protocol. Every method checks the caller's rights, and throws
+ * FILE_NOT_FOUND for what the caller may not see and FORBIDDEN for a missing right. Changes also throw
+ * PRECONDITION_FAILED and LOCKED. Immutable, and cheap to create for each request.
+ */
+public final class Drive {
+    private final Services services;
+    private final Caller caller;
+    private final ContentWriter contents;
+
+    /** {@code limit} is the rate limit of the caller's address. */
+    public Drive(Services services, Caller caller, UploadLimit limit) {
+        this(caller, new ContentWriter(services, services.chunks().writeConcern(null, null), limit));
+    }
+
+    private Drive(Caller caller, ContentWriter contents) {
+        this.services = contents.services();
+        this.caller = caller;
+        this.contents = contents;
+    }
+
+    public Caller caller() {
+        return caller;
+    }
+
+    /** Returns a drive whose writes get 1 to 8 copies, and wait for {@code ack} of them; null selects the default. */
+    public Drive withCopies(Integer copies, Integer ack) {
+        return new Drive(caller,
+                new ContentWriter(services, services.chunks().writeConcern(copies, ack), contents.limit()));
+    }
+
+    /**
+     * Writes a file, and returns when its bytes and its name are durable. After a failure the file is unchanged.
+     * Throws TOO_LARGE, QUOTA_EXCEEDED and RATE_LIMITED, before the bytes are read if their number is known;
+     * DIGEST_MISMATCH; and errors from chunk writes.
+     */
+    public WrittenVersion write(FilePath path, Upload upload, Precondition condition) throws IOException {
+        // For a small public file, asking the directory early would cost more than it can save.
+        boolean isSmall = upload.length() >= 0 && upload.length() <= Chunk.MAX_BYTES;
+        Destination<WrittenVersion> file = file(path, condition);
+        return write(path.isPublic() && isSmall ? Destination.inPublic(path.space(), file.commit()) : file, upload);
+    }
+
+    /** Writes to any destination, with the checks and errors of {@link #write(FilePath, Upload, Precondition)}. */
+    public <T> T write(Destination<T> destination, Upload upload) throws IOException {
+        return contents.write(destination, upload);
+    }
+
+    /**
+     * Writes a file from an existing object, such as a resumable upload; the bytes of {@code upload} are not read.
+     * Also throws OBJECT_NOT_FOUND if some of the object's bytes are missing.
+     *
+     * @param key the key of a private resumable upload; empty if the object is not encrypted
+     */
+    public WrittenVersion writeFromObject(FilePath path, ChunkId root, Optional<ContentKey> key, Upload upload,
+            Precondition condition) throws IOException {
+        contents.limit().admit().run();
+        return contents.writeFromObject(file(path, condition), root, key, upload);
+    }
+
+    /** Runs the early checks of a write of {@code length} bytes, and writes nothing. */
+    public void requireWritable(FilePath path, long length, Precondition condition) {
+        contents.requireRoom(file(path, condition).room().getAsLong(), length);
+    }
+
+    /** The destination of a file whose name is not known yet. The caller must be allowed to add to {@code folder}. */
+    public <T> Destination<T> fileIn(FilePath folder, Function<VersionDraft, T> commit) {
+        FilePath anyNewFile = folder.resolve(UUID.randomUUID().toString());
+        return new Destination<>(folder.space(), file(anyNewFile, Precondition.NONE).room(), commit);
+    }
+
+    /** Makes the bytes that a {@link Destination} receives the current version of a file in its space. */
+    public WrittenVersion commit(FilePath path, VersionDraft draft, Precondition condition) {
+        return file(path, condition).commit().apply(draft);
+    }
+
+    /** Joins the parts of multipart uploads. */
+    public PartJoiner parts() {
+        return new PartJoiner(contents);
+    }
+
+    /** Opens a version of a file; the current one if {@code version} is empty. */
+    public OpenFile open(FilePath path, Optional<Integer> version) {
+        FileVersion found = services.listing().open(path, caller, version);
+        return new OpenFile(found, open(found));
+    }
+
+    /** Opens the bytes of a version that the directory has returned for reading. */
+    public OpenObject open(FileVersion version) {
+        return services.open(version);
+    }
+
+    /** Opens the public bytes of any node by their SHA-1, SHA-256 or SHA-512, in hexadecimal; empty if unknown. */
+    public Optional<OpenObject> openByHash(String hash) {
+        return services.reader().openByHash(hash);
+    }
+
+    /** Returns the current version of a file; empty if there is none that the caller may see. */
+    public Optional<FileVersion> find(FilePath path) {
+        return unlessMissing(() -> services.listing().open(path, caller, Optional.empty()));
+    }
+
+    /** Returns one page of a folder, in the order of names. */
+    public Listing.Page list(FilePath folder, Listing.Query query) {
+        return services.listing().page(folder, caller, query);
+    }
+
+    /** Creates a folder and the missing ones above it; returns false if it existed. */
+    public boolean createFolder(FilePath path) {
+        return services.directory().createFolder(path, caller);
+    }
+
+    /**
+     * Moves a file or folder, within its space or to another, and returns its new path. Throws FILE_EXISTS unless
+     * {@code isOverwrite}. A move to another space leaves older versions and shares in the trash of the old one.
+     */
+    public FilePath move(FilePath from, FilePath to, Precondition condition, boolean isOverwrite) throws IOException {
+        return from.space().equals(to.space()) ? services.directory().move(from, to, caller, condition, isOverwrite)
+                : transfer(from, from.destination(to), condition, isOverwrite).move();
+    }
+
+    /** Copies a version of a file, or a folder, and returns the path of the copy. Throws like {@link #move}. */
+    public FilePath copy(FilePath from, Optional<Integer> version, FilePath to, Precondition condition,
+            boolean isOverwrite) throws IOException {
+        return from.space().equals(to.space())
+                ? services.directory().copy(from, version, to, caller, condition, isOverwrite)
+                : transfer(from, from.destination(to), condition, isOverwrite).copy(version);
+    }
+
+    /** Moves or copies by the rules of WebDAV, which replace the destination whatever it is. */
+    public void replace(DavCopyOrMove request, boolean isMove) throws IOException {
+        if (request.from().space().equals(request.to().space())) {
+            if (isMove) {
+                request.move();
+            } else {
+                request.copy();
+            }
+            return;
+        }
+        services.directory().requireSource(request.from(), caller, request.condition(), isMove);
+        request.freeDestination();
+        SpaceTransfer transfer = new SpaceTransfer(contents, caller, request.from(), request.to(), request.condition(),
+                Optional.of(request.toCondition()).filter(condition -> request.isNewVersion()));
+        if (isMove) {
+            transfer.move();
+        } else {
+            transfer.copy(Optional.empty());
+        }
+    }
+
+    /** Deletes a file with all its versions, or a folder, without the trash. */
+    public void delete(FilePath path, Precondition condition, boolean isRecursive) {
+        services.directory().delete(path, caller, condition, isRecursive);
+    }
+
+    /** Deletes a file with all its versions, without the trash; returns false if there is none. */
+    public boolean deleteIfPresent(FilePath path, Precondition condition) {
+        return unlessMissing(() -> {
+            delete(path, condition, false);
+            return path;
+        }).isPresent();
+    }
+
+    /** Moves a file or folder to the trash of its space. */
+    public void moveToTrash(FilePath path, Precondition condition) {
+        services.trash().add(path, caller, condition);
+    }
+
+    /** Returns at most {@code limit} items of a space's trash that follow the item {@code after}; 0 for the first. */
+    public List<Trash.Item> trash(String space, long after, int limit) {
+        return services.trash().items(space, caller, after, limit);
+    }
+
+    /** Puts an item of the trash back, and returns its path. */
+    public FilePath restore(String space, long item) {
+        return services.trash().restore(space, item, caller);
+    }
+
+    /** Deletes an item of the trash for good. */
+    public void deleteFromTrash(String space, long item) {
+        services.trash().delete(space, item, caller);
+    }
+
+    private Destination<WrittenVersion> file(FilePath path, Precondition condition) {
+        return services.file(path, caller, condition);
+    }
+
+    private SpaceTransfer transfer(FilePath from, FilePath to, Precondition condition, boolean isOverwrite) {
+        return new SpaceTransfer(contents, caller, from, to, condition,
+                Optional.of(Precondition.NONE).filter(any -> isOverwrite));
+    }
+
+    private static <T> Optional<T> unlessMissing(Supplier<T> call) {
+        try {
+            return Optional.of(call.get());
+        } catch (ProblemException e) {
+            if (e.problem() == FILE_NOT_FOUND) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,8 @@
+package apidrive.drive;
+
+import apidrive.directory.FileVersion;
+import apidrive.object.read.OpenObject;
+
+/** A version of a file, and its bytes. It holds no resources until a range is opened. */
+public record OpenFile(FileVersion version, OpenObject object) {
+}

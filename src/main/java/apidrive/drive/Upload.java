@@ -1,0 +1,22 @@
+package apidrive.drive;
+
+import java.io.InputStream;
+import java.util.Map;
+
+import apidrive.common.tree.Label;
+import apidrive.object.write.UploadPreconditions;
+
+/**
+ * What a client sends to be stored as a file.
+ *
+ * @param bytes     first read after all early checks have passed
+ * @param length    number of bytes; -1 if it is not known
+ * @param condition condition on the bytes, such as their hash
+ */
+public record Upload(InputStream bytes, long length, Label label, Map<String, String> metadata,
+        UploadPreconditions condition) {
+    /** An upload without a condition on its bytes. */
+    public Upload(InputStream bytes, long length, Label label, Map<String, String> metadata) {
+        this(bytes, length, label, metadata, UploadPreconditions.NONE);
+    }
+}

@@ -1,0 +1,31 @@
+package apidrive.drive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.Map;
+
+import apidrive.api.s3.TestS3;
+import apidrive.app.TestNode;
+import apidrive.common.wire.Chunk;
+import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/** The rules of {@link Drive} hold in every protocol. */
+class UploadRulesTest {
+    @Test
+    void an_upload_above_the_rate_limit_is_refused_before_any_chunk_is_counted() {
+        byte[] tooLarge = new byte[4 * Chunk.MAX_BYTES];
+        try (TestS3 s3 = TestS3.on(TestNode.start(Map.of("rate-chunks", "3")), "ada")) {
+            String bucket = s3.newBucket();
+
+            assertThat(s3.person().put("/api/drive/files/ada/a", tooLarge).problem()).isEqualTo("rate-limited");
+            assertThat(s3.person().put("/dav/ada/b", tooLarge).problem()).isEqualTo("rate-limited");
+            assertThatThrownBy(() -> s3.client().putObject(put -> put.bucket(bucket).key("c"),
+                    RequestBody.fromBytes(tooLarge))).isInstanceOf(S3Exception.class);
+
+            assertThat(s3.person().write("/api/drive/files/ada/small", "the limit is untouched")).isEqualTo(201);
+        }
+    }
+}
