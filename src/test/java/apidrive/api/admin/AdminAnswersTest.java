@@ -49,7 +49,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.util.DefaultLocale;
 
-/** The responses of {@code /api/admin} match the OpenAPI document; {@link AdminCaller} validates each. */
+/** The responses of {@code /api/admin} match the OpenAPI document; the client validates each. */
 class AdminAnswersTest {
     private static final int MAX_STREAMS = 16;
     private static TestNode node;
