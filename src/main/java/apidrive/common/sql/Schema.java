@@ -10,6 +10,7 @@ import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.MigrationInfo;
+import org.flywaydb.core.api.MigrationInfoService;
 import org.flywaydb.core.api.MigrationState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,13 +55,14 @@ public final class Schema {
                 .lockRetryCount(-1)  // no limit: another node's migration may take hours
                 .load();
         try {
-            refuseNewer(flyway);
-            int pending = flyway.info().pending().length;
+            MigrationInfoService info = flyway.info();  // each call reads all migrations
+            refuseNewer(info);
+            int pending = info.pending().length;
             if (pending > 0) {
                 LOG.info("migrating the schema, or waiting for another node to do so pending={}", pending);
                 int steps = flyway.migrate().migrationsExecuted;
                 LOG.info("schema migrated steps={} version={}", steps, flyway.info().current().getVersion());
-                refuseNewer(flyway);  // a newer build may have migrated while this one waited
+                refuseNewer(flyway.info());  // a newer build may have migrated while this one waited
             }
             flyway.validate();
         } catch (FlywayException e) {
@@ -68,8 +70,8 @@ public final class Schema {
         }
     }
 
-    private static void refuseNewer(Flyway flyway) {
-        for (MigrationInfo applied : flyway.info().applied()) {
+    private static void refuseNewer(MigrationInfoService info) {
+        for (MigrationInfo applied : info.applied()) {
             if (applied.getState() == MigrationState.FUTURE_SUCCESS) {
                 throw new IllegalStateException("The database is newer than this build: it has migration "
                         + applied.getVersion() + " (" + applied.getDescription()
