@@ -6,7 +6,7 @@
  * {@link apidrive.api.chunks.RawChunkHandler} serves raw bytes, and {@link apidrive.api.chunks.BatchResource} serves
  * many chunks in one request. {@link apidrive.api.node.NodeResource} reports capacity and load.
  *
- * <p>A busy node serves single chunks thousands of times a second, so those routes are servlets
+ * <p>A busy node serves single chunks thousands of times a second, so those routes are handlers
  * ({@link apidrive.http.route.Handler}); all others are JAX-RS resources. JAX-RS took half the time of a read from
  * the cache (98 instead of 53 µs), and a seventh of a read from the database.
  */

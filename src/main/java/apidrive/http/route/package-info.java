@@ -16,7 +16,7 @@
  * any refusal.
  *
  * <p>Servlet mappings cannot match HTTP methods or path patterns. A path that two systems share (one takes a PUT of
- * any name, another a GET of some names) would need a servlet that does the same as this filter. Virtual hosts or one
- * context for each protocol would need container configuration, because a WAR is a single context.
+ * any name, another a GET of some names) would need a servlet that does the same as ProtocolFilter. Virtual hosts or
+ * one context for each protocol would need container configuration, because a WAR is a single context.
  */
 package apidrive.http.route;

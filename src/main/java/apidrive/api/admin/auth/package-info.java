@@ -1,6 +1,6 @@
 /**
- * Authentication for the admin API. {@link AdminAuthFilter} admits only administrators to resources marked
- * {@link AdminOnly}. An administrator has an account, or a token or one-time link from {@link TokenResource}.
+ * Sign-in for the admin API, to which {@link apidrive.http.auth.AccessFilter} admits only administrators. An
+ * administrator has an account, or a token or one-time link from {@link TokenResource}.
  * {@link SessionResource} exchanges a token or link for a browser session.
  *
  * <p>Tokens and links are in the node's own database, so they work while the directory is down.
