@@ -31,7 +31,7 @@ public final class FileLookup {
 
     /** Returns the current version of a file. Throws FILE_NOT_FOUND if the file has just been deleted. */
     public static FileVersion current(Connection connection, Found file) throws SQLException {
-        return Sql.first(connection, CURRENT, row -> FileRows.version(row, 1, file.path().name()), file.space(),
+        return Sql.first(connection, CURRENT, row -> FileRows.version(row, file.path().name()), file.space(),
                 file.last()).orElseThrow(() -> PathLookup.notFound(file.path()));
     }
 

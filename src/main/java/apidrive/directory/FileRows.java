@@ -37,8 +37,8 @@ public final class FileRows {
      * {@code apidrive.version JOIN apidrive.content USING (space, content)}.
      */
     public static final String COLUMNS = """
-            version.version, root, size, sha1, sha256, sha512, media_type, metadata::text, version.modified_at,
-            content, aes_key, deflated, md5, headers::text, multipart_tag""";
+            version.version AS file_version, root, size, sha1, sha256, sha512, media_type, metadata::text,
+            version.modified_at AS file_modified_at, content, aes_key, deflated, md5, headers::text, multipart_tag""";
 
     private static final String VERSION = """
             SELECT %s FROM apidrive.version JOIN apidrive.content USING (space, content)
@@ -91,32 +91,32 @@ public final class FileRows {
     private FileRows() {
     }
 
-    /** Reads {@link #COLUMNS}, starting at column {@code first}. {@code name} is the name of the file. */
-    public static FileVersion version(ResultSet row, int first, String name) throws SQLException {
-        StoredObject object = new StoredObject(Digest.ofBytes(row.getBytes(first + 1)), row.getLong(first + 2),
-                ObjectDigests.of(row.getBytes(first + 3), row.getBytes(first + 4), row.getBytes(first + 5)),
-                new Label(row.getString(first + 6), Optional.of(name), metadata(row.getString(first + 13))));
-        Optional<PrivateContent> encrypted = privateContent(row, first);
-        return new FileVersion(row.getInt(first), row.getObject(first + 9, UUID.class), object, encrypted,
-                metadata(row.getString(first + 7)), Instants.instant(row, first + 8));
+    /** Reads {@link #COLUMNS}. {@code name} is the name of the file. */
+    public static FileVersion version(ResultSet row, String name) throws SQLException {
+        StoredObject object = new StoredObject(Digest.ofBytes(row.getBytes("root")), row.getLong("size"),
+                ObjectDigests.of(row.getBytes("sha1"), row.getBytes("sha256"), row.getBytes("sha512")),
+                new Label(row.getString("media_type"), Optional.of(name), metadata(row.getString("headers"))));
+        Optional<PrivateContent> encrypted = privateContent(row);
+        return new FileVersion(row.getInt("file_version"), row.getObject("content", UUID.class), object, encrypted,
+                metadata(row.getString("metadata")), Instants.instant(row, "file_modified_at"));
     }
 
-    private static Optional<PrivateContent> privateContent(ResultSet row, int first) throws SQLException {
-        byte[] key = row.getBytes(first + 10);
+    private static Optional<PrivateContent> privateContent(ResultSet row) throws SQLException {
+        byte[] key = row.getBytes("aes_key");
         if (key == null) {
             return Optional.empty();
         }
-        Optional<String> multipartTag = Optional.ofNullable(row.getString(first + 14));
+        Optional<String> multipartTag = Optional.ofNullable(row.getString("multipart_tag"));
         ContentEncoding encoding = multipartTag.isPresent()
                 ? new ContentEncoding(new ContentKey(key), ContentEncoding.Layout.PART_LIST)
-                : new ContentEncoding(new ContentKey(key), row.getBoolean(first + 11));
-        String md5 = HexFormat.of().formatHex(row.getBytes(first + 12));
+                : new ContentEncoding(new ContentKey(key), row.getBoolean("deflated"));
+        String md5 = HexFormat.of().formatHex(row.getBytes("md5"));
         return Optional.of(new PrivateContent(encoding, md5, multipartTag));
     }
 
     static Optional<FileVersion> find(Connection connection, int space, long entry, int version,
             String name) throws SQLException {
-        return Sql.first(connection, VERSION, row -> version(row, 1, name), space, entry, version);
+        return Sql.first(connection, VERSION, row -> version(row, name), space, entry, version);
     }
 
     /** Inserts a content. Throws BUSY if its pin is already in use: among a billion random pins, two may collide. */

@@ -96,7 +96,7 @@ final class FolderWalk {
             boolean isFolder = key.endsWith("/");
             String name = isFolder ? key.substring(0, key.length() - 1) : key;
             return new Child(row.getLong(1), key, new Entry(above + name, Instants.instant(row, 3),
-                    isFolder ? Optional.empty() : Optional.of(FileRows.version(row, 4, name))));
+                    isFolder ? Optional.empty() : Optional.of(FileRows.version(row, name))));
         }, space, folder, after, prefix, upperBound(prefix), limit);
     }
 

@@ -97,8 +97,8 @@ public final class Listing {
     public List<FileVersion> versions(FilePath file, Caller caller) {
         return database.inSnapshot(connection -> {
             Found found = PathLookup.require(connection, file, caller);
-            return Sql.rows(connection, VERSIONS, row -> FileRows.version(row, 1, file.name()),
-                    found.space(), found.last());
+            return Sql.rows(connection, VERSIONS, row -> FileRows.version(row, file.name()), found.space(),
+                    found.last());
         });
     }
 

@@ -67,9 +67,8 @@ public final class PathLookup {
     /** Resolves a path as far as it exists. An unknown space looks like one in which the caller has no rights. */
     public static Found find(Connection connection, FilePath path, Caller caller) throws SQLException {
         List<Step> steps = Sql.rows(connection, FIND,
-                row -> new Step(row.getInt(1), row.getLong(2), row.getInt(3), row.getBoolean(4),
-                Rights.of(row, 5)), path.space(), connection.createArrayOf("text", path.keys().toArray()),
-                caller.subjects(connection));
+                row -> new Step(row.getInt(1), row.getLong(2), row.getInt(3), row.getBoolean(4), Rights.of(row)),
+                path.space(), connection.createArrayOf("text", path.keys().toArray()), caller.subjects(connection));
         if (steps.isEmpty()) {
             return new Found(0, path, List.of(0L), Rights.NONE, Rights.NONE);
         }

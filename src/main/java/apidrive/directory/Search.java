@@ -136,7 +136,7 @@ public final class Search {
     private static Match match(String space, ResultSet row) throws SQLException {
         FilePath path = FilePath.parse(space, row.getString(1));
         return new Match(path, new Entry(path.name(), Instants.instant(row, 2),
-                path.isFolder() ? Optional.empty() : Optional.of(FileRows.version(row, 3, path.name()))));
+                path.isFolder() ? Optional.empty() : Optional.of(FileRows.version(row, path.name()))));
     }
 
     /**

@@ -88,10 +88,10 @@ public final class ObjectTable {
     }
 
     private static StoredObject object(ResultSet row) throws SQLException {
-        return new StoredObject(Digest.ofBytes(row.getBytes(1)), row.getLong(2),
-                ObjectDigests.of(row.getBytes(3), row.getBytes(4), row.getBytes(5)),
-                new Label(row.getString(6), Optional.ofNullable(row.getString(7)))
-                        .withContentEncoding(row.getString(8)));
+        return new StoredObject(Digest.ofBytes(row.getBytes("digest")), row.getLong("size"),
+                ObjectDigests.of(row.getBytes("sha1"), row.getBytes("sha256"), row.getBytes("sha512")),
+                new Label(row.getString("media_type"), Optional.ofNullable(row.getString("file_name")))
+                .withContentEncoding(row.getString("encoding")));
     }
 
     private static Array array(Connection connection, String type, List<StoredObject> objects,

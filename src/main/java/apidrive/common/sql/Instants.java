@@ -22,6 +22,16 @@ public final class Instants {
         return row.getObject(column, OffsetDateTime.class).toInstant();
     }
 
+    /** The value of a column that is never null. */
+    public static Instant instant(ResultSet row, String column) throws SQLException {
+        return instant(row, row.findColumn(column));
+    }
+
+    /** The value of a column; empty if it is null. */
+    public static Optional<Instant> nullable(ResultSet row, String column) throws SQLException {
+        return nullable(row, row.findColumn(column));
+    }
+
     /** The value of a column; empty if it is null. */
     public static Optional<Instant> nullable(ResultSet row, int column) throws SQLException {
         return Optional.ofNullable(row.getObject(column, OffsetDateTime.class)).map(OffsetDateTime::toInstant);

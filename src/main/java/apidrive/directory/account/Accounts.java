@@ -26,9 +26,10 @@ public final class Accounts {
     private static final int MAX_SUGGESTIONS = 20;
     private static final String SELECT = """
             SELECT account, name, display_name, is_group, is_administrator, is_disabled,
-                   EXISTS (SELECT FROM apidrive.credential WHERE account = found.account AND kind = 'password'),
+                   EXISTS (SELECT FROM apidrive.credential WHERE account = found.account AND kind = 'password')
+                       AS has_password,
                    ARRAY(SELECT name FROM apidrive.membership JOIN apidrive.account ON account = member
-                          WHERE group_id = found.account ORDER BY name),
+                          WHERE group_id = found.account ORDER BY name) AS members,
                    created_at, email
             FROM apidrive.account AS found
             """;
@@ -231,9 +232,9 @@ public final class Accounts {
     }
 
     private static Account account(ResultSet row) throws SQLException {
-        return new Account(row.getObject(1, UUID.class), row.getString(2), row.getString(3), row.getBoolean(4),
-                row.getBoolean(5), row.getBoolean(6), row.getBoolean(7),
-                List.of((String[]) row.getArray(8).getArray()), Instants.instant(row, 9),
-                Optional.ofNullable(row.getString(10)));
+        return new Account(row.getObject("account", UUID.class), row.getString("name"), row.getString("display_name"),
+                row.getBoolean("is_group"), row.getBoolean("is_administrator"), row.getBoolean("is_disabled"),
+                row.getBoolean("has_password"), List.of((String[]) row.getArray("members").getArray()),
+                Instants.instant(row, "created_at"), Optional.ofNullable(row.getString("email")));
     }
 }

@@ -27,9 +27,9 @@ public final class Credentials {
             INSERT INTO apidrive.credential (id, account, kind, name, hash, administers, ends_at)
             VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO NOTHING""";
     private static final String SELECT = """
-            SELECT id, kind, credential.name, COALESCE(account.name, credential.name), account,
-                   administers AND is_administrator IS NOT FALSE, credential.created_at, used_at, ends_at, hash,
-                   encrypted_secret
+            SELECT id, kind, credential.name, COALESCE(account.name, credential.name) AS holder, account,
+                   administers AND is_administrator IS NOT FALSE AS acts_as_administrator, credential.created_at,
+                   used_at, ends_at, hash, encrypted_secret
               FROM apidrive.credential LEFT JOIN apidrive.account USING (account)
              WHERE kind <> 'password' AND is_disabled IS NOT TRUE AND (ends_at IS NULL OR ends_at > now())
             """;
@@ -83,7 +83,7 @@ public final class Credentials {
 
     /** Returns the credential with this text; empty if it is unknown or has ended, or its account is disabled. */
     public Optional<Credential> find(String text) {
-        return TokenText.parse(text).flatMap(token -> database.first(BY_ID, row -> token.matches(row.getString(10))
+        return TokenText.parse(text).flatMap(token -> database.first(BY_ID, row -> token.matches(row.getString("hash"))
                 ? Optional.of(credential(row)) : Optional.<Credential>empty(), token.id())).flatMap(found -> found);
     }
 
@@ -130,10 +130,12 @@ public final class Credentials {
     }
 
     static Credential credential(ResultSet row) throws SQLException {
-        UUID id = row.getObject(1, UUID.class);
-        Identity identity = new Identity(row.getString(4), Optional.ofNullable(row.getObject(5, UUID.class)),
-                row.getBoolean(6), Optional.empty(), Optional.of(id));
-        return new Credential(id, Credential.Kind.parse(row.getString(2)).orElseThrow(), row.getString(3), identity,
-                Instants.instant(row, 7), Instants.nullable(row, 8), Instants.nullable(row, 9));
+        UUID id = row.getObject("id", UUID.class);
+        Identity identity = new Identity(row.getString("holder"),
+                Optional.ofNullable(row.getObject("account", UUID.class)), row.getBoolean("acts_as_administrator"),
+                Optional.empty(), Optional.of(id));
+        return new Credential(id, Credential.Kind.parse(row.getString("kind")).orElseThrow(), row.getString("name"),
+                identity, Instants.instant(row, "created_at"), Instants.nullable(row, "used_at"),
+                Instants.nullable(row, "ends_at"));
     }
 }

@@ -33,8 +33,8 @@ public final class Sessions {
               FROM (SELECT ?::uuid) AS given (used)
              WHERE used IS NULL OR EXISTS (SELECT FROM apidrive.credential WHERE id = used)""";
     private static final String SELECT = """
-            SELECT id, session.name, account, is_administrator IS NOT FALSE, hash, kind, host(client), user_agent,
-                   session.created_at, used_at
+            SELECT id, session.name, account, is_administrator IS NOT FALSE AS acts_as_administrator, hash, kind,
+                   host(client) AS address, user_agent, session.created_at, used_at
               FROM apidrive.session LEFT JOIN apidrive.account USING (account)
              WHERE is_disabled IS NOT TRUE AND LEAST(ends_at, used_at + max_idle) > now()
             """;
@@ -170,12 +170,13 @@ public final class Sessions {
     }
 
     private static Session session(ResultSet row) throws SQLException {
-        UUID id = row.getObject(1, UUID.class);
-        Identity identity = new Identity(row.getString(2), Optional.ofNullable(row.getObject(3, UUID.class)),
-                row.getBoolean(4), Optional.of(id), Optional.empty());
-        Kind kind = Kind.valueOf(row.getString(6).toUpperCase(Locale.ROOT));
-        return new Session(id, identity, row.getString(5),
-                new Device(kind, row.getString(7), row.getString(8)), Instants.instant(row, 9),
-                Instants.instant(row, 10));
+        UUID id = row.getObject("id", UUID.class);
+        Identity identity = new Identity(row.getString("name"),
+                Optional.ofNullable(row.getObject("account", UUID.class)), row.getBoolean("acts_as_administrator"),
+                Optional.of(id), Optional.empty());
+        Kind kind = Kind.valueOf(row.getString("kind").toUpperCase(Locale.ROOT));
+        return new Session(id, identity, row.getString("hash"),
+                new Device(kind, row.getString("address"), row.getString("user_agent")),
+                Instants.instant(row, "created_at"), Instants.instant(row, "used_at"));
     }
 }

@@ -125,7 +125,7 @@ public final class Resources {
 
     private static Resource resource(ResultSet row, FilePath path, List<Lock> locks) throws SQLException {
         return new Resource(path, Instants.instant(row, 2),
-                path.isFolder() ? Optional.empty() : Optional.of(FileRows.version(row, 4, path.name())),
+                path.isFolder() ? Optional.empty() : Optional.of(FileRows.version(row, path.name())),
                 FileRows.metadata(row.getString(3)), LockRows.covering(locks, path));
     }
 }

@@ -49,28 +49,28 @@ public final class Catalog {
              WHERE space = ? AND entry = ?""".formatted(WITH_PATH);
     /** One row for each folder and version. The first placeholder is a query for entries and their relative paths. */
     private static final String DETAILS = """
-            SELECT chosen.entry, path, created_at, COALESCE(attributes::text, '{}'),
+            SELECT chosen.entry, path, created_at, COALESCE(attributes::text, '{}') AS attributes,
                    ARRAY(SELECT tag FROM apidrive.entry_tag
-                          WHERE space = chosen.space AND entry = chosen.entry ORDER BY tag),
+                          WHERE space = chosen.space AND entry = chosen.entry ORDER BY tag) AS tags,
                    ARRAY(SELECT name
                            FROM apidrive.share JOIN apidrive.right USING (space, entry, subject)
                            JOIN apidrive.account ON account = substring(subject FROM '^account (.*)')::uuid
                           WHERE ? AND space = chosen.space AND entry = chosen.entry
                             AND (ends_at IS NULL OR ends_at > now())
-                          ORDER BY name),
+                          ORDER BY name) AS shared_with,
                    (SELECT COALESCE(jsonb_object_agg(name, count), '{}')::text FROM (
                         SELECT CASE WHEN kind = 'server' THEN '' ELSE store.name END AS name, count(*)
                           FROM apidrive.version JOIN apidrive.piece_set USING (space, content)
                           JOIN apidrive.piece USING (space, piece_set) JOIN apidrive.store USING (store)
                          WHERE ? AND version.space = chosen.space AND version.entry = chosen.entry
                            AND version.version = chosen.version AND state = 'active'
-                         GROUP BY 1) AS counts),
+                         GROUP BY 1) AS counts) AS pieces,
                    kept.*
               FROM (%s) AS chosen
               LEFT JOIN LATERAL (
                   SELECT %s FROM apidrive.version JOIN apidrive.content USING (space, content)
                    WHERE space = chosen.space AND entry = chosen.entry ORDER BY version) AS kept ON true
-             ORDER BY path, kept.version LIMIT ?""";
+             ORDER BY path, kept.file_version LIMIT ?""";
     private static final String ONE = DETAILS.formatted("""
             SELECT *, '' AS path FROM apidrive.entry WHERE space = ? AND entry = ?""", FileRows.COLUMNS);
     private static final String CHILDREN = DETAILS.formatted("""
@@ -149,7 +149,7 @@ public final class Catalog {
             }
             EntryDetails entry = entries.get(entries.size() - 1);
             if (!entry.path().isFolder()) {
-                entry.versions().add(FileRows.version(row, 8, entry.path().name()));
+                entry.versions().add(FileRows.version(row, entry.path().name()));
             }
         }, isOwner, isOwner, base.space(), key, MAX_ROWS + 1);
         return entries;
@@ -157,11 +157,12 @@ public final class Catalog {
 
     private static EntryDetails withoutVersions(ResultSet row, Found base) throws SQLException {
         Map<String, Long> pieces = new HashMap<>();
-        Format.JSON.readDocument(row.getString(7).getBytes(UTF_8)).members()
+        Format.JSON.readDocument(row.getString("pieces").getBytes(UTF_8)).members()
                 .forEach((store, count) -> pieces.put(store, ((Number) count).longValue()));
-        return new EntryDetails(new EntryId(base.space(), row.getLong(1)), base.path().resolve(row.getString(2)),
-                Instants.instant(row, 3), List.of((String[]) row.getArray(5).getArray()),
-                Format.JSON.readDocument(row.getString(4).getBytes(UTF_8)),
-                List.of((String[]) row.getArray(6).getArray()), pieces, new ArrayList<>());
+        return new EntryDetails(new EntryId(base.space(), row.getLong("entry")),
+                base.path().resolve(row.getString("path")), Instants.instant(row, "created_at"),
+                List.of((String[]) row.getArray("tags").getArray()),
+                Format.JSON.readDocument(row.getString("attributes").getBytes(UTF_8)),
+                List.of((String[]) row.getArray("shared_with").getArray()), pieces, new ArrayList<>());
     }
 }

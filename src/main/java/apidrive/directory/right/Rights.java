@@ -28,11 +28,11 @@ public record Rights(Set<Right> granted) {
         granted = Collections.unmodifiableSet(all);
     }
 
-    /** Reads five columns, starting at {@code first}. Null, from an outer join, means false. */
-    public static Rights of(ResultSet row, int first) throws SQLException {
+    /** Reads the columns {@code may_see} to {@code may_delete}. Null, from an outer join, means false. */
+    public static Rights of(ResultSet row) throws SQLException {
         Set<Right> granted = EnumSet.noneOf(Right.class);
         for (Right right : Right.values()) {
-            if (row.getBoolean(first + right.ordinal())) {
+            if (row.getBoolean("may_" + right.text())) {
                 granted.add(right);
             }
         }

@@ -42,7 +42,7 @@ record KeyHistory(Connection connection, Bucket bucket, String key, long entry) 
                  WHERE space = item.space AND entry = item.entry AND version = item.version LIMIT 1) AS details ON true
             """.formatted(FileRows.COLUMNS);
     private static final String CURRENT = """
-            SELECT 0, entry, item.version, s3_id, true, item.modified_at, details.*
+            SELECT 0 AS number, entry, item.version, s3_id AS id, true AS is_first, item.modified_at AS at, details.*
               FROM apidrive.entry AS item JOIN apidrive.version USING (space, entry, version) %s
              WHERE space = ? AND entry = ?""".formatted(DETAILS);
     private static final String HISTORY = """
@@ -57,7 +57,7 @@ record KeyHistory(Connection connection, Bucket bucket, String key, long entry) 
                        row_number() OVER (ORDER BY number DESC NULLS FIRST, version DESC) AS rank
                   FROM place LEFT JOIN LATERAL (SELECT version, s3_id, modified_at FROM apidrive.version
                                                  WHERE space = place.space AND entry = place.entry OFFSET 0) v ON true)
-            SELECT number, entry, item.version, id, rank = 1, at, details.*
+            SELECT number, entry, item.version, id, rank = 1 AS is_first, at, details.*
               FROM (SELECT * FROM history WHERE %s ORDER BY rank LIMIT ?) AS item %s
              ORDER BY rank""";
     private static final String HAS_ID = "COALESCE(id::text, 'null') = ?";
@@ -127,14 +127,15 @@ record KeyHistory(Connection connection, Bucket bucket, String key, long entry) 
     }
 
     private Item item(ResultSet row) throws SQLException {
-        Optional<FileVersion> stored = row.getObject(3) == null ? Optional.empty()
-                : Optional.of(FileRows.version(row, 9, key.substring(key.lastIndexOf('/') + 1)));
-        KeyAttributes attributes = stored.isEmpty() ? KeyAttributes.NONE
-                : new KeyAttributes(FileRows.metadata(row.getString(7)), FileRows.metadata(row.getString(8)));
-        boolean isMarker = row.getLong(2) == NO_ENTRY;
-        boolean isLatest = row.getBoolean(5) && (isMarker || row.getInt(1) == 0);  // never a file in the trash
-        KeyVersion version = new KeyVersion(bucket, KeyVersion.id(row.getObject(4, UUID.class)), isLatest, isMarker,
-                Instants.instant(row, 6), stored, attributes);
-        return new Item(version, row.getInt(1), row.getLong(2), stored);
+        Optional<FileVersion> stored = row.getObject("version") == null ? Optional.empty()
+                : Optional.of(FileRows.version(row, key.substring(key.lastIndexOf('/') + 1)));
+        KeyAttributes attributes = stored.isEmpty() ? KeyAttributes.NONE : new KeyAttributes(
+                FileRows.metadata(row.getString("s3_tags")), FileRows.metadata(row.getString("s3_checksum")));
+        boolean isMarker = row.getLong("entry") == NO_ENTRY;
+        // A file in the trash is never the latest version.
+        boolean isLatest = row.getBoolean("is_first") && (isMarker || row.getInt("number") == 0);
+        KeyVersion version = new KeyVersion(bucket, KeyVersion.id(row.getObject("id", UUID.class)), isLatest, isMarker,
+                Instants.instant(row, "at"), stored, attributes);
+        return new Item(version, row.getInt("number"), row.getLong("entry"), stored);
     }
 }

@@ -116,8 +116,8 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
 
     private static Row row(ResultSet row) throws SQLException {
         String name = row.getString(1);
-        Optional<FileVersion> file = row.getObject(5) == null ? Optional.empty()
-                : Optional.of(FileRows.version(row, 5, name.substring(name.lastIndexOf('/') + 1)));
+        Optional<FileVersion> file = row.getObject("file_version") == null ? Optional.empty()
+                : Optional.of(FileRows.version(row, name.substring(name.lastIndexOf('/') + 1)));
         return new Row(new Entry(name, Instants.instant(row, 3), file), row.getLong(2));
     }
 }

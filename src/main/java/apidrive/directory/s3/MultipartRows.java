@@ -110,12 +110,15 @@ public final class MultipartRows {
     }
 
     private static Multipart upload(ResultSet row, int space, UUID id) throws SQLException {
-        Label label = new Label(row.getString(4), Optional.empty(), FileRows.metadata(row.getString(5)));
-        Multipart.Settings settings = new Multipart.Settings(label, FileRows.metadata(row.getString(6)),
-                FileRows.metadata(row.getString(7)), Optional.ofNullable(row.getString(8)), row.getBoolean(9));
-        Optional<Multipart.Result> result = row.getString(10) == null ? Optional.empty() : Optional.of(
-                new Multipart.Result(row.getString(10), row.getString(11), FileRows.metadata(row.getString(12))));
-        return new Multipart(space, id, new ObjectKey(row.getString(1), row.getString(2), row.getString(3)), settings,
-                result);
+        Label label =
+                new Label(row.getString("media_type"), Optional.empty(), FileRows.metadata(row.getString("headers")));
+        Multipart.Settings settings = new Multipart.Settings(label, FileRows.metadata(row.getString("metadata")),
+                FileRows.metadata(row.getString("tags")), Optional.ofNullable(row.getString("checksum_algorithm")),
+                row.getBoolean("is_full_checksum"));
+        Optional<Multipart.Result> result = row.getString("entity_tag") == null ? Optional.empty()
+                : Optional.of(new Multipart.Result(row.getString("entity_tag"), row.getString("version_id"),
+                FileRows.metadata(row.getString("checksum"))));
+        return new Multipart(space, id,
+                new ObjectKey(row.getString("name"), row.getString("bucket"), row.getString("key")), settings, result);
     }
 }

@@ -24,7 +24,7 @@ import apidrive.object.PartList;
 /** Reads and changes rows of {@code part}. The calling method owns the transaction, and locks the upload to write. */
 final class PartRows {
     private static final String SELECT = """
-            SELECT number, pin, root, size, aes_key, deflated, encode(md5, 'hex'), checksum::text, stored_at
+            SELECT number, pin, root, size, aes_key, deflated, encode(md5, 'hex') AS md5, checksum::text, stored_at
               FROM apidrive.part WHERE space = ? AND %s = ? ORDER BY number""";
     private static final String OF_UPLOAD = SELECT.formatted("upload");
     private static final String OF_CONTENT = SELECT.formatted("content");
@@ -99,9 +99,9 @@ final class PartRows {
     }
 
     private static Multipart.Part part(ResultSet row) throws SQLException {
-        PartList.Part object = new PartList.Part(Digest.ofBytes(row.getBytes(3)), row.getLong(4),
-                new ContentEncoding(new ContentKey(row.getBytes(5)), row.getBoolean(6)));
-        return new Multipart.Part(row.getInt(1), row.getObject(2, UUID.class), object, row.getString(7),
-                FileRows.metadata(row.getString(8)), Instants.instant(row, 9));
+        PartList.Part object = new PartList.Part(Digest.ofBytes(row.getBytes("root")), row.getLong("size"),
+                new ContentEncoding(new ContentKey(row.getBytes("aes_key")), row.getBoolean("deflated")));
+        return new Multipart.Part(row.getInt("number"), row.getObject("pin", UUID.class), object, row.getString("md5"),
+                FileRows.metadata(row.getString("checksum")), Instants.instant(row, "stored_at"));
     }
 }

@@ -25,10 +25,10 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
         EntryId entry) {
     /** The query that {@link #of} reads, without its WHERE clause. */
     public static final String SELECT = """
-            SELECT id, space.name, path, top = 'trash/', subject,
-                   COALESCE(receiver.name, substring(subject FROM '^address (.*?)(?:/32)?$')),
+            SELECT id, space.name, path, top = 'trash/' AS is_in_trash, subject,
+                   COALESCE(receiver.name, substring(subject FROM '^address (.*?)(?:/32)?$')) AS receiver_name,
                    may_see, may_read, may_add, may_change, may_delete, ends_at, creator,
-                   COALESCE(author.display_name, 'An administrator'), share.created_at,
+                   COALESCE(author.display_name, 'An administrator') AS created_by, share.created_at,
                    secret, password, max_downloads, downloads, share.space, share.entry
               FROM apidrive.share JOIN apidrive.right USING (space, entry, subject) JOIN apidrive.space USING (space)
               LEFT JOIN apidrive.account AS author ON author.account = creator
@@ -55,12 +55,13 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
     }
 
     public static Share of(ResultSet row) throws SQLException {
-        Optional<Link> link = row.getString(16) == null ? Optional.empty()
-                : Optional.of(new Link(row.getString(16), Optional.ofNullable(row.getString(17)),
-                        Optional.ofNullable(row.getObject(18, Integer.class)), row.getLong(19)));
-        return new Share(row.getObject(1, UUID.class), FilePath.parse(row.getString(2), row.getString(3)),
-                row.getBoolean(4), row.getString(5), Optional.ofNullable(row.getString(6)), Rights.of(row, 7),
-                Instants.nullable(row, 12), Optional.ofNullable(row.getObject(13, UUID.class)), row.getString(14),
-                Instants.instant(row, 15), link, new EntryId(row.getInt(20), row.getLong(21)));
+        Optional<Link> link = row.getString("secret") == null ? Optional.empty()
+                : Optional.of(new Link(row.getString("secret"), Optional.ofNullable(row.getString("password")),
+                Optional.ofNullable(row.getObject("max_downloads", Integer.class)), row.getLong("downloads")));
+        return new Share(row.getObject("id", UUID.class), FilePath.parse(row.getString("name"), row.getString("path")),
+                row.getBoolean("is_in_trash"), row.getString("subject"),
+                Optional.ofNullable(row.getString("receiver_name")), Rights.of(row), Instants.nullable(row, "ends_at"),
+                Optional.ofNullable(row.getObject("creator", UUID.class)), row.getString("created_by"),
+                Instants.instant(row, "created_at"), link, new EntryId(row.getInt("space"), row.getLong("entry")));
     }
 }

@@ -21,12 +21,12 @@ public record PieceSet(int space, UUID id, Layout layout) {
 
     /** Reads {@link #COLUMNS} from the first five columns. */
     static PieceSet read(ResultSet row) throws SQLException {
-        return new PieceSet(row.getInt(1), row.getObject(2, UUID.class), layout(row, 3));
+        return new PieceSet(row.getInt("space"), row.getObject("piece_set", UUID.class), layout(row));
     }
 
-    /** Reads the location, data pieces and parity pieces, starting at column {@code first}. */
-    static Layout layout(ResultSet row, int first) throws SQLException {
-        return new Layout(Location.parse(row.getString(first)).orElseThrow(), row.getInt(first + 1),
-                row.getInt(first + 2));
+    /** Reads the columns {@code location}, {@code data_pieces} and {@code parity_pieces}. */
+    static Layout layout(ResultSet row) throws SQLException {
+        return new Layout(Location.parse(row.getString("location")).orElseThrow(), row.getInt("data_pieces"),
+                row.getInt("parity_pieces"));
     }
 }

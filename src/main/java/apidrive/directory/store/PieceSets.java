@@ -84,7 +84,8 @@ public final class PieceSets {
 
     /** Returns the set that serves the reads of this object of a content; empty if the object is in chunks. */
     public Optional<Active> active(UUID content, Digest root) {
-        return database.first(ACTIVE, row -> new Active(PieceSet.read(row), row.getLong(6)), content, root.bytes());
+        return database.first(ACTIVE, row -> new Active(PieceSet.read(row), row.getLong("size")), content,
+                root.bytes());
     }
 
     /**

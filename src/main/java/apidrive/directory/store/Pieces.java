@@ -20,7 +20,6 @@ public final class Pieces {
     private static final String SELECT = """
             SELECT %s, number, size, sha256, key, is_damaged
               FROM apidrive.piece LEFT JOIN apidrive.store USING (store)""".formatted(StoreRows.COLUMNS);
-    private static final int FIRST = StoreRows.COLUMN_COUNT + 1;
     private static final String STRIPE =
             SELECT + " WHERE piece.space = ? AND piece_set = ? AND stripe = ? ORDER BY number";
     private static final String UNVERIFIED =
@@ -163,7 +162,7 @@ public final class Pieces {
         UUID set = after.map(stripe -> stripe.set().id()).orElse(new UUID(0, 0));
         int number = after.map(StripeId::number).orElse(0);
         return database.inTransactionByIndex(connection -> Sql.rows(connection, TO_REPAIR,
-                row -> new StripeId(PieceSet.read(row), row.getInt(6)), space, set, number, limit,
+                row -> new StripeId(PieceSet.read(row), row.getInt("stripe")), space, set, number, limit,
                 connection.createArrayOf("uuid", stores.toArray()), space, set, number, limit, limit));
     }
 
@@ -172,10 +171,10 @@ public final class Pieces {
     }
 
     private static Piece piece(ResultSet row) throws SQLException {
-        UUID key = row.getObject(FIRST + 3, UUID.class);
-        Optional<Piece.Place> place = key == null || row.getObject(1) == null ? Optional.empty()
+        UUID key = row.getObject("key", UUID.class);
+        Optional<Piece.Place> place = key == null || row.getObject("store") == null ? Optional.empty()
                 : Optional.of(new Piece.Place(StoreRows.store(row), key));
-        return new Piece(row.getInt(FIRST), row.getInt(FIRST + 1), Digest.ofBytes(row.getBytes(FIRST + 2)), place,
-                row.getBoolean(FIRST + 4));
+        return new Piece(row.getInt("number"), row.getInt("size"), Digest.ofBytes(row.getBytes("sha256")), place,
+                row.getBoolean("is_damaged"));
     }
 }

@@ -118,17 +118,19 @@ public final class StoragePolicies {
 
     private static Candidate candidate(ResultSet row, int space, StoragePolicy policy, Instant now)
             throws SQLException {
-        Movable object = new Movable(space, row.getObject(1, UUID.class), row.getObject(2, UUID.class),
-                Digest.ofBytes(row.getBytes(3)));
-        if (row.getBoolean(6)) {
+        Movable object = new Movable(space, row.getObject("content", UUID.class), row.getObject("pin", UUID.class),
+                Digest.ofBytes(row.getBytes("root")));
+        if (row.getBoolean("is_fixed")) {
             return new Candidate(object, Optional.empty());
         }
-        Optional<Layout> current = row.getString(7) == null ? Optional.empty() : Optional.of(PieceSet.layout(row, 7));
-        return new Candidate(object,
-                policy.target(row.getLong(4), Duration.between(Instants.instant(row, 5), now), current));
+        Optional<Layout> current = row.getString("location") == null ? Optional.empty()
+                : Optional.of(PieceSet.layout(row));
+        return new Candidate(object, policy.target(row.getLong("size"),
+                Duration.between(Instants.instant(row, "stored_at"), now), current));
     }
 
     private static StoragePolicy read(ResultSet row) throws SQLException {
-        return new StoragePolicy(PieceSet.layout(row, 1), row.getLong(4), Duration.ofSeconds(row.getLong(5)));
+        return new StoragePolicy(PieceSet.layout(row), row.getLong("min_bytes"),
+                Duration.ofSeconds(row.getLong("min_age_seconds")));
     }
 }

@@ -73,7 +73,7 @@ public record StorageReport(List<Share> stores, List<Layout> layouts, long chunk
             long[] stripes = Sql.first(connection, STRIPES, row -> new long[] {row.getLong(1), row.getLong(2)}, space)
                     .orElseThrow();
             return new StorageReport(shares(connection, space),
-                    Sql.rows(connection, LAYOUTS, row -> PieceSet.layout(row, 1), space), bytes[0], bytes[3], bytes[1],
+                    Sql.rows(connection, LAYOUTS, PieceSet::layout, space), bytes[0], bytes[3], bytes[1],
                     bytes[2], stripes[0], stripes[1], Sql.first(connection, ERROR, row -> row.getString(1), space));
         });
     }

@@ -80,12 +80,13 @@ public final class StoreRows {
 
     /** Reads {@link #COLUMNS} from the first columns. */
     static Store store(ResultSet row) throws SQLException {
-        StoreAddress address = new StoreAddress(row.getObject(1, UUID.class),
-                StoreKind.parse(row.getString(2)).orElseThrow(), map(row.getString(3)));
-        StoreUsage usage = new StoreUsage(Optional.ofNullable(row.getObject(8, Long.class)), row.getLong(9));
-        Optional<Store.Failure> failure = row.getString(11) == null ? Optional.empty()
-                : Optional.of(new Store.Failure(Instants.instant(row, 10), row.getString(11)));
-        return new Store(address, Optional.ofNullable(row.getObject(4, Integer.class)), row.getString(5),
-                row.getString(6), row.getBoolean(7), usage, failure);
+        StoreAddress address = new StoreAddress(row.getObject("store", UUID.class),
+                StoreKind.parse(row.getString("kind")).orElseThrow(), map(row.getString("settings")));
+        StoreUsage usage =
+                new StoreUsage(Optional.ofNullable(row.getObject("capacity", Long.class)), row.getLong("used"));
+        Optional<Store.Failure> failure = row.getString("error") == null ? Optional.empty()
+                : Optional.of(new Store.Failure(Instants.instant(row, "failing_since"), row.getString("error")));
+        return new Store(address, Optional.ofNullable(row.getObject("space", Integer.class)), row.getString("name"),
+                row.getString("zone"), row.getBoolean("is_draining"), usage, failure);
     }
 }

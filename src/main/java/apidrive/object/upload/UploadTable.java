@@ -175,15 +175,16 @@ final class UploadTable {
     }
 
     private static Row row(ResultSet row) throws SQLException {
-        Long length = row.getObject(1, Long.class);
-        Upload upload = new Upload(row.getLong(2), length == null ? OptionalLong.empty() : OptionalLong.of(length),
-                row.getString(3), Instants.instant(row, 4),
-                Optional.ofNullable(row.getObject(5, UUID.class)).map(ChunkId::new));
-        return new Row(upload, new Label(row.getString(6), Optional.ofNullable(row.getString(7))),
-                new WriteConcern(row.getInt(8), row.getInt(9)),
-                new ObjectChunker.State(row.getBytes(10), row.getBytes(11)),
-                Instants.instant(row, 12), Optional.ofNullable(row.getObject(13, UUID.class)),
-                new Uploader(row.getString(14)));
+        Long length = row.getObject("length", Long.class);
+        Upload upload = new Upload(row.getLong("received"),
+                length == null ? OptionalLong.empty() : OptionalLong.of(length),
+                row.getString("metadata"), Instants.instant(row, "expires_at"),
+                Optional.ofNullable(row.getObject("root", UUID.class)).map(ChunkId::new));
+        return new Row(upload, new Label(row.getString("media_type"), Optional.ofNullable(row.getString("file_name"))),
+                new WriteConcern(row.getInt("copies"), row.getInt("ack")),
+                new ObjectChunker.State(row.getBytes("tree"), row.getBytes("tail")),
+                Instants.instant(row, "created_at"),
+                Optional.ofNullable(row.getObject("pin", UUID.class)), new Uploader(row.getString("uploader")));
     }
 
     private static Long nullable(OptionalLong length) {
