@@ -72,6 +72,7 @@ final class AccessModule implements AutoCloseable {
     private static final Pattern CLOUDSTRYPE_PATHS =
             Pattern.compile("/api/auth/|/api/rest-auth/|/oauth2/|/api/v1/me/?(\\.\\w+)?\\z");
 
+    private final Spaces spaces;
     private final NodeConfig config;
     private final InstantSource clock;
     private final MasterKey masterKey;
@@ -83,6 +84,7 @@ final class AccessModule implements AutoCloseable {
     private final Optional<Mailer> mailer;
 
     AccessModule(NodeContext context, MemberClusterView network, ClientAddresses addresses) {
+        this.spaces = context.spaces();
         Database localDatabase = context.database();
         Database directory = context.directoryDatabase();
         this.config = context.config();
@@ -144,7 +146,6 @@ final class AccessModule implements AutoCloseable {
         Passwords passwords = new Passwords(database, clock);
         Sessions sessions = new Sessions(database);
         Credentials credentials = new Credentials(database);
-        Spaces spaces = new Spaces(database);
         Shares shares = shares(directory, database);
         return List.of(
                 new SignInResource(authenticator, accounts, passwords, sessions, credentials,

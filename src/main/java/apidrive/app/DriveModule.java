@@ -23,7 +23,6 @@ import apidrive.common.sql.Database;
 import apidrive.directory.Contents;
 import apidrive.directory.Directory;
 import apidrive.directory.Listing;
-import apidrive.directory.Spaces;
 import apidrive.directory.Trash;
 import apidrive.directory.TrashCleanupJob;
 import apidrive.directory.account.Accounts;
@@ -98,7 +97,7 @@ final class DriveModule implements AutoCloseable {
         this.blobs = new Blobs(drives, objects.responder(), traffic.addresses(), config.protocols().sosStrict());
         this.dtfc = new DtfcModule(context, storage, drives, traffic, isReady);
         Protocol cloudstrypeFiles = FilesProtocol.of(new FilesParts(drives, new Catalog(database),
-                new Annotations(directory, database), access.shares(directory, database), new Spaces(database),
+                new Annotations(directory, database), access.shares(directory, database), context.spaces(),
                 new Accounts(database), network::slots, pieces.spaces(), pieces.mover(), objects.responder(),
                 access.authenticator()));
         this.protocols = Stream.of(new UploadProtocol(blobs), new DownloadProtocol(blobs), new BlobProtocol(blobs),
@@ -112,7 +111,7 @@ final class DriveModule implements AutoCloseable {
                 config.protocols().s3Domain(), clock);
         this.s3 = proxy.map(localS3::forwardedTo).orElse(localS3);
         DavProtocol localDav = new DavProtocol(drives, new DavQueries(directory, new Resources(database),
-                new Spaces(database), access.shares(directory, database)), objects.responder(),
+                context.spaces(), access.shares(directory, database)), objects.responder(),
                 access.authenticator());
         this.dav = proxy.map(localDav::forwardedTo).orElse(localDav);
         jobs.add(new TrashCleanupJob(database, config.directory().restoreWindow()));

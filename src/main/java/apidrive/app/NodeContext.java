@@ -6,6 +6,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.DatabaseClock;
 import apidrive.common.sql.Disk;
 import apidrive.common.sql.ExternalDisk;
+import apidrive.directory.Spaces;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 
@@ -18,12 +19,13 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
  * @param clock             real time, the same for all WARs on this database
  * @param leaseClock        the node's running time, in which leases expire
  */
-record NodeContext(NodeConfig config, Database database, Database directoryDatabase, Disk disk, DatabaseClock clock,
-        LeaseClock leaseClock, PrometheusMeterRegistry metrics) {
+record NodeContext(NodeConfig config, Database database, Database directoryDatabase, Spaces spaces, Disk disk,
+        DatabaseClock clock, LeaseClock leaseClock, PrometheusMeterRegistry metrics) {
 
     static NodeContext create(NodeConfig config, NodeDatabase pools) {
         Database database = new Database(pools.runner());
-        return new NodeContext(config, database, new Database(pools.directory()),
+        Database directory = new Database(pools.directory());
+        return new NodeContext(config, database, directory, new Spaces(directory),
                 pools.disk().orElseGet(ExternalDisk::new), new DatabaseClock(database), new LeaseClock(database),
                 new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
     }

@@ -56,8 +56,8 @@ final class PieceModule implements AutoCloseable {
                 storage.local().service().blocks()::isBlocked, transfers);
         this.mover = new PieceMover(tables, storage.objects().reader(), reader, stripes, writer, clock);
         Database database = context.directoryDatabase();
-        this.spaces = new SpaceStorage(database, new SpaceStorage.Network(context.config().network().copies(),
-                network::size,
+        this.spaces = new SpaceStorage(database,
+                context.spaces(), new SpaceStorage.Network(context.config().network().copies(), network::size,
                 () -> storage.replication().statusCollector().lacking(context.leaseClock().instant()).chunks() > 0));
         this.problems = new StoreProblemsJob(database);
         Stores rows = access.stores(database);

@@ -110,7 +110,7 @@ public final class Directory {
 
     /** Returns how a space stores new files. Throws NOT_FOUND. */
     public SpaceSettings settings(String space) {
-        return new Spaces(database).settings(space);
+        return Spaces.settings(database, space);
     }
 
     /** Writes a file, and creates the folders that are missing. */

@@ -6,10 +6,13 @@ import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 
+import apidrive.common.batch.Bulkhead;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
@@ -21,10 +24,13 @@ import apidrive.directory.store.Stores;
 
 /**
  * The rows of {@code space}: creation, locks and quotas. A quota counts the bytes of all contents, including older
- * versions and the trash; copies of a file count only once. Static methods run in the caller's transaction.
- * Thread-safe.
+ * versions and the trash; copies of a file count only once. Static methods run in the caller's transaction. A node
+ * has one instance, which limits its scans. Thread-safe.
  */
 public final class Spaces {
+    private static final int MAX_SCANS = 2;  // one large space does not hold up the others
+    private static final int WAITING_SCANS = 64;
+    private static final Duration RETRY = Duration.ofSeconds(5);
     private static final int LOCK_CLASS = 0x64697265;  // any number that no other advisory lock uses
     /** Also disables sequential scans in the same round trip, as {@link Database#inTransactionByIndex} does. */
     private static final String LOCK = """
@@ -113,16 +119,22 @@ public final class Spaces {
     }
 
     private final Database database;
+    private final Bulkhead scans = new Bulkhead(MAX_SCANS, WAITING_SCANS, "too many spaces are being counted", RETRY);
 
     public Spaces(Database database) {
         this.database = database;
     }
 
-    /** Counts the bytes of a space. Calls run one at a time, because each scans the whole space. Throws NOT_FOUND. */
-    public synchronized Usage usage(String name) {
-        return database.first(USAGE, row ->
+    /** Runs work that scans a whole space. Only a few scans run at a time. Throws BUSY if too many are waiting. */
+    public <T> T scan(Supplier<T> work) {
+        return scans.run(work);
+    }
+
+    /** Counts the bytes of a space with a {@link #scan}. Throws NOT_FOUND. */
+    public Usage usage(String name) {
+        return scan(() -> database.first(USAGE, row ->
                 new Usage(name, row.getBoolean(1), Optional.ofNullable(row.getObject(2, Long.class)), row.getLong(3),
-                row.getLong(4), row.getLong(5), row.getLong(6)), name).orElseThrow(() -> unknown(name));
+                row.getLong(4), row.getLong(5), row.getLong(6)), name)).orElseThrow(() -> unknown(name));
     }
 
     /** Returns the name of the account's own space, then those of its groups. */
@@ -144,6 +156,10 @@ public final class Spaces {
 
     /** Returns how a space stores new files. Throws NOT_FOUND. */
     public SpaceSettings settings(String name) {
+        return settings(database, name);
+    }
+
+    static SpaceSettings settings(Database database, String name) {
         return database.first(SETTINGS, row -> new SpaceSettings(row.getInt(1), Optional.ofNullable(row.getObject(2,
                 Integer.class)), row.getBoolean(3)), name).orElseThrow(() -> unknown(name));
     }

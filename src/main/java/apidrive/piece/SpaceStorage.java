@@ -29,10 +29,10 @@ public final class SpaceStorage {
     private final Spaces spaces;
     private final Network network;
 
-    public SpaceStorage(Database database, Network network) {
+    public SpaceStorage(Database database, Spaces spaces, Network network) {
         this.database = database;
         this.policies = new StoragePolicies(database);
-        this.spaces = new Spaces(database);
+        this.spaces = spaces;
         this.network = network;
     }
 
@@ -62,9 +62,9 @@ public final class SpaceStorage {
         policies.requireStores(space, layout, caller);
     }
 
-    /** Calls run one at a time, because each scans the whole space. */
-    public synchronized StorageStatus status(String space, Caller caller) {
-        return new StorageStatus(policy(space, caller), StorageReport.of(database, space, caller),
+    /** Scans the whole space; throws BUSY if too many scans are waiting. */
+    public StorageStatus status(String space, Caller caller) {
+        return new StorageStatus(policy(space, caller), spaces.scan(() -> StorageReport.of(database, space, caller)),
                 spaces.fewestCopies(space, network.defaultCopies()), network.servers().getAsInt(),
                 network.areChunksLacking().getAsBoolean());
     }

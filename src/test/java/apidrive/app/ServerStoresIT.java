@@ -34,6 +34,7 @@ import apidrive.common.sql.DatabaseClock;
 import apidrive.common.sql.ExternalDisk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.NodeId;
+import apidrive.directory.Spaces;
 import apidrive.directory.store.StoreAddress;
 import apidrive.directory.store.StoreKind;
 import apidrive.piece.ByteStore;
@@ -165,8 +166,8 @@ class ServerStoresIT extends ByteStoreContract {
                 Map.of("APIDRIVE_ZONE", "zone-" + node, "APIDRIVE_ALLOW_PRIVATE_PEERS", "true",
                 "APIDRIVE_NETWORK_KEY_FILE", isClosed ? keyFile.toString() : "")));
         Database database = new Database(database(node).runner());
-        NodeContext context = new NodeContext(config, database, database, new ExternalDisk(),
-                new DatabaseClock(database), new LeaseClock(database),
+        NodeContext context = new NodeContext(config, database, database,
+                new Spaces(database), new ExternalDisk(), new DatabaseClock(database), new LeaseClock(database),
                 new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
         MembershipModule peers = new MembershipModule(context, "test", () -> LoadReport.NONE);
         OPENED.add(peers);

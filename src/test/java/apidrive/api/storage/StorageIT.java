@@ -19,6 +19,7 @@ import apidrive.client.Cli;
 import apidrive.client.http.ServerResponse;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
+import apidrive.directory.Spaces;
 import apidrive.directory.right.Caller;
 import apidrive.piece.SpaceStorage;
 import apidrive.piece.cloud.TestBucket;
@@ -81,7 +82,8 @@ class StorageIT {
     @Test
     void the_status_counts_with_the_copies_that_older_files_have() {
         TestClient finn = invite(admin, "finn");
-        SpaceStorage onFiveServers = new SpaceStorage(new Database(node.database().runner()),
+        Database runner = new Database(node.database().runner());
+        SpaceStorage onFiveServers = new SpaceStorage(runner, new Spaces(runner),
                 new SpaceStorage.Network(3, () -> 5, () -> false));
         Caller caller = new Caller("test", "", true, Optional.empty(), Optional.empty(), List.of());
         String settings = "/api/drive/account/spaces/finn";
