@@ -6,18 +6,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.net.InetAddress;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 import apidrive.api.peer.PeerHandler;
+import apidrive.chunk.Slots;
 import apidrive.cluster.membership.Membership;
 import apidrive.cluster.membership.PeerTable;
 import apidrive.cluster.membership.member.AnnouncedState;
 import apidrive.cluster.membership.member.LoadReport;
-import apidrive.cluster.membership.member.Member;
-import apidrive.cluster.membership.member.MemberTable;
 import apidrive.cluster.membership.member.Profile;
 import apidrive.cluster.replication.replica.MemberClusterView;
 import apidrive.cluster.transport.PeerAddress;
@@ -87,18 +87,9 @@ final class MembershipModule implements AutoCloseable {
 
     /** Returns the total slots of all reachable servers, as reported a few seconds ago. */
     NetworkSlots slots() {
-        long total = 0;
-        long used = 0;
-        List<Member> page = membership.table().page(NodeId.LOWEST, MemberTable.MAX_PAGE);
-        while (!page.isEmpty()) {
-            for (Member member : page.stream().filter(Member::reachable).toList()) {
-                boolean isSelf = member.id().equals(membership.id());
-                total += member.profile().slots();
-                used += (isSelf ? membership.loadReport() : member.loadReport().orElse(LoadReport.NONE)).slotsUsed();
-            }
-            page = membership.table().page(page.get(page.size() - 1).id(), MemberTable.MAX_PAGE);
-        }
-        return new NetworkSlots(total, used);
+        Collection<Slots> nodes = NetworkCapacity.slotsByNode(membership).values();
+        return new NetworkSlots(nodes.stream().mapToLong(Slots::total).sum(),
+                nodes.stream().mapToLong(Slots::used).sum());
     }
 
     PeerClient client() {

@@ -1,13 +1,15 @@
 package apidrive.app;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import apidrive.chunk.ChunkService;
 import apidrive.chunk.Slots;
 import apidrive.cluster.membership.Membership;
 import apidrive.cluster.membership.member.LoadReport;
+import apidrive.cluster.membership.member.Member;
 import apidrive.cluster.membership.member.MemberTable;
 import apidrive.cluster.status.Capacity;
 import apidrive.common.wire.Chunk;
@@ -17,14 +19,26 @@ import apidrive.common.wire.NodeId;
 record NetworkCapacity(Membership membership, ChunkService chunks, int copies) implements Supplier<Capacity> {
     @Override
     public Capacity get() {
-        List<Slots> nodes = Stream.concat(Stream.of(chunks.slots()),
-                membership.table().page(NodeId.LOWEST, MemberTable.MAX_PAGE).stream()
-                        .filter(member -> member.reachable() && !member.id().equals(membership.id()))
-                        .map(member -> new Slots(member.profile().slots(),
-                                member.loadReport().orElse(LoadReport.NONE).slotsUsed())))
-                .filter(slots -> slots.total() > 0).toList();
+        Map<NodeId, Slots> slots = slotsByNode(membership);
+        slots.put(membership.id(), chunks.slots());  // more recent than the last report
+        List<Slots> nodes = slots.values().stream().filter(node -> node.total() > 0).toList();
         double bytesPerSlot = (double) Chunk.MAX_BYTES / Math.max(1, Math.min(copies, nodes.size()));
         return new Capacity((long) (nodes.stream().mapToDouble(Slots::total).sum() * bytesPerSlot),
                 (long) (nodes.stream().mapToDouble(Slots::free).sum() * bytesPerSlot));
+    }
+
+    /** Returns the slots of each reachable node, as reported a few seconds ago. */
+    static Map<NodeId, Slots> slotsByNode(Membership membership) {
+        Map<NodeId, Slots> slots = new HashMap<>();
+        List<Member> page = membership.table().page(NodeId.LOWEST, MemberTable.MAX_PAGE);
+        while (!page.isEmpty()) {
+            for (Member member : page.stream().filter(Member::reachable).toList()) {
+                LoadReport load = member.id().equals(membership.id()) ? membership.loadReport()
+                        : member.loadReport().orElse(LoadReport.NONE);
+                slots.put(member.id(), new Slots(member.profile().slots(), load.slotsUsed()));
+            }
+            page = membership.table().page(page.get(page.size() - 1).id(), MemberTable.MAX_PAGE);
+        }
+        return slots;
     }
 }
