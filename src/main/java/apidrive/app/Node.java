@@ -188,6 +188,9 @@ public final class Node implements AutoCloseable {
         network.membership().start();
         openMemberPorts();
         Threads.start("apidrive-warm-up", Digest::warmUp);
+        if (config.settings().hasHifadhiDefaults()) {
+            LOG.info("SHARD_KEY is set, so the cache size, transfer limits and start page have Hifadhi's defaults");
+        }
         LOG.info("node started version={} url={} slots={} lifetime={}", version, config.url(),
                 config.chunks().slots(), config.chunks().lifetime());
     }

@@ -34,6 +34,7 @@ public final class Settings {
 
     private final Map<Setting, Value> values = new EnumMap<>(Setting.class);
     private final List<String> errors = new ArrayList<>();
+    private boolean hasHifadhiDefaults;
 
     private Settings() {
         for (Setting setting : Setting.values()) {
@@ -71,6 +72,11 @@ public final class Settings {
         return setting.isSecret() && !text(setting).isEmpty() ? "(secret)" : JoinToken.redact(text(setting));
     }
 
+    /** Whether the variable SHARD_KEY has changed the defaults to those of Hifadhi. */
+    public boolean hasHifadhiDefaults() {
+        return hasHifadhiDefaults;
+    }
+
     /** Returns messages for the operator about unknown keys and unreadable files. */
     List<String> errors() {
         return errors;
@@ -84,6 +90,7 @@ public final class Settings {
     /** Other programs also use names such as PASSWORD, so Hifadhi's variables count only together with SHARD_KEY. */
     private void readHifadhiVariables(Map<String, String> environment) {
         if (!environment.getOrDefault("SHARD_KEY", "").isBlank()) {
+            hasHifadhiDefaults = true;
             put(Setting.HIFADHI_HOME_PAGE, "true", Origin.DEFAULT);
             put(Setting.CACHE_BYTES, Long.toString(Runtime.getRuntime().maxMemory() / 100 * HIFADHI_CACHE_PERCENT),
                     Origin.DEFAULT);
