@@ -6,5 +6,9 @@
  * a single read needs no thread switch. {@link apidrive.common.batch.Bulkhead} limits how many calls run at a time,
  * and {@link apidrive.common.batch.Throttle} limits the bytes per second of background jobs. All queues are bounded:
  * an overloaded node answers BUSY instead of running out of memory.
+ *
+ * <p>A bulkhead for transfers finds the client of the request in the thread-local
+ * {@link apidrive.common.batch.Client#CURRENT}, which the thread that serves the request sets. A parameter was
+ * rejected, because every call between a protocol and the bulkhead would have to pass it on.
  */
 package apidrive.common.batch;
