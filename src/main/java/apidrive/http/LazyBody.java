@@ -1,12 +1,12 @@
 package apidrive.http;
 
 import java.io.IOException;
-import java.io.InputStream;
 
+import apidrive.common.wire.BulkInput;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** A request's body that is opened on first read: Jetty sends 100 Continue on opening, so checks must come first. */
-public final class LazyBody extends InputStream {
+public final class LazyBody extends BulkInput {
     private final HttpServletRequest request;
 
     public LazyBody(HttpServletRequest request) {
@@ -14,12 +14,7 @@ public final class LazyBody extends InputStream {
     }
 
     @Override
-    public int read() throws IOException {
-        return request.getInputStream().read();
-    }
-
-    @Override
-    public int read(byte[] into, int offset, int length) throws IOException {
+    protected int readSome(byte[] into, int offset, int length) throws IOException {
         return request.getInputStream().read(into, offset, length);
     }
 }

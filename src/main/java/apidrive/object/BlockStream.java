@@ -6,10 +6,11 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.UnaryOperator;
 
+import apidrive.common.wire.BulkInput;
 import apidrive.common.wire.Chunk;
 
 /** A stream of bytes that come in blocks. Closing it does nothing. */
-public final class BlockStream extends InputStream {
+public final class BlockStream extends BulkInput {
     @FunctionalInterface
     public interface Blocks {
         /** Returns the next block, or null at the end and on every later call. */
@@ -36,13 +37,8 @@ public final class BlockStream extends InputStream {
     }
 
     @Override
-    public int read() throws IOException {
-        return fill() ? Byte.toUnsignedInt(block.get()) : -1;
-    }
-
-    @Override
-    public int read(byte[] into, int offset, int length) throws IOException {
-        if (length > 0 && !fill()) {
+    protected int readSome(byte[] into, int offset, int length) throws IOException {
+        if (!fill()) {
             return -1;
         }
         int count = Math.min(length, block.remaining());

@@ -3,15 +3,15 @@ package apidrive.api.dav;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.io.IOException;
-import java.io.InputStream;
 
+import apidrive.common.wire.BulkInput;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
  * The body of a PUT. Finder sends it in chunks, and announces its length in a header of its own. If another number
  * of bytes arrives, as behind a proxy that drops such bodies, reading throws MALFORMED and the file is unchanged.
  */
-final class PutBody extends InputStream {
+final class PutBody extends BulkInput {
     private static final String EXPECTED_LENGTH = "X-Expected-Entity-Length";
 
     private final HttpServletRequest http;
@@ -33,15 +33,9 @@ final class PutBody extends InputStream {
         return length;
     }
 
-    @Override
-    public int read() throws IOException {
-        byte[] one = readNBytes(1);
-        return one.length == 0 ? -1 : Byte.toUnsignedInt(one[0]);
-    }
-
     /** Opens the body only now, after the rights were checked, because Jetty then sends 100 Continue. */
     @Override
-    public int read(byte[] into, int offset, int count) throws IOException {
+    protected int readSome(byte[] into, int offset, int count) throws IOException {
         int read = http.getInputStream().read(into, offset, count);
         received += Math.max(0, read);
         if (length >= 0 && (read < 0 ? received < length : received > length)) {

@@ -15,11 +15,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import apidrive.api.s3.request.BulkInput;
 import apidrive.api.s3.request.RequestHead;
 import apidrive.api.s3.request.S3Request;
 import apidrive.api.s3.request.Signatures;
 import apidrive.api.s3.request.VerifiedBody;
+import apidrive.common.wire.BulkInput;
 import apidrive.directory.account.Identity;
 import apidrive.http.form.FilePart;
 import apidrive.http.form.Form;

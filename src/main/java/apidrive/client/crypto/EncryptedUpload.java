@@ -13,6 +13,7 @@ import java.util.Optional;
 
 import apidrive.client.chunks.FileDigest;
 import apidrive.client.chunks.UploadSource;
+import apidrive.common.wire.BulkInput;
 import apidrive.common.wire.EncryptedForm;
 
 /** The encrypted form of a local file. It is computed as it is read, from any position and always the same. */
@@ -112,7 +113,7 @@ public final class EncryptedUpload implements UploadSource {
     }
 
     /** The stored bytes from a segment on. The header precedes segment 0. */
-    private final class Encrypting extends InputStream {
+    private final class Encrypting extends BulkInput {
         private final InputStream plain;
         private ByteBuffer ready;
         private long next;
@@ -124,12 +125,7 @@ public final class EncryptedUpload implements UploadSource {
         }
 
         @Override
-        public int read() throws IOException {
-            return fill() ? ready.get() & 0xFF : -1;
-        }
-
-        @Override
-        public int read(byte[] into, int from, int length) throws IOException {
+        protected int readSome(byte[] into, int from, int length) throws IOException {
             if (!fill()) {
                 return -1;
             }

@@ -18,6 +18,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
+import apidrive.common.wire.BulkInput;
+
 /**
  * A file that only nodes of a closed network can read: 16 random bytes, the content encrypted with AES-256-CTR (NIST
  * SP 800-38A), and the HMAC-SHA256 of both (RFC 2104). Both keys are derived from the network's key.
@@ -113,7 +115,7 @@ public final class EncryptedFile {
     }
 
     /** The first {@code left} bytes of a stream. */
-    private static final class Limited extends InputStream {
+    private static final class Limited extends BulkInput {
         private final InputStream in;
         private long left;
 
@@ -123,13 +125,7 @@ public final class EncryptedFile {
         }
 
         @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
-        }
-
-        @Override
-        public int read(byte[] into, int offset, int length) throws IOException {
+        protected int readSome(byte[] into, int offset, int length) throws IOException {
             int read = left == 0 ? -1 : in.read(into, offset, (int) Math.min(length, left));
             left -= Math.max(0, read);
             return read;

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import apidrive.common.wire.BulkInput;
 import apidrive.common.wire.Disposition;
 import apidrive.common.wire.Document;
 import apidrive.http.Bodies;
@@ -156,21 +157,12 @@ final class MultipartReader {
     }
 
     /** Reads the rest of the form before it reports the end of the file, so a truncated request stores nothing. */
-    private final class FileBytes extends InputStream {
+    private final class FileBytes extends BulkInput {
         private final InputStream part = tokens.getInputStream();
         private boolean isEnded;
 
         @Override
-        public int read() throws IOException {
-            byte[] one = readNBytes(1);
-            return one.length == 0 ? -1 : Byte.toUnsignedInt(one[0]);
-        }
-
-        @Override
-        public int read(byte[] into, int offset, int length) throws IOException {
-            if (length == 0) {
-                return 0;
-            }
+        protected int readSome(byte[] into, int offset, int length) throws IOException {
             int count = isEnded ? -1 : readPart(into, offset, length);
             if (count < 0 && !isEnded) {
                 if (readUpToFile().isPresent()) {

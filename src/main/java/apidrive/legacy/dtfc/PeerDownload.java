@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.Optional;
 
+import apidrive.common.wire.BulkInput;
 import apidrive.common.wire.Disposition;
 import apidrive.common.wire.HeaderText;
 import org.apache.hc.client5.http.classic.methods.HttpGet;
@@ -14,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads a file from a dtfc server. If the connection breaks, it continues where it stopped. Not thread-safe. */
-final class PeerDownload extends InputStream {
+final class PeerDownload extends BulkInput {
     private static final Logger LOG = LoggerFactory.getLogger(PeerDownload.class);
     private static final int MAX_RESUMES = 3;
 
@@ -62,13 +63,7 @@ final class PeerDownload extends InputStream {
     }
 
     @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
-    }
-
-    @Override
-    public int read(byte[] into, int offset, int maxBytes) throws IOException {
+    protected int readSome(byte[] into, int offset, int maxBytes) throws IOException {
         while (true) {
             try {
                 int read = received == length ? -1

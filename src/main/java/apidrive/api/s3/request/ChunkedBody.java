@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import apidrive.common.wire.BulkInput;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import org.gaul.s3proxy.S3ErrorCode;
@@ -115,3 +116,4 @@ final class ChunkedBody extends BulkInput {
         }
     }
 }
+

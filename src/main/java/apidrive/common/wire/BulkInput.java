@@ -1,4 +1,4 @@
-package apidrive.api.s3.request;
+package apidrive.common.wire;
 
 import java.io.IOException;
 import java.io.InputStream;
