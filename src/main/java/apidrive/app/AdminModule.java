@@ -136,7 +136,7 @@ final class AdminModule implements AutoCloseable {
                         disk),
                 new HistoryResource(history),
                 new JobResource(jobs, audit),
-                new ClientResource(database, traffic.quota(), traffic.limits(), audit, clock),
+                new ClientResource(database, traffic.quota(), traffic.limits(), clock),
                 new ChunkAdminResource(table, storage.replication().chunks(), audit),
                 new BlockResource(table, storage.replication().blocker(), audit),
                 new DatabaseResource(database),

@@ -18,7 +18,6 @@ import org.slf4j.LoggerFactory;
  * The resource cannot throw instead, because its problem document would be written into the body.
  */
 public final class AbortedResponseFilter extends HttpFilter {
-    private static final long serialVersionUID = 1L;
     private static final Logger LOG = LoggerFactory.getLogger(AbortedResponseFilter.class);
     private static final String ABORTED = AbortedResponseFilter.class.getName();
 

@@ -19,8 +19,6 @@ import jakarta.ws.rs.core.HttpHeaders;
  * JAX-RS calls {@code getHeaders}; resources still get the client's text from {@code getHeader}.
  */
 public final class PlainTypeFilter extends HttpFilter {
-    private static final long serialVersionUID = 1L;
-
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {

@@ -23,6 +23,7 @@ import java.util.Properties;
 import java.util.UUID;
 
 import apidrive.chunk.LeaseClock;
+import apidrive.cluster.membership.member.AnnouncedState;
 import apidrive.cluster.membership.member.LoadReport;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
@@ -114,7 +115,7 @@ class ServerStoresIT extends ByteStoreContract {
             assertThatThrownBy(() -> store().put(UUID.randomUUID(), bytes(7))).isInstanceOfSatisfying(
                     ProblemException.class, refused -> assertThat(refused.problem()).isEqualTo(STORE_FULL));
             assertThat(storesOf(1, true).servers().get(0)).returns(true, ServerInfo::isLeaving)
-                    .returns(false, ServerInfo::acceptsPieces);
+                    .matches(server -> server.state() != AnnouncedState.ACTIVE);
             UUID key = UUID.randomUUID();
             storesOf(1, true).open(address(1)).put(key, bytes(7));  // its table ignores the state
 

@@ -36,16 +36,13 @@ public final class ClientResource {
     private final UploadQuota quota;
     private final ClientLimits limits;
     private final UsageReport usage;
-    private final Audit audit;
     private final InstantSource clock;
 
-    public ClientResource(Database database, UploadQuota quota, ClientLimits limits, Audit audit,
-            InstantSource clock) {
+    public ClientResource(Database database, UploadQuota quota, ClientLimits limits, InstantSource clock) {
         this.database = database;
         this.quota = quota;
         this.limits = limits;
         this.usage = new UsageReport(database);
-        this.audit = audit;
         this.clock = clock;
     }
 

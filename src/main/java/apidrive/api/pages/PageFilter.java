@@ -25,7 +25,6 @@ import jakarta.servlet.http.HttpServletResponse;
  * the API. Later filters may override these headers.
  */
 public final class PageFilter extends HttpFilter {
-    private static final long serialVersionUID = 1L;
     /** Maps each library's URL path to its WebJar and the path in it. pom.xml selects these files for the WAR. */
     private static final Map<String, List<String>> LIBRARIES = Map.of(
             "/lib/js-sha256.js", List.of("js-sha256", "build/sha256.min.js"),

@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** An instance refused a request. The message is the text of its answer. */
 public final class HifadhiException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     private final int status;
 
     HifadhiException(int status, String text) {

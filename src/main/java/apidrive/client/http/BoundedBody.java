@@ -12,8 +12,6 @@ final class BoundedBody extends AbortableBody {
 
     /** The body was longer than allowed. */
     static final class TooLongException extends IOException {
-        private static final long serialVersionUID = 1;
-
         TooLongException(int maxBytes) {
             super("the answer is longer than " + maxBytes + " bytes");
         }

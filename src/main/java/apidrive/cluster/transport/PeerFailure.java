@@ -5,8 +5,6 @@ package apidrive.cluster.transport;
  * instead.
  */
 public final class PeerFailure extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     /** What went wrong. */
     public enum Kind {
         /** This node may not call the peer's URL or one of its addresses. */

@@ -19,7 +19,6 @@ import jakarta.servlet.http.HttpServletResponse;
 
 /** Admits only the callers that the request's row in {@link RouteTable} names. */
 public final class AccessFilter extends HttpFilter {
-    private static final long serialVersionUID = 1L;
     private static final String ADMIN = "apidrive.admin.caller";
 
     private final transient Authenticator authenticator;

@@ -19,8 +19,6 @@ import jakarta.servlet.http.HttpServletResponse;
  * at a semicolon, so that {@code DELETE report;old} would delete {@code report}. Tomcat may leave {@code %25} encoded.
  */
 public final class ExactPathFilter extends HttpFilter {
-    private static final long serialVersionUID = 1L;
-
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {

@@ -28,8 +28,6 @@ import jakarta.servlet.http.HttpServletResponse;
 
 /** Routes each request to its protocol: by port, host name or path prefix, or to the first one that claims it. */
 public final class ProtocolFilter extends HttpFilter {
-    private static final long serialVersionUID = 1L;
-
     /** A protocol, and the request path without its prefix. */
     private record Match(Protocol protocol, String path) {
     }

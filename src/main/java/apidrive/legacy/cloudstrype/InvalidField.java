@@ -11,8 +11,6 @@ import apidrive.common.wire.Document;
 /** A field of a request is missing or wrong. The answer is 400 with {@code {"field": ["message"]}}. */
 public final class InvalidField extends RuntimeException {
 
-    private static final long serialVersionUID = 1L;
-
     private final String field;
 
     public InvalidField(String field, String message) {

@@ -32,14 +32,12 @@ public final class DtfcResource {
     private final Database database;
     private final MethodSwitches switches;
     private final Tombstones tombstones;
-    private final Audit audit;
     private final AuditedActions actions;
 
     public DtfcResource(Database database, MethodSwitches switches, Tombstones tombstones, Audit audit) {
         this.database = database;
         this.switches = switches;
         this.tombstones = tombstones;
-        this.audit = audit;
         this.actions = new AuditedActions(audit);
     }
 

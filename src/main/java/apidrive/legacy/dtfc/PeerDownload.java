@@ -115,8 +115,6 @@ final class PeerDownload extends BulkInput {
 
     /** The server is too slow. */
     private static final class TooSlowException extends IOException {
-        private static final long serialVersionUID = 1L;
-
         private TooSlowException(String message) {
             super(message);
         }

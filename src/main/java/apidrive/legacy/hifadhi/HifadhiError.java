@@ -2,8 +2,6 @@ package apidrive.legacy.hifadhi;
 
 /** A failure for which Hifadhi has its own status and text. Invalid input is MALFORMED instead. */
 final class HifadhiError extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final int status;
 
     HifadhiError(int status, String text) {

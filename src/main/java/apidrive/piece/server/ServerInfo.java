@@ -12,11 +12,6 @@ import apidrive.cluster.membership.member.AnnouncedState;
  * @param zone its failure domain; may be empty
  */
 public record ServerInfo(UUID id, URI url, String zone, AnnouncedState state) {
-    /** Whether it stores new pieces: it is neither read-only nor draining, and has not left. */
-    public boolean acceptsPieces() {
-        return state == AnnouncedState.ACTIVE;
-    }
-
     /** Whether its pieces must move to other servers: it is draining or has left. */
     public boolean isLeaving() {
         return state == AnnouncedState.DRAINING || state == AnnouncedState.LEFT;
