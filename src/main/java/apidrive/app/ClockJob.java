@@ -10,18 +10,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Advances the lease clock, and warns if the database's clock drifts from this host's. */
-final class ClockJob implements Job {
+record ClockJob(DatabaseClock clock, LeaseClock leaseClock) implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(ClockJob.class);
     private static final Duration INTERVAL = Duration.ofSeconds(30);
     private static final Duration MAX_DRIFT = Duration.ofSeconds(1);
-
-    private final DatabaseClock clock;
-    private final LeaseClock leaseClock;
-
-    ClockJob(DatabaseClock clock, LeaseClock leaseClock) {
-        this.clock = clock;
-        this.leaseClock = leaseClock;
-    }
 
     @Override
     public String name() {

@@ -19,7 +19,7 @@ import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.NodeId;
 
 /** Inserts new chunks within a transaction: their metadata, their bytes, and hints for nodes that lack a copy. */
-final class ChunkInserter {
+record ChunkInserter(Connection connection, Lease.Term term) {
     private static final String INSERT = """
             INSERT INTO apidrive.chunk
                 (id, digest, size, copies, expiry_partition, leased_until, is_pinned, pins, stored_at)
@@ -65,14 +65,6 @@ final class ChunkInserter {
      * @param used      number of slots in use, the new ones included
      */
     record Inserted(List<ChunkId> ids, boolean isCounted, long used) {
-    }
-
-    private final Connection connection;
-    private final Lease.Term term;
-
-    ChunkInserter(Connection connection, Lease.Term term) {
-        this.connection = connection;
-        this.term = term;
     }
 
     /**

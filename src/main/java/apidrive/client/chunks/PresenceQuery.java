@@ -12,25 +12,14 @@ import apidrive.client.http.ServerUrl;
 import apidrive.common.manifest.Manifest;
 
 /** Asks whether a server has a chunk, without its bytes: {@code HEAD /api/drive/chunk/{id}?here=true}. */
-final class PresenceQuery implements Query<PresenceQuery.Finding> {
+record PresenceQuery(Http http, ServerUrl server, Manifest manifest, int order)
+        implements Query<PresenceQuery.Finding> {
     enum Finding {
         HERE,
         /** The server lacks either the chunk or this route. */
         NOT_HERE,
         /** The server has no such route. */
         UNSUPPORTED
-    }
-
-    private final Http http;
-    private final ServerUrl server;
-    private final Manifest manifest;
-    private final int order;
-
-    PresenceQuery(Http http, ServerUrl server, Manifest manifest, int order) {
-        this.http = http;
-        this.server = server;
-        this.manifest = manifest;
-        this.order = order;
     }
 
     @Override

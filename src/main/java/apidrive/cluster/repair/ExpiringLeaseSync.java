@@ -22,18 +22,8 @@ import org.slf4j.LoggerFactory;
  * Pushes last-minute lease renewals to the other replicas. A retrieval renews only one copy's lease, so without this
  * the other copies could expire before {@link SyncJob} compares leases.
  */
-final class ExpiringLeaseSync {
+record ExpiringLeaseSync(ClusterView network, ReplicaStores peers, LocalChunks local) {
     private static final Logger LOG = LoggerFactory.getLogger(ExpiringLeaseSync.class);
-
-    private final ClusterView network;
-    private final ReplicaStores peers;
-    private final LocalChunks local;
-
-    ExpiringLeaseSync(ClusterView network, ReplicaStores peers, LocalChunks local) {
-        this.network = network;
-        this.peers = peers;
-        this.local = local;
-    }
 
     /**
      * Sends as many leases as fit into one call. Failed calls are retried next time. Unreachable nodes are skipped,

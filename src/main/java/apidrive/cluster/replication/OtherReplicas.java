@@ -25,22 +25,12 @@ import apidrive.common.wire.NodeId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The other nodes that should have a chunk, for requests that go to all of them. Thread-safe. */
-final class OtherReplicas {
+/**
+ * The other nodes that should have a chunk, for requests that go to all of them. Thread-safe. {@code copies} is the
+ * default number of copies of a chunk.
+ */
+record OtherReplicas(ClusterView network, ReplicaStores peers, InstantSource clock, int copies) {
     private static final Logger LOG = LoggerFactory.getLogger(OtherReplicas.class);
-
-    private final ClusterView network;
-    private final ReplicaStores peers;
-    private final InstantSource clock;
-    private final int copies;
-
-    /** {@code copies} is the default number of copies of a chunk. */
-    OtherReplicas(ClusterView network, ReplicaStores peers, InstantSource clock, int copies) {
-        this.network = network;
-        this.peers = peers;
-        this.clock = clock;
-        this.copies = copies;
-    }
 
     /**
      * Renews leases for {@code lifetime} from now. Returns, for each chunk found, the latest expiry time that any

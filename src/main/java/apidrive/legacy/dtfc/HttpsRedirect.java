@@ -11,17 +11,9 @@ import apidrive.http.limit.ClientAddresses;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Redirects a GET without TLS to port 443 of the same host. */
-final class HttpsRedirect {
+record HttpsRedirect(boolean isOn, ClientAddresses addresses) {
     private static final Pattern HOST = Pattern.compile("([A-Za-z0-9._-]+|\\[[0-9A-Fa-f:.]+])(:\\d*)?");
     private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "[::1]", "localhost");
-
-    private final boolean isOn;
-    private final ClientAddresses addresses;
-
-    HttpsRedirect(boolean isOn, ClientAddresses addresses) {
-        this.isOn = isOn;
-        this.addresses = addresses;
-    }
 
     /** Returns the redirect; empty if the client uses TLS (directly or via a trusted proxy), or calls localhost. */
     Optional<Answer> of(HttpServletRequest request) {

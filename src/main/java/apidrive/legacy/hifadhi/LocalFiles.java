@@ -29,17 +29,7 @@ import apidrive.http.Drives;
 import apidrive.object.write.UploadPreconditions;
 
 /** The files of the instances in this directory. Thread-safe. */
-final class LocalFiles {
-    private final Drives drives;
-    private final HifadhiSpace space;
-    private final String ownName;
-
-    LocalFiles(Drives drives, HifadhiSpace space, String ownName) {
-        this.drives = drives;
-        this.space = space;
-        this.ownName = ownName;
-    }
-
+record LocalFiles(Drives drives, HifadhiSpace space, String ownName) {
     /** Returns the instances that have a folder, and this node's own. */
     List<String> instances() {
         return Stream.concat(space.folders().stream().filter(HifadhiConfig::isInstanceName), Stream.of(ownName))

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Reads the files of other instances through the cache. The owner authorizes each request. While it is unreachable,
  * only public copies are served, because only the owner can check signatures and grants. Thread-safe.
  */
-final class RemoteFiles {
+record RemoteFiles(ShardClient client, FileCache cache, ObjectResponder responder, Bulkhead downloads) {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteFiles.class);
 
     /** What an instance sends to the owner to get a private file. */
@@ -35,18 +35,6 @@ final class RemoteFiles {
                     AuthHeaders.isCrossOrigin(request.http()) ? Map.of()
                             : Map.of(ShardClient.CLIENT, request.clientIp()));
         }
-    }
-
-    private final ShardClient client;
-    private final FileCache cache;
-    private final ObjectResponder responder;
-    private final Bulkhead downloads;
-
-    RemoteFiles(ShardClient client, FileCache cache, ObjectResponder responder, Bulkhead downloads) {
-        this.client = client;
-        this.cache = cache;
-        this.responder = responder;
-        this.downloads = downloads;
     }
 
     /** Answers a client's GET or HEAD. A file that cannot be cached is passed on from its owner. */

@@ -22,22 +22,9 @@ import apidrive.client.files.LocalFile;
 import apidrive.client.files.Upload;
 
 /** Syncs a local folder to the drive. Conditional requests protect files that changed since the listing. */
-final class SyncToDrive implements SyncDirection<LocalFile, DriveFile> {
+record SyncToDrive(Path source, DrivePath target, DriveFiles files, Upload upload, Report report)
+        implements SyncDirection<LocalFile, DriveFile> {
     private static final Map<String, String> IF_ABSENT = Map.of("If-None-Match", "*");
-
-    private final Path source;
-    private final DrivePath target;
-    private final DriveFiles files;
-    private final Upload upload;
-    private final Report report;
-
-    SyncToDrive(Path source, DrivePath target, DriveFiles files, Upload upload, Report report) {
-        this.source = source;
-        this.target = target;
-        this.files = files;
-        this.upload = upload;
-        this.report = report;
-    }
 
     @Override
     public NavigableMap<String, LocalFile> listSource() throws IOException {
