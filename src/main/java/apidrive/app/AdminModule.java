@@ -14,7 +14,6 @@ import apidrive.api.admin.ChunkTable;
 import apidrive.api.admin.ClientResource;
 import apidrive.api.admin.DatabaseResource;
 import apidrive.api.admin.DocumentReader;
-import apidrive.api.admin.FileAdminResource;
 import apidrive.api.admin.FsckResource;
 import apidrive.api.admin.HealResource;
 import apidrive.api.admin.HealTable;
@@ -40,17 +39,13 @@ import apidrive.common.config.NodeConfig;
 import apidrive.common.job.JobRunner;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Disk;
+import apidrive.directory.Contents;
 import apidrive.directory.Listing;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.SessionExpiry;
 import apidrive.directory.account.Sessions;
 import apidrive.http.auth.Authenticator;
-import apidrive.legacy.dtfc.DtfcPurgeResource;
-import apidrive.legacy.dtfc.DtfcResource;
-import apidrive.legacy.dtfc.Purge;
-import apidrive.legacy.hifadhi.HifadhiResource;
-import apidrive.legacy.sos.SosResource;
 import apidrive.object.check.TreeCheck;
 import apidrive.object.check.TreeFindings;
 import apidrive.object.read.ObjectReader;
@@ -101,7 +96,7 @@ final class AdminModule implements AutoCloseable {
     /** The resources and providers of {@code /api/admin}. */
     List<Object> resources(Authenticator authenticator, ClientTraffic traffic, DriveModule drive) {
         return Stream.of(authResources(authenticator), nodeResources(traffic), networkResources(),
-                fileResources(drive)).flatMap(List::stream).toList();
+                maintenanceResources(), drive.adminResources(audit)).flatMap(List::stream).toList();
     }
 
     /** Starts the jobs. At the first start on a database, logs a link to the admin page. */
@@ -159,24 +154,17 @@ final class AdminModule implements AutoCloseable {
                         copies, audit));
     }
 
-    private List<Object> fileResources(DriveModule drive) {
-        return List.of(
-                fsckResource(drive),
-                new FileAdminResource(directory, drive.directory(), drive.listing(), audit),
-                new ReleaseResource(database, new PostgresReleases(directory), clock, audit),
-                new HifadhiResource(directory),
-                new SosResource(drive.blobs(), audit),
-                new DtfcResource(database, drive.dtfc().switches(), drive.dtfc().tombstones(), audit),
-                new DtfcPurgeResource(new Purge(drive.dtfc().contents(), clock), audit));
+    private List<Object> maintenanceResources() {
+        return List.of(fsckResource(), new ReleaseResource(database, new PostgresReleases(directory), clock, audit));
     }
 
-    private FsckResource fsckResource(DriveModule drive) {
+    private FsckResource fsckResource() {
         ReplicationModule replication = storage.replication();
         TreeFindings findings =
                 new TreeFindings(replication.chunks(), replication.repairRequests(), new PostgresPins(database));
         ObjectReader reader = storage.objects().reader(replication.chunks()::peek);
         return new FsckResource(Map.of(
-                "files", new TreeCheck(drive.contents(), reader, replication.locator(), findings, clock),
+                "files", new TreeCheck(new Contents(directory), reader, replication.locator(), findings, clock),
                 "objects", new TreeCheck(storage.objects().pins(), reader, replication.locator(), findings, clock),
                 "chunks", new PinCheck(database, storage.local().lease(), leaseClock),
                 "slots", new SlotCheck(database)), audit);

@@ -1,12 +1,11 @@
 package apidrive.app;
 
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
+import apidrive.api.admin.FileAdminResource;
 import apidrive.api.dav.DavProtocol;
 import apidrive.api.dav.DavQueries;
 import apidrive.api.files.FileRoutes;
@@ -20,12 +19,12 @@ import apidrive.common.config.NodeConfig;
 import apidrive.common.job.Job;
 import apidrive.common.job.JobRunner;
 import apidrive.common.sql.Database;
-import apidrive.directory.Contents;
 import apidrive.directory.Directory;
 import apidrive.directory.Listing;
 import apidrive.directory.Trash;
 import apidrive.directory.TrashCleanupJob;
 import apidrive.directory.account.Accounts;
+import apidrive.directory.account.Audit;
 import apidrive.directory.dav.Resources;
 import apidrive.directory.dump.DumpJob;
 import apidrive.directory.legacy.Annotations;
@@ -39,20 +38,22 @@ import apidrive.directory.s3.Keys;
 import apidrive.directory.s3.MultipartCleanupJob;
 import apidrive.directory.s3.Multiparts;
 import apidrive.directory.share.Links;
+import apidrive.directory.share.Shares;
 import apidrive.drive.Services;
 import apidrive.drive.Thumbnails;
 import apidrive.http.Drives;
-import apidrive.http.forward.DirectoryProxy;
+import apidrive.http.download.ObjectResponder;
 import apidrive.http.forward.ForwardedProtocol;
-import apidrive.http.limit.UploadRateLimit;
 import apidrive.http.route.Handler;
 import apidrive.http.route.Protocol;
 import apidrive.legacy.cloudstrype.files.FilesParts;
 import apidrive.legacy.cloudstrype.files.FilesProtocol;
 import apidrive.legacy.hifadhi.HifadhiModule;
+import apidrive.legacy.hifadhi.HifadhiResource;
 import apidrive.legacy.sos.BlobProtocol;
 import apidrive.legacy.sos.Blobs;
 import apidrive.legacy.sos.DownloadProtocol;
+import apidrive.legacy.sos.SosResource;
 import apidrive.legacy.sos.UploadProtocol;
 
 /**
@@ -60,16 +61,17 @@ import apidrive.legacy.sos.UploadProtocol;
  * to the directory's database, or forwards requests to the node that hosts it.
  */
 final class DriveModule implements AutoCloseable {
+    private final NodeContext context;
+    private final AccessModule access;
     private final Directory directory;
     private final Listing listing;
-    private final Contents contents;
+    private final Drives drives;
+    private final ObjectResponder responder;
     private final List<Handler> handlers;
     private final Blobs blobs;
     private final DtfcModule dtfc;
     private final HifadhiModule hifadhi;
-    private final Protocol dav;
     private final List<Protocol> protocols;
-    private final Protocol s3;
     private final List<Job> jobs = new ArrayList<>();
 
     /** {@code isReady} is the readiness check of the node. */
@@ -77,58 +79,48 @@ final class DriveModule implements AutoCloseable {
             ClientTraffic traffic, BooleanSupplier isReady) {
         NodeConfig config = context.config();
         Database database = context.directoryDatabase();
-        InstantSource clock = context.clock();
         MembershipModule network = storage.network();
         ReplicatedChunks chunks = storage.replication().chunks();
         ObjectModule objects = storage.objects();
-        UploadRateLimit rateLimit = traffic.rateLimit();
-        Optional<DirectoryProxy> proxy = access.proxy();
-        this.directory = new Directory(database, clock, config.directory().restoreWindow(),
+        this.context = context;
+        this.access = access;
+        this.responder = objects.responder();
+        this.directory = new Directory(database, context.clock(), config.directory().restoreWindow(),
                 network::requireUniqueIdentity);
         this.listing = new Listing(database);
-        this.contents = new Contents(database);
-        Drives drives = new Drives(new Services(directory, listing, new Trash(directory, database), chunks,
+        this.drives = new Drives(new Services(directory, listing, new Trash(directory, database), chunks,
                 objects.writer(), objects.pinner(), objects.reader(), pieces.reader(), objects.downloadLimit()),
-                rateLimit);
-        FileRoutes.Parts parts = new FileRoutes.Parts(drives, listing, objects.responder(), access.authenticator(),
-                new ZipDownloads(listing, objects.downloadLimit()), new Thumbnails());
-        this.handlers = List.of(new FilesHandler(parts),
-                new LinkHandler(parts, new Links(database, clock), rateLimit));
-        this.blobs = new Blobs(drives, objects.responder(), traffic.addresses(), config.protocols().sosStrict());
+                traffic.rateLimit());
+
+        Shares shares = access.shares(directory, database);
+        FileRoutes.Parts files = new FileRoutes.Parts(drives, listing, responder, access.authenticator(),
+                new ZipDownloads(listing, responder), new Thumbnails());
+        this.handlers = List.of(new FilesHandler(files),
+                new LinkHandler(files, new Links(database, context.clock()), traffic.rateLimit()));
+        this.blobs = new Blobs(drives, responder, traffic.addresses(), config.protocols().sosStrict());
         this.dtfc = new DtfcModule(context, storage, drives, traffic, isReady);
+        this.hifadhi = new HifadhiModule(config.hifadhi(), new HifadhiModule.Parts(drives,
+                new HifadhiSpace(directory, database, shares), new HifadhiInstances(database), responder,
+                access.authenticator(),
+                new NetworkCapacity(network.membership(), storage.local().service(), config.network().copies())),
+                access.proxy(), context.clock());
         Protocol cloudstrypeFiles = FilesProtocol.of(new FilesParts(drives, new Catalog(database),
-                new Annotations(directory, database), access.shares(directory, database), context.spaces(),
-                new Accounts(database), network::slots, pieces.spaces(), pieces.mover(), objects.responder(),
-                access.authenticator()));
-        this.protocols = Stream.of(new UploadProtocol(blobs), new DownloadProtocol(blobs), new BlobProtocol(blobs),
-                        dtfc.protocol(), access.cloudstrype(database), cloudstrypeFiles)
-                .map(protocol -> proxy.<Protocol>map(to -> new ForwardedProtocol(protocol, to)).orElse(protocol))
-                .toList();
-        S3Storage s3Storage = new S3Storage(new Buckets(directory, database), new Keys(directory, database),
-                new KeyDeletions(directory), new KeyListing(database), new Multiparts(directory, database),
-                objects.downloadLimit());
-        S3Protocol localS3 = new S3Protocol(drives, s3Storage, access.accessKeys(database), access.authenticator(),
-                config.protocols().s3Domain(), clock);
-        this.s3 = proxy.map(localS3::forwardedTo).orElse(localS3);
-        DavProtocol localDav = new DavProtocol(drives, new DavQueries(directory, new Resources(database),
-                context.spaces(), access.shares(directory, database)), objects.responder(),
-                access.authenticator());
-        this.dav = proxy.map(localDav::forwardedTo).orElse(localDav);
+                new Annotations(directory, database), shares, context.spaces(), new Accounts(database),
+                network::slots, pieces.spaces(), pieces.mover(), responder, access.authenticator()));
+        this.protocols = List.of(forwarded(new UploadProtocol(blobs)), forwarded(new DownloadProtocol(blobs)),
+                forwarded(new BlobProtocol(blobs)), forwarded(dtfc.protocol()),
+                forwarded(access.cloudstrype(database)), forwarded(cloudstrypeFiles), hifadhi.protocol(),
+                s3(database), dav(database, shares));
+
         jobs.add(new TrashCleanupJob(database, config.directory().restoreWindow()));
         jobs.add(new MultipartCleanupJob(database, config.directory().restoreWindow()));
-        NetworkCapacity capacity =
-                new NetworkCapacity(network.membership(), storage.local().service(), config.network().copies());
-        this.hifadhi = new HifadhiModule(config.hifadhi(), new HifadhiModule.Parts(drives,
-                new HifadhiSpace(directory, database, access.shares(directory, database)),
-                new HifadhiInstances(database), objects.responder(), objects.downloadLimit(),
-                access.authenticator(), capacity), proxy, clock);
         jobs.addAll(hifadhi.jobs());
         if (config.directory().isLocal()) {
             config.network().key().ifPresent(key ->
                     jobs.add(new DumpJob(database, objects.writer(), objects.pins(), chunks.writeConcern(null, null),
                             key.bytes(), network.dumps(), config.url())));
         }
-        if (proxy.isPresent() && !listing.isEmpty()) {
+        if (access.proxy().isPresent() && !listing.isEmpty()) {
             throw new IllegalStateException("This node has files, but APIDRIVE_DIRECTORY_NODE or a "
                     + "join token says that another node has the files. Start this node without it, download the "
                     + "files with 'apidrive cp -r drive:/ FOLDER', and delete them here. Then "
@@ -140,29 +132,20 @@ final class DriveModule implements AutoCloseable {
         return directory;
     }
 
-    Listing listing() {
-        return listing;
-    }
-
-    Contents contents() {
-        return contents;
-    }
-
     List<Handler> handlers() {
         return handlers;
     }
 
-    Blobs blobs() {
-        return blobs;
-    }
-
-    DtfcModule dtfc() {
-        return dtfc;
+    /** The admin routes for files, and those of the older protocols. */
+    List<Object> adminResources(Audit audit) {
+        Database database = context.directoryDatabase();
+        return Stream.concat(Stream.of(new FileAdminResource(database, directory, listing, audit),
+                new HifadhiResource(database), new SosResource(blobs, audit)), dtfc.adminResources(audit)).toList();
     }
 
     /** The protocols of other systems. */
     List<Protocol> protocols() {
-        return Stream.concat(protocols.stream(), Stream.of(hifadhi.protocol(), s3, dav)).toList();
+        return protocols;
     }
 
     void start(JobRunner runner) {
@@ -173,5 +156,23 @@ final class DriveModule implements AutoCloseable {
     public void close() {
         dtfc.close();
         hifadhi.close();
+    }
+
+    private Protocol forwarded(Protocol protocol) {
+        return access.proxy().<Protocol>map(to -> new ForwardedProtocol(protocol, to)).orElse(protocol);
+    }
+
+    private Protocol s3(Database database) {
+        S3Storage storage = new S3Storage(new Buckets(directory, database), new Keys(directory, database),
+                new KeyDeletions(directory), new KeyListing(database), new Multiparts(directory, database), responder);
+        S3Protocol s3 = new S3Protocol(drives, storage, access.accessKeys(database), access.authenticator(),
+                context.config().protocols().s3Domain(), context.clock());
+        return access.proxy().map(s3::forwardedTo).orElse(s3);
+    }
+
+    private Protocol dav(Database database, Shares shares) {
+        DavQueries queries = new DavQueries(directory, new Resources(database), context.spaces(), shares);
+        DavProtocol dav = new DavProtocol(drives, queries, responder, access.authenticator());
+        return access.proxy().map(dav::forwardedTo).orElse(dav);
     }
 }

@@ -1,24 +1,30 @@
 package apidrive.app;
 
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 import apidrive.cluster.transport.PeerAddress;
 import apidrive.common.config.NodeConfig;
+import apidrive.directory.account.Audit;
 import apidrive.http.Drives;
 import apidrive.http.route.Protocol;
 import apidrive.legacy.dtfc.CopyRules;
 import apidrive.legacy.dtfc.DownloadHandler;
 import apidrive.legacy.dtfc.DtfcFiles;
 import apidrive.legacy.dtfc.DtfcProtocol;
+import apidrive.legacy.dtfc.DtfcPurgeResource;
+import apidrive.legacy.dtfc.DtfcResource;
 import apidrive.legacy.dtfc.MethodSwitches;
 import apidrive.legacy.dtfc.PeerFetch;
 import apidrive.legacy.dtfc.PeerList;
 import apidrive.legacy.dtfc.PeerReader;
+import apidrive.legacy.dtfc.Purge;
 import apidrive.legacy.dtfc.Tombstones;
 import apidrive.legacy.dtfc.UploadHandler;
 
 /** The part of a node that serves clients of dtfc. */
 final class DtfcModule implements AutoCloseable {
+    private final NodeContext context;
     private final MethodSwitches switches;
     private final Tombstones tombstones;
     private final DtfcFiles contents;
@@ -31,6 +37,7 @@ final class DtfcModule implements AutoCloseable {
         NodeConfig config = context.config();
         PeerAddress peerAddresses = storage.network().addresses();
         NodeConfig.Dtfc settings = config.protocols().dtfc();
+        this.context = context;
         this.switches = new MethodSwitches(context.database());
         this.tombstones = new Tombstones(context.directoryDatabase());
         this.contents = new DtfcFiles(drives, tombstones, settings.permanentDeletes());
@@ -44,16 +51,9 @@ final class DtfcModule implements AutoCloseable {
                 traffic.addresses());
     }
 
-    Tombstones tombstones() {
-        return tombstones;
-    }
-
-    MethodSwitches switches() {
-        return switches;
-    }
-
-    DtfcFiles contents() {
-        return contents;
+    Stream<Object> adminResources(Audit audit) {
+        return Stream.of(new DtfcResource(context.database(), switches, tombstones, audit),
+                new DtfcPurgeResource(new Purge(contents, context.clock()), audit));
     }
 
     Protocol protocol() {

@@ -23,6 +23,7 @@ import apidrive.drive.ZipArchive;
 import apidrive.http.AbortedResponseFilter;
 import apidrive.http.Answer;
 import apidrive.http.Bodies;
+import apidrive.http.download.ObjectResponder;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import jakarta.servlet.http.HttpServletRequest;
@@ -38,17 +39,16 @@ public final class ZipDownloads {
     private static final Duration SELECTION_LIFETIME = Duration.ofMinutes(10);
 
     private final Listing listing;
-    private final Bulkhead downloadLimit;
+    private final ObjectResponder responder;
     private final Semaphore memory = new Semaphore(ZipArchive.SHARED_KIB);
     /** The posted bodies, which take less memory than their parsed names. */
     private final Cache<String, byte[]> selections = Caffeine.newBuilder().maximumWeight(CACHE_BYTES)
             .weigher((String id, byte[] body) -> CACHE_ENTRY_BYTES + body.length)
             .expireAfterWrite(SELECTION_LIFETIME).executor(Runnable::run).build();
 
-    /** {@code downloadLimit} limits concurrent downloads. */
-    public ZipDownloads(Listing listing, Bulkhead downloadLimit) {
+    public ZipDownloads(Listing listing, ObjectResponder responder) {
         this.listing = listing;
-        this.downloadLimit = downloadLimit;
+        this.responder = responder;
     }
 
     /** Saves a selection, and answers with the query that downloads it. */
@@ -74,7 +74,7 @@ public final class ZipDownloads {
         if (request.http().getMethod().equals("HEAD")) {
             return answer.body(OutputStream::flush);  // otherwise the container adds Content-Length: 0
         }
-        Bulkhead.Permit permit = downloadLimit.acquire();
+        Bulkhead.Permit permit = responder.permit();
         ZipArchive archive = new ZipArchive(drive, folder, memory);
         Runnable release = () -> {
             archive.close();

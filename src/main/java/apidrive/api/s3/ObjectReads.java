@@ -93,7 +93,7 @@ final class ObjectReads implements AutoCloseable {
 
     /** Waits for the first bytes, so that a failure to read them is still answered with an error. */
     private InputStream open(FileVersion file, ByteRanges.Span span) {
-        onClose.add(storage.downloadLimit().acquire()::close);
+        onClose.add(storage.responder().permit()::close);
         RangeReader bytes = call.drive().open(file).openRange(span.first(), span.last() + 1);
         onClose.add(bytes::close);
         return bytes.await().stream();

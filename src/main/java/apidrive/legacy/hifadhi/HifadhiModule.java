@@ -7,7 +7,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import apidrive.cluster.status.Capacity;
-import apidrive.common.batch.Bulkhead;
 import apidrive.common.config.HifadhiConfig;
 import apidrive.common.job.Job;
 import apidrive.directory.legacy.HifadhiInstances;
@@ -23,7 +22,7 @@ import apidrive.http.route.Protocol;
 public final class HifadhiModule implements AutoCloseable {
     /** The drive services that the protocol depends on. */
     public record Parts(Drives drives, HifadhiSpace space, HifadhiInstances instances, ObjectResponder responder,
-            Bulkhead downloads, Authenticator authenticator, Supplier<Capacity> capacity) {
+            Authenticator authenticator, Supplier<Capacity> capacity) {
     }
 
     private final Shard shard;
@@ -37,7 +36,7 @@ public final class HifadhiModule implements AutoCloseable {
         ShardClient client = new ShardClient(config.key());
         InstanceStatistics statistics = new InstanceStatistics(parts.space(), parts.capacity());
         Registration registration = new Registration(config, client, parts.instances(), local, statistics);
-        RemoteFiles remote = new RemoteFiles(client, cache, parts.responder(), parts.downloads());
+        RemoteFiles remote = new RemoteFiles(client, cache, parts.responder());
         RequestLog log = new RequestLog(clock);
         this.shard = new Shard(parts.instances(), registration, client, local);
         List<Route> routes = Stream.of(

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Reads the files of other instances through the cache. The owner authorizes each request. While it is unreachable,
  * only public copies are served, because only the owner can check signatures and grants. Thread-safe.
  */
-record RemoteFiles(ShardClient client, FileCache cache, ObjectResponder responder, Bulkhead downloads) {
+record RemoteFiles(ShardClient client, FileCache cache, ObjectResponder responder) {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteFiles.class);
 
     /** What an instance sends to the owner to get a private file. */
@@ -84,7 +84,7 @@ record RemoteFiles(ShardClient client, FileCache cache, ObjectResponder responde
         OwnerDownload download = downloadForClient(owner, file, request);
         try {
             Answer answer = download.passOn(request.http(), file.label());
-            Bulkhead.Permit permit = downloads.acquire();
+            Bulkhead.Permit permit = responder.permit();
             return answer.onComplete(() -> {
                 permit.close();
                 download.close();
