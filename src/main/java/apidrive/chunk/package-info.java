@@ -1,8 +1,8 @@
 /**
  * Stores chunks in PostgreSQL, and decides how long they are kept.
  *
- * <p>A chunk is kept while it has a lease or a pin. A {@link apidrive.chunk.Lease} is for chunks that clients store
- * one by one: it ends 30 days after the last retrieval, measured with the {@link apidrive.chunk.LeaseClock}. A pin is
+ * <p>A chunk is kept while it has a lease or a pin. A {@link Lease} is for chunks that clients store
+ * one by one: it ends 30 days after the last retrieval, measured with the {@link LeaseClock}. A pin is
  * for chunks of objects.
  *
  * <p><b>Why a stored object cannot vanish.</b>
@@ -22,11 +22,11 @@
  * one exception is an open network, which releases a node's pins once it has been unreachable for 60 days.
  * </ol>
  *
- * <p>{@link apidrive.chunk.ChunkService} is the entry point. Concurrent stores share a transaction
+ * <p>{@link ChunkService} is the entry point. Concurrent stores share a transaction
  * ({@link apidrive.common.batch.GroupCommit}), and each is answered after the commit was flushed. Retrievals are
- * answered from a {@link apidrive.chunk.ChunkCache}, or share statements ({@link apidrive.common.batch.ReadBatcher}).
- * {@link apidrive.chunk.LeaseRenewals} collects the leases that retrievals extend and writes them together.
- * {@link apidrive.chunk.Inventory} lists chunks for peers and jobs.
+ * answered from a {@link ChunkCache}, or share statements ({@link apidrive.common.batch.ReadBatcher}).
+ * {@link LeaseRenewals} collects the leases that retrievals extend and writes them together.
+ * {@link Inventory} lists chunks for peers and jobs.
  *
  * <p>The bytes are kept apart from the metadata, in a table partitioned by the day on which leases end
  * ({@link apidrive.chunk.postgres.ExpiryPartitions}). Dropping a partition deletes a day's chunks with almost no WAL;
@@ -39,7 +39,7 @@
  * {@link apidrive.chunk.postgres.SlotCounter} counts slots in the transaction that allocates them. The count is split
  * over several rows, because a single row would serialize all commits.
  *
- * <p>{@link apidrive.chunk.BlockList} lists the chunks that an administrator blocked. Each
+ * <p>{@link BlockList} lists the chunks that an administrator blocked. Each
  * {@link apidrive.common.fsck.Check} compares tables that must agree, page by page, and repairs each
  * {@link apidrive.common.fsck.Finding} in its own transaction after checking it again.
  */

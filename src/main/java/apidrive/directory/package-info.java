@@ -7,19 +7,18 @@
  * moved or deleted by one UPDATE, however much it contains. A file has versions, and each version has a content.
  * Copies share contents. The transaction that deletes the last version with a content also releases its pin.
  *
- * <p>Each change is one transaction ({@link apidrive.directory.Change}), which checks the client's preconditions and
- * rights and adds a row to the log of changes. A transaction that writes a file takes a shared advisory lock on the
- * space; a transaction that moves or deletes a folder takes it exclusively. So no file is added to a folder that is
- * being deleted. Locking the row of each folder in a path was rejected: it took a fifth of the time of writing a small
- * file.
+ * <p>Each change is one transaction ({@link Change}), which checks the client's preconditions and rights and adds a
+ * row to the log of changes. A transaction that writes a file takes a shared advisory lock on the space; a transaction
+ * that moves or deletes a folder takes it exclusively. So no file is added to a folder that is being deleted. Locking
+ * the row of each folder in a path was rejected: it took a fifth of the time of writing a small file.
  *
- * <p>{@link apidrive.directory.PathLookup} finds a path together with the caller's rights, for all protocols. Rights
- * only add up: there are no denials. A {@link apidrive.directory.share.Share} belongs to its entry and moves with it.
- * An entry that the caller may not see gives the same answers as one that does not exist.
+ * <p>{@link PathLookup} finds a path together with the caller's rights, for all protocols. Rights only add up: there
+ * are no denials. A {@link apidrive.directory.share.Share} belongs to its entry and moves with it. An entry that the
+ * caller may not see gives the same answers as one that does not exist.
  *
- * <p>S3 sees the same rows: a {@link apidrive.directory.Bucket} is a folder at the top of a space, and a key is a path
- * below it. A file behind a delete marker is in the trash ({@link apidrive.directory.s3.KeyHistory}), so no other
- * query needs to know about markers.
+ * <p>S3 sees the same rows: a {@link Bucket} is a folder at the top of a space, and a key is a path below it. A file
+ * behind a delete marker is in the trash ({@link apidrive.directory.s3.KeyHistory}), so no other query needs to know
+ * about markers.
  *
  * <p>Paths were not chosen as keys, because renaming a folder of 10,000 files would then change 10,000 rows. A version
  * has only one content. After a multipart upload, that content lists the parts ({@link apidrive.object.PartList}).

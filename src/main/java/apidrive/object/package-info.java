@@ -13,14 +13,14 @@
  * leaves.
  *
  * <p>All chunks of an object get a new pin. An {@link apidrive.object.write.ObjectCommitter} then records the object
- * with its pin: as a file in the directory, or as a row of {@link apidrive.object.ObjectPins} if it has no path. If
- * the commit is refused, the pin is released. If the outcome is unknown, the pin stays, and
+ * with its pin: as a file in the directory, or as a row of {@link ObjectPins} if it has no path. If the commit is
+ * refused, the pin is released. If the outcome is unknown, the pin stays, and
  * {@link apidrive.cluster.release.PinCollectorJob} later checks whether it is in use.
  *
  * <p>Each copy of a root chunk is stored with a row that holds the object's hashes, media type and file name.
- * {@link apidrive.object.read.ObjectLookup} searches this node's rows, then {@link apidrive.object.ObjectPeers} asks
- * the other nodes. The hashes in the root chunk itself are not searched, because any client can store a chunk that
- * claims the hashes of other bytes.
+ * {@link apidrive.object.read.ObjectLookup} searches this node's rows, then {@link ObjectPeers} asks the other nodes.
+ * The hashes in the root chunk itself are not searched, because any client can store a chunk that claims the hashes of
+ * other bytes.
  *
  * <p>An upload is a row with the unfinished tree and the bytes after the last full chunk, so it survives a restart.
  * The state of Java's hash functions cannot be serialised, so a node caches it in memory and rehashes the stored

@@ -1,15 +1,14 @@
 /**
- * Objects over HTTP: {@code /api/drive/object} ({@link apidrive.api.objects.ObjectResource}) and, for uploads that can
- * be resumed with the tus protocol, {@code /api/drive/upload} ({@link apidrive.api.objects.UploadResource}, {@link
- * apidrive.api.objects.TusFilter}).
+ * Objects over HTTP: {@code /api/drive/object} ({@link ObjectResource}) and, for uploads that can be resumed with the
+ * tus protocol, {@code /api/drive/upload} ({@link UploadResource}, {@link TusFilter}).
  *
  * <p>Untrusted content is served from this node's own origin. So media types come from the uploader and are never
  * guessed ({@code nosniff}). Only content that cannot run scripts is shown inline; the rest is a sandboxed download
  * ({@link apidrive.http.download.ContentHeaders}).
  *
  * <p>Answers are streamed with a Content-Length. If a chunk cannot be read after the status was sent,
- * {@link apidrive.http.AbortedResponseFilter} closes the connection early, which every client treats as a failure.
- * The first bytes are fetched before the status is sent, so a failure at the start gives a normal error.
+ * {@link apidrive.http.AbortedResponseFilter} closes the connection early, which every client treats as a failure. The
+ * first bytes are fetched before the status is sent, so a failure at the start gives a normal error.
  *
  * <p>Other protocols serve objects in the same way through {@link apidrive.http.download.ObjectResponder}.
  *

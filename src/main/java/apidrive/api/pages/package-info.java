@@ -1,6 +1,6 @@
 /**
- * Serves the web pages ({@link apidrive.api.pages.PageFilter}). They are static files in {@code webapp/} that use only
- * web standards, need no build step, and call the public API like any other client.
+ * Serves the web pages ({@link PageFilter}). They are static files in {@code webapp/} that use only web standards,
+ * need no build step, and call the public API like any other client.
  *
  * <p>The container's default servlet is not enough. It detects changes by time and size, but all files of a
  * reproducible WAR have the same time, so browsers would keep stale files after an upgrade. Some containers also send

@@ -1,15 +1,14 @@
 /**
  * Makes the WAR executable: {@code java -jar apidrive.war} is the command line, and {@code serve} starts a server.
  *
- * <p>{@link apidrive.app.launch.Main} is at the root of the WAR and uses only the JDK. It unpacks the libraries that a
- * command needs, and runs {@link apidrive.app.launch.Program} with them. {@link apidrive.app.launch.ServeCommand}
- * turns options into settings, and {@link apidrive.app.launch.JettyServer} deploys the WAR as a container would, so a
- * node always starts the same way. A second artefact with everything in one jar was rejected. {@code AccessLog}
- * replaces Jetty's log format, which contains ids that would let a reader download the data.
+ * <p>{@link Main} is at the root of the WAR and uses only the JDK. It unpacks the libraries that a command needs, and
+ * runs {@link Program} with them. {@link ServeCommand} turns options into settings, and {@link JettyServer} deploys
+ * the WAR as a container would, so a node always starts the same way. A second artefact with everything in one jar was
+ * rejected. {@code AccessLog} replaces Jetty's log format, which contains ids that would let a reader download the
+ * data.
  *
- * <p>{@link apidrive.app.launch.Demo} runs several servers on one embedded PostgreSQL. Each is a process, so that the
- * user can kill it; threads would start faster but could not show a crash. Everything stops with the demo: the servers
- * notice the end of their input ({@code ExitOnEndOfInput}), and a small shell stops PostgreSQL
- * ({@code PostgresGuard}).
+ * <p>{@link Demo} runs several servers on one embedded PostgreSQL. Each is a process, so that the user can kill it;
+ * threads would start faster but could not show a crash. Everything stops with the demo: the servers notice the end of
+ * their input ({@code ExitOnEndOfInput}), and a small shell stops PostgreSQL ({@code PostgresGuard}).
  */
 package apidrive.app.launch;

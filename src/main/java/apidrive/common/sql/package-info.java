@@ -2,8 +2,8 @@
  * A thin layer on JDBC: transactions with retries, failures classified by SQLSTATE, the database's clock and its
  * schema.
  *
- * <p>Each statement is in the class that uses it; {@link apidrive.common.sql.Sql} binds its parameters and reads the
- * rows. An object mapper was rejected: most statements work on arrays of rows and would gain nothing, and a mapper
- * hides what is sent to the database.
+ * <p>Each statement is in the class that uses it; {@link Sql} binds its parameters and reads the rows. An object
+ * mapper was rejected: most statements work on arrays of rows and would gain nothing, and a mapper hides what is sent
+ * to the database.
  */
 package apidrive.common.sql;

@@ -1,6 +1,6 @@
 /**
- * Keeps slow clients from occupying the node. {@link apidrive.http.connection.SlowClientFilter} makes each request
- * asynchronous, and gives the routes ordinary blocking streams on top of the container's non-blocking ones.
+ * Keeps slow clients from occupying the node. {@link SlowClientFilter} makes each request asynchronous, and gives the
+ * routes ordinary blocking streams on top of the container's non-blocking ones.
  *
  * <p>An {@code Exchange} receives a small body, or the start of a large one, without a thread. Then {@code Workers}
  * runs the route. The exchange sends the end of the answer and discards an unread body, again without a thread. Only a

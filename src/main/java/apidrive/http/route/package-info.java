@@ -1,15 +1,14 @@
 /**
- * Decides which code gets a request. {@link apidrive.http.route.RouteTable} says what each route is, and all filters
- * ask it. The last of them, {@link apidrive.http.route.Dispatcher}, calls a {@link apidrive.http.route.Handler} or
- * JAX-RS, and answers 404 for a path without a row. Annotations on the resources were rejected: a forgotten one leaves
- * a route open, and the first filters run before a resource is chosen.
+ * Decides which code gets a request. {@link RouteTable} says what each route is, and all filters ask it. The last of
+ * them, {@link Dispatcher}, calls a {@link Handler} or JAX-RS, and answers 404 for a path without a row. Annotations
+ * on the resources were rejected: a forgotten one leaves a route open, and the first filters run before a resource is
+ * chosen.
  *
- * <p>The protocols of other systems share one URL root, although each system expects its own.
- * A {@link apidrive.http.route.Protocol} claims requests by HTTP method and path pattern; claims never overlap.
- * {@link apidrive.http.route.ProtocolFilter} checks the protocols in order, before the native routes. Each system also
- * has its own path prefix, such as {@code /sos}, for clients that accept a base URL with a path; unclaimed requests
- * there get that system's error. A port that the settings assign to protocols serves nothing else, so a firewall can
- * separate uploads from downloads, as with the original systems.
+ * <p>The protocols of other systems share one URL root, although each system expects its own. A {@link Protocol}
+ * claims requests by HTTP method and path pattern; claims never overlap. {@link ProtocolFilter} checks the protocols
+ * in order, before the native routes. Each system also has its own path prefix, such as {@code /sos}, for clients that
+ * accept a base URL with a path; unclaimed requests there get that system's error. A port that the settings assign to
+ * protocols serves nothing else, so a firewall can separate uploads from downloads, as with the original systems.
  *
  * <p>At the shared root, an unclaimed request that is not for a native route gets dtfc's error. Unless a protocol does
  * its own authentication, each request first passes the {@link apidrive.http.auth.Authenticator}; the protocol formats

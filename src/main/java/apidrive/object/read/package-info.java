@@ -1,7 +1,6 @@
 /**
- * Finds objects and streams their bytes. {@link apidrive.object.read.ObjectLookup} finds an object by its hash or
- * root. {@link apidrive.object.read.ObjectReader} reads the root chunk and returns an
- * {@link apidrive.object.read.OpenObject}, which can read any range. {@link apidrive.object.read.ReadAhead} fetches
- * the leaves shortly before they are needed.
+ * Finds objects and streams their bytes. {@link ObjectLookup} finds an object by its hash or root.
+ * {@link ObjectReader} reads the root chunk and returns an {@link OpenObject}, which can read any range.
+ * {@link ReadAhead} fetches the leaves shortly before they are needed.
  */
 package apidrive.object.read;

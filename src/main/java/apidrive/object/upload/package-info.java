@@ -1,6 +1,6 @@
 /**
- * Resumable uploads, whose bytes arrive in several requests. {@link apidrive.object.upload.Uploads} is the entry
- * point, and {@link apidrive.object.upload.UploadAppend} handles one request.
- * {@link apidrive.object.upload.UploadTable} stores the state between requests, so an upload survives a restart.
+ * Resumable uploads, whose bytes arrive in several requests. {@link Uploads} is the entry point, and
+ * {@link UploadAppend} handles one request. {@link UploadTable} stores the state between requests, so an upload
+ * survives a restart.
  */
 package apidrive.object.upload;

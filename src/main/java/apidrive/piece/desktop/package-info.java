@@ -2,9 +2,9 @@
  * Desktop members as stores: the node's side of Cloudstrype's array protocol.
  *
  * <p>Members are often behind NAT, so they connect to the node, and the node sends commands over that connection.
- * {@link apidrive.piece.desktop.Desktops} accepts and tracks the connections. Cloudstrype's client speaks the original
- * protocol, with or without TLS. {@code apidrive member} asks for the extended protocol in the TLS handshake, so the
- * bytes that an original client sees never change.
+ * {@link Desktops} accepts and tracks the connections. Cloudstrype's client speaks the original protocol, with or
+ * without TLS. {@code apidrive member} asks for the extended protocol in the TLS handshake, so the bytes that an
+ * original client sees never change.
  *
  * <p>A member proves its identity with a random GUID, because that is all the original client can send. Client
  * certificates would be a second mechanism, and would add nothing: {@code apidrive member} sends its GUID only inside
