@@ -8,14 +8,18 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 import apidrive.app.AdminAccess;
 import apidrive.app.DirectoryRestore;
 import apidrive.cluster.status.Capacity;
 import apidrive.cluster.transport.PeerAddress;
 import apidrive.cluster.transport.PeerFailure;
+import apidrive.common.problem.Problem;
 import apidrive.directory.Change;
 import apidrive.directory.ChangeTable;
 import apidrive.directory.Directory;
@@ -98,6 +102,21 @@ class PackagesTest {
                     .should().dependOnClassesThat().resideInAnyPackage(patterns(TOP_DOWN.subList(0, level)))
                     .check(classes);
         }
+    }
+
+    /** Only {@link Problem} is exempt: it creates the exception that names it. */
+    @ArchTest
+    static void no_two_files_refer_to_each_other(JavaClasses classes) {
+        Set<List<String>> uses = classes.stream().filter(user -> !user.isEquivalentTo(Problem.class))
+                .flatMap(user -> user.getDirectDependenciesFromSelf().stream())
+                .map(use -> List.of(file(use.getOriginClass()), file(use.getTargetClass())))
+                .filter(use -> !use.get(0).equals(use.get(1))).collect(Collectors.toSet());
+
+        assertThat(uses.stream().filter(use -> uses.contains(List.of(use.get(1), use.get(0))))).isEmpty();
+    }
+
+    private static String file(JavaClass type) {
+        return type.getBaseComponentType().getName().split("\\$")[0];
     }
 
     private static String[] patterns(List<String> packages) {
