@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import apidrive.app.AdminAccess;
 import apidrive.app.DirectoryRestore;
 import apidrive.cluster.status.Capacity;
+import apidrive.cluster.transport.OutgoingHttp;
 import apidrive.cluster.transport.PeerAddress;
 import apidrive.cluster.transport.PeerFailure;
 import apidrive.common.problem.Problem;
@@ -74,13 +75,14 @@ class PackagesTest {
                     .or(resideInAPackage("apidrive.common.sql"))
                     .and(not(belongToAnyOf(AdminAccess.class, DirectoryRestore.class))));
 
-    /** Only values of the lower layers may pass, and the check of addresses with which dtfc calls other servers. */
+    /** Only values of the lower layers may pass, and the guarded HTTP client with which dtfc calls its peers. */
     @ArchTest
     static final ArchRule PROTOCOLS_USE_NO_SERVICE_BELOW_THE_DRIVE = noClasses()
             .that(PROTOCOLS_FOR_FILES)
             .should().dependOnClassesThat(resideInAnyPackage(patterns(List.of("object", "cluster", "chunk")))
                     .and(not(belongToAnyOf(OpenObject.class, RangeReader.class, BlockStream.class, ContentKey.class,
-                            Capacity.class, UploadPreconditions.class, PeerAddress.class, PeerFailure.class)))
+                            Capacity.class, UploadPreconditions.class, OutgoingHttp.class, PeerAddress.class,
+                            PeerFailure.class)))
                     .or(type(Services.class)));
 
     @ArchTest
