@@ -1,21 +1,15 @@
 package apidrive.client;
 
-import java.util.concurrent.Callable;
-
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Subcommand;
 import apidrive.client.login.AdminOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code drain}: makes a server move its chunks to other servers. */
 @Command(name = "drain", description = "Moves the chunks of a server to other servers, so that it can be switched "
         + "off. Same as: state " + StateCommand.DRAINING + ".", mixinStandardHelpOptions = true)
-final class DrainCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+final class DrainCommand extends Subcommand {
     @Mixin
     private AdminOptions admin;
 

@@ -1,30 +1,26 @@
 package apidrive.client;
 
 import java.io.PrintWriter;
-import java.util.concurrent.Callable;
 
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Subcommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code flags}: lists the options of a command. */
 @Command(name = "flags", description = "Lists the options of a command, or the global options, one per line.",
         mixinStandardHelpOptions = true)
-final class FlagsCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+final class FlagsCommand extends Subcommand {
     @Parameters(paramLabel = "COMMAND", arity = "0..1", description = "The command.")
     private String command;
 
     @Override
     public Integer call() {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         for (OptionSpec option : selectedCommand().options()) {
             out.println(String.join(", ", option.names())
                     + (option.arity().max() == 0 ? "" : "=" + option.paramLabel()) + "\t"

@@ -8,33 +8,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;
+import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
 import apidrive.client.login.AdminOptions;
 import apidrive.common.wire.Document;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code fsck}: asks a server to check its files and objects, and prints what is wrong. */
 @Command(name = "fsck", description = {"Checks that the network has all chunks of a server's files and "
         + "objects, and that the server counts its chunks and slots correctly. Prints a line for each fault.",
         "Exit code 0: no fault is left; 3: faults are left, or a server did not answer."},
         mixinStandardHelpOptions = true)
-final class FsckCommand implements Callable<Integer> {
+final class FsckCommand extends Subcommand {
     /** The order matters: repairing files and objects changes pins, which "chunks" then checks. */
     private static final List<String> PARTS = List.of("files", "objects", "chunks", "slots");
     private static final Duration TIMEOUT = Duration.ofMinutes(10);  // enough to repair every item of a page
-
-    @Spec
-    private CommandSpec spec;
 
     @Mixin
     private AdminOptions admin;
@@ -54,8 +49,8 @@ final class FsckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        PrintWriter out = spec.commandLine().getOut();
-        try (Progress progress = new Progress(spec.commandLine().getErr(), isQuiet, Progress.isTerminal(),
+        PrintWriter out = out();
+        try (Progress progress = new Progress(err(), isQuiet, Progress.isTerminal(),
                 "fsck " + admin.server(), PARTS.size(), Progress.PLAIN_COUNT)) {
             for (String part : PARTS) {
                 check(part, out);

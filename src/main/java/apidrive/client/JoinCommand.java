@@ -4,9 +4,9 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
 import apidrive.client.http.ServerUrl;
 import apidrive.client.login.AdminOptions;
@@ -14,19 +14,14 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code join}: makes a server join a network. */
 @Command(name = "join", description = "Makes a server join the network of other servers.",
         mixinStandardHelpOptions = true)
-final class JoinCommand implements Callable<Integer> {
+final class JoinCommand extends Subcommand {
     private static final Duration TIMEOUT = Duration.ofMinutes(6);  // the server may wait for each of up to 16 URLs
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "URL", arity = "1..16",
             description = "Servers of the network; one that answers is enough.")
@@ -46,7 +41,7 @@ final class JoinCommand implements Callable<Integer> {
         List<Document> servers = listed.stream()
                 .filter(Document.class::isInstance).map(Document.class::cast).toList();
         long joined = servers.stream().filter(server -> server.get("Id").isPresent()).count();
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         if (isJson) {
             out.println(new String(Format.JSON.write(answer), StandardCharsets.UTF_8));
         } else {

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,6 +25,7 @@ import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;
 import apidrive.client.cli.Report;
+import apidrive.client.cli.Subcommand;
 import apidrive.client.http.Discovery;
 import apidrive.client.http.Http;
 import apidrive.client.http.NetworkView;
@@ -43,18 +43,16 @@ import apidrive.common.wire.DriveRequest;
 import apidrive.common.wire.Lifetime;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code put}: stores files and writes their manifests. */
 @Command(name = "put", description = {
         "Stores files temporarily and writes FILE.apidrive, which get needs to download them.",
         "Servers delete these files after 30 days without use, by default. To keep a file, use cp or --object."},
         mixinStandardHelpOptions = true)
-final class PutCommand implements Callable<Integer> {
+final class PutCommand extends Subcommand {
     private static final String MANIFEST = ".apidrive";
     private static final String JOURNAL = ".part";
     private static final String OBJECT_JOURNAL = ".object.part";
@@ -66,9 +64,6 @@ final class PutCommand implements Callable<Integer> {
 
     private record Done(Path file, Path manifestPath, Manifest manifest, ManifestUpload upload, Duration took) {
     }
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "The files to store.")
     private List<Path> files;

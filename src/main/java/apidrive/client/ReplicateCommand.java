@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
@@ -19,6 +18,7 @@ import apidrive.client.chunks.TransferOptions;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.Progress;
 import apidrive.client.cli.Report;
+import apidrive.client.cli.Subcommand;
 import apidrive.client.http.Http;
 import apidrive.client.http.NodeQuery;
 import apidrive.client.http.ServerUrl;
@@ -29,11 +29,9 @@ import apidrive.common.manifest.Manifest;
 import apidrive.common.manifest.ManifestReader;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code replicate}: copies chunks that have too few copies. Runs from cron or as a daemon. */
 @Command(name = "replicate", description = {
@@ -43,16 +41,13 @@ import picocli.CommandLine.Spec;
         "With --daemon, repeats until the process is stopped.",
         "With --all, checks every chunk of each --server, a thousand at a time."},
         mixinStandardHelpOptions = true)
-final class ReplicateCommand implements Callable<Integer> {
+final class ReplicateCommand extends Subcommand {
     private static final int MAX_COPIES = 8;
     private static final int MAX_SECONDS = 31_536_000;  // a year
 
     /** A manifest can list any server, so reads carry the token only to {@code --server}. All writes carry it. */
     private record HttpClients(Http reading, Http writing) {
     }
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "FILE.apidrive", arity = "0..*", description = "The manifests.")
     private List<Path> manifestPaths = List.of();

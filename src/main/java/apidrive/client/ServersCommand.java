@@ -6,9 +6,9 @@ import java.io.PrintWriter;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
 import apidrive.client.http.ServerPage;
 import apidrive.client.http.ServerUrl;
@@ -17,19 +17,14 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code servers}: lists the network as a server sees it. */
 @Command(name = "servers", description = "Lists the servers of a network as one of them sees it.",
         mixinStandardHelpOptions = true)
-final class ServersCommand implements Callable<Integer> {
+final class ServersCommand extends Subcommand {
     private static final String ROW = "%-44s %-12s %-12s %-10s %14s %6s %8s  %s%n";
     private static final int MAX_PAGES = 10_000;
-
-    @Spec
-    private CommandSpec spec;
 
     @Mixin
     private ServerOptions options;
@@ -54,7 +49,7 @@ final class ServersCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         ServerUrl server = options.server();
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         if (isJson) {
             out.print('[');
         } else {

@@ -1,24 +1,19 @@
 package apidrive.client;
 
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.Callable;
 
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Subcommand;
 import apidrive.client.login.ServerOptions;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code slots}: shows the used and free slots of a server. */
 @Command(name = "slots", description = "Shows the used and free slots of a server.", mixinStandardHelpOptions = true)
-final class SlotsCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+final class SlotsCommand extends Subcommand {
     @Mixin
     private ServerOptions options;
 
@@ -28,11 +23,11 @@ final class SlotsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Document slots = options.query().get(options.server().slots());
-        spec.commandLine().getOut().println(isJson ? new String(Format.JSON.write(slots), StandardCharsets.UTF_8)
+        out().println(isJson ? new String(Format.JSON.write(slots), StandardCharsets.UTF_8)
                 : "total " + value(slots, "Total") + "\nused " + value(slots, "Used")
                         + "\nfree " + value(slots, "Free") + "\nchunk size " + value(slots, "ChunkSize")
                         + "\nlifetime " + value(slots, "Lifetime"));
-        spec.commandLine().getOut().flush();
+        out().flush();
         return ExitCode.DONE;
     }
 

@@ -2,29 +2,24 @@ package apidrive.client;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
 import apidrive.client.login.AdminOptions;
 import apidrive.common.wire.Document;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code sync-replicas}: makes a server compare its chunks with all peers. */
 @Command(name = "sync-replicas",
         description = "Makes a server compare its chunks with all peers and fetch missing ones.",
         mixinStandardHelpOptions = true)
-final class SyncReplicasCommand implements Callable<Integer> {
+final class SyncReplicasCommand extends Subcommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Document NOTHING = new Document();
-
-    @Spec
-    private CommandSpec spec;
 
     @Mixin
     private AdminOptions admin;
@@ -45,10 +40,10 @@ final class SyncReplicasCommand implements Callable<Integer> {
                 status = fetchStatus();
             }
         }
-        spec.commandLine().getOut()
+        out()
                 .println(pendingCopies(status) + " copies are pending, " + Table.value(heal(status), "Failing")
                 + " of them failed on the last attempt");
-        spec.commandLine().getOut().flush();
+        out().flush();
         return waitSeconds == null || isDone(status, before) ? ExitCode.DONE : ExitCode.INCOMPLETE;
     }
 

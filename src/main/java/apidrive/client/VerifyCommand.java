@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 
 import apidrive.client.chunks.ReplicaCounter;
@@ -15,6 +14,7 @@ import apidrive.client.chunks.TransferOptions;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;
 import apidrive.client.cli.Report;
+import apidrive.client.cli.Subcommand;
 import apidrive.client.http.Http;
 import apidrive.common.manifest.Manifest;
 import apidrive.common.manifest.ManifestReader;
@@ -22,22 +22,17 @@ import apidrive.common.placement.Placement;
 import apidrive.common.wire.Document;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code verify}: counts the live copies of each chunk. */
 @Command(name = "verify", description = {"Counts the live copies of each chunk. Exit code 4 if one has too few.",
         "Downloads no chunks and renews no leases, unless a server supports no other check. Counts the copies on "
                 + "all servers of the network, not only on those in the manifest."},
         mixinStandardHelpOptions = true)
-final class VerifyCommand implements Callable<Integer> {
+final class VerifyCommand extends Subcommand {
     private static final int WORST_SHOWN = 10;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "FILE.apidrive", description = "The manifest.")
     private Path manifestPath;

@@ -5,17 +5,15 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
+import apidrive.client.cli.Subcommand;
 import apidrive.common.config.ConfigException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code demo}: runs a network of several nodes on this machine, until the process ends. */
 @Command(name = "demo", description = {
@@ -23,7 +21,7 @@ import picocli.CommandLine.Spec;
         "Each node has its own process, address, port and database; they share one embedded PostgreSQL. A later "
                 + "demo in the same folder reuses the data."},
         mixinStandardHelpOptions = true)
-final class DemoCommand implements Callable<Integer> {
+final class DemoCommand extends Subcommand {
     private static final int MAX_NODES = 20;
     private static final int MAX_PORT = 65_535;
     /** Silenced, so that only the demo's own messages appear. The strong references preserve their levels. */
@@ -31,9 +29,6 @@ final class DemoCommand implements Callable<Integer> {
             Logger.getLogger("com.zaxxer.hikari"));
 
     private final Path war;
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--nodes", paramLabel = "N", defaultValue = "5",
             description = "The number of nodes, 1 to 20. Default: ${DEFAULT-VALUE}.")
@@ -73,7 +68,7 @@ final class DemoCommand implements Callable<Integer> {
         require(zones >= 1, "--zones must be at least 1");
         require(port >= 1 && port <= MAX_PORT - nodes + 1, "--port must be 1 to " + (MAX_PORT - nodes + 1));
         NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.SEVERE));
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         Path folder = data != null ? data.toAbsolutePath().normalize()
                 : Path.of(System.getProperty("user.home"), ".apidrive", "demo");
         DemoPlan plan = new DemoPlan(war, folder, nodes, port, zones, slots, healDelay);
@@ -86,7 +81,7 @@ final class DemoCommand implements Callable<Integer> {
             demo.watch(restart, out);
             return CommandLine.ExitCode.OK;
         } catch (ConfigException e) {
-            spec.commandLine().getErr().println(e.getMessage());
+            err().println(e.getMessage());
             return CommandLine.ExitCode.USAGE;
         }
     }

@@ -1,14 +1,12 @@
 package apidrive.client.crypto;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Subcommand;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** The subcommands of {@code encryption} that start and stop it in a space, and that lock and unlock spaces. */
 final class SpaceCommands {
@@ -59,14 +57,11 @@ final class SpaceCommands {
 
     @Command(name = "lock", mixinStandardHelpOptions = true,
         description = "Deletes the keys of all encrypted spaces from this computer.")
-    static final class Lock implements Callable<Integer> {
-        @Spec
-        private CommandSpec spec;
-
+    static final class Lock extends Subcommand {
         @Override
         public Integer call() throws IOException {
             Keyring.lockAll();
-            spec.commandLine().getOut().println("All encrypted spaces are locked on this computer.");
+            out().println("All encrypted spaces are locked on this computer.");
             return ExitCode.DONE;
         }
     }

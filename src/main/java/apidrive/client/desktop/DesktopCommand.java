@@ -11,7 +11,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
@@ -23,23 +22,19 @@ import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;
 import apidrive.client.cli.Report;
+import apidrive.client.cli.Subcommand;
 import apidrive.common.wire.DesktopProtocol;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code member}: lends disk space until the process ends or its thread is interrupted. Killing it is safe. */
 @Command(name = "member", mixinStandardHelpOptions = true,
     description = {"Lends disk space of this computer to your drive, until you stop it.",
         "The first start registers the member with your login, and saves its identity in DIR. Later starts need only "
             + "--path and --size."})
-public final class DesktopCommand implements Callable<Integer> {
+public final class DesktopCommand extends Subcommand {
     private static final String LOCK_FILE = "member.lock";
     private static final long STOP_SECONDS = 30;
-
-    @Spec
-    private CommandSpec spec;
 
     @Mixin
     private DesktopSettings settings;
@@ -50,7 +45,7 @@ public final class DesktopCommand implements Callable<Integer> {
     @Override
     public Integer call() throws ExecutionException {
         try {
-            lend(settings.path(), settings.size(), spec.commandLine().getOut());
+            lend(settings.path(), settings.size(), out());
         } catch (FileAlreadyExistsException e) {
             throw new CommandFailure(ExitCode.FAILED, e.getFile() + " is not a folder");
         } catch (IOException e) {

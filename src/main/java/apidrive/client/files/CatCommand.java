@@ -5,23 +5,21 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 
 import apidrive.client.chunks.FileDigest;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Subcommand;
 import apidrive.client.http.Http;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code cat}: writes files of the drive to standard output. */
 @Command(name = "cat", mixinStandardHelpOptions = true, footerHeading = "%nExample:%n",
     description = "Writes files of the drive to standard output, one after another.",
     footer = "  apidrive cat drive:/logs/today.txt | grep error")
-public final class CatCommand implements Callable<Integer> {
+public final class CatCommand extends Subcommand {
     private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(10);  // if the server stops answering
 
     @Parameters(paramLabel = "PATH", arity = "1..*", description = "The files, such as drive:/logs/today.txt.")
@@ -29,9 +27,6 @@ public final class CatCommand implements Callable<Integer> {
 
     @Mixin
     private DriveOptions drive;
-
-    @Spec
-    private CommandSpec spec;
 
     @Override
     public Integer call() throws InterruptedException {
@@ -46,7 +41,7 @@ public final class CatCommand implements Callable<Integer> {
         if (file.isFolder()) {
             throw new CommandFailure(ExitCode.FAILED, path + " is a folder; apidrive ls lists it");
         }
-        file.encodingNote().ifPresent(spec.commandLine().getErr()::println);
+        file.encodingNote().ifPresent(err()::println);
         MessageDigest sha256 = FileDigest.begin();
         files.reader(RETRY_TIMEOUT).read(path, file, 0, bytes -> write(bytes, sha256));
         if (!FileDigest.finish(sha256).equals(file.sha256())) {

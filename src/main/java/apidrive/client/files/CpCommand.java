@@ -4,22 +4,20 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 
 import apidrive.client.chunks.TransferOptions;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Report;
+import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.UserFolders;
 import apidrive.client.http.Http;
 import apidrive.common.manifest.FileName;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code cp}: copies files and folders to the drive, from it, and within it. */
 @Command(name = "cp", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
@@ -34,10 +32,7 @@ import picocli.CommandLine.Spec;
     "  apidrive cp -r photos drive:/backup/",
     "  apidrive cp -r drive:/backup/photos .",
     "  apidrive cp drive:/a.txt drive:@team/b.txt"})
-public final class CpCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+public final class CpCommand extends Subcommand {
     @Parameters(paramLabel = "SOURCE... TARGET", arity = "2..*", hideParamSyntax = true,
             description = "The files and folders to copy, followed by the target.")
     private List<String> paths;

@@ -2,28 +2,23 @@ package apidrive.client.files;
 
 import java.io.PrintWriter;
 import java.time.temporal.ChronoUnit;
-import java.util.concurrent.Callable;
 
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;
+import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
 import apidrive.client.http.Http;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code ls}: lists a folder of the drive. */
 @Command(name = "ls", mixinStandardHelpOptions = true, description = {"Lists files and folders of the drive.",
     "Prints the size, the time of the last change and the name. Folders end in a slash."},
     footerHeading = "%nExample:%n", footer = "  apidrive ls drive:/photos")
-public final class LsCommand implements Callable<Integer> {
+public final class LsCommand extends Subcommand {
     private static final String ROW = "%14s  %-20s  %s%n";
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "PATH", arity = "0..1", defaultValue = "drive:/",
             description = "A folder or file. Default: ${DEFAULT-VALUE}.")
@@ -44,7 +39,7 @@ public final class LsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         try (Http http = drive.http()) {
             DriveFiles files = drive.files(http);
             DriveFile found = files.require(path);

@@ -1,15 +1,13 @@
 package apidrive.client.files;
 
 import java.util.List;
-import java.util.concurrent.Callable;
 
+import apidrive.client.cli.Subcommand;
 import apidrive.client.http.Http;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code mv}: renames and moves files and folders of the drive. */
 @Command(name = "mv", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
@@ -18,10 +16,7 @@ import picocli.CommandLine.Spec;
     + "An overwritten file is kept as an earlier version."}, footer = {
     "  apidrive mv drive:/cat.jpg drive:/dog.jpg",
     "  apidrive mv drive:/cat.jpg drive:/dog.jpg drive:/photos/"})
-public final class MvCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+public final class MvCommand extends Subcommand {
     @Parameters(paramLabel = "SOURCE... TARGET", arity = "2..*", hideParamSyntax = true,
             description = "The files and folders to move, followed by the target; all on the drive.")
     private List<DrivePath> paths;

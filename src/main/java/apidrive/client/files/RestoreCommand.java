@@ -4,18 +4,16 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
 import apidrive.client.http.Http;
 import apidrive.common.wire.Document;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code restore}: lists the trash of the drive, and takes files and folders out of it. */
 @Command(name = "restore", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
@@ -24,11 +22,8 @@ import picocli.CommandLine.Spec;
     + "drive:@NAME/ lists the trash of another space."}, footer = {
     "  apidrive restore",
     "  apidrive restore drive:/photos/cat.jpg"})
-public final class RestoreCommand implements Callable<Integer> {
+public final class RestoreCommand extends Subcommand {
     private static final String ROW = "%-24s  %s%s%n";
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "PATH", arity = "0..*", description = "Old paths of the files and folders.")
     private List<DrivePath> paths = List.of(DrivePath.TOP);
@@ -49,11 +44,11 @@ public final class RestoreCommand implements Callable<Integer> {
         List<Document> trash = new ArrayList<>();
         int unreadable = files.listTrash(top, trash::add);
         if (unreadable > 0) {
-            spec.commandLine().getErr().println("apidrive: " + top + ": " + unreadable + " of the names in its trash "
+            err().println("apidrive: " + top + ": " + unreadable + " of the names in its trash "
                     + "cannot be decrypted; they were changed on the server");
         }
         if (path.equals(top)) {
-            PrintWriter out = spec.commandLine().getOut();
+            PrintWriter out = out();
             trash.forEach(item -> out.printf(ROW, Table.value(item, "DeletedAt"), top, Table.value(item, "Path")));
             out.flush();
         } else {

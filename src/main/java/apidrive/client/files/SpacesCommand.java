@@ -2,28 +2,23 @@ package apidrive.client.files;
 
 import java.io.PrintWriter;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;
+import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
 import apidrive.client.http.ServerResponse;
 import apidrive.client.login.ServerOptions;
 import apidrive.common.wire.Document;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code spaces}: lists the spaces of an account with their quotas. */
 @Command(name = "spaces", mixinStandardHelpOptions = true,
     description = "Lists your space and those of your groups, and how full they are.")
-public final class SpacesCommand implements Callable<Integer> {
+public final class SpacesCommand extends Subcommand {
     private static final String ROW = "%10s  %10s  %10s  %10s  %s%n";
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--json", description = "Print one JSON document per line, with sizes in bytes.")
     private boolean isJson;
@@ -34,7 +29,7 @@ public final class SpacesCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Document account = options.authenticated().get(options.server().api("account"));
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         if (!isJson) {
             out.printf(ROW, "FILES", "VERSIONS", "TRASH", "QUOTA", "PATH");
         }

@@ -5,11 +5,11 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Prompt;
+import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.UserFolders;
 import apidrive.client.crypto.Keyring;
 import apidrive.client.http.NodeQuery;
@@ -17,10 +17,8 @@ import apidrive.client.http.ServerUrl;
 import apidrive.client.http.Tokens;
 import apidrive.common.wire.Document;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code login}: exchanges a name and a password for a token, and saves the token. */
 @Command(name = "login", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
@@ -28,10 +26,7 @@ import picocli.CommandLine.Spec;
     "Saves a token for this computer, but not your password. Replaces an earlier login."}, footer = {
     "  apidrive login https://drive.example.org",
     "  apidrive login https://drive.example.org --user ada --password-file -"})
-public final class LoginCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+public final class LoginCommand extends Subcommand {
     @Parameters(paramLabel = "URL", description = "The server, such as https://drive.example.org.")
     private ServerUrl server;
 
@@ -91,7 +86,7 @@ public final class LoginCommand implements Callable<Integer> {
             revoke(server, login.token(), "the new token");
             throw new CommandFailure(ExitCode.FAILED, "the login cannot be saved: " + e);
         }
-        spec.commandLine().getOut().println("Logged in as " + login + ". drive:/ is your private space.");
+        out().println("Logged in as " + login + ". drive:/ is your private space.");
     }
 
     private void revoke(ServerUrl issuer, String token, String description) throws InterruptedException {
@@ -108,7 +103,7 @@ public final class LoginCommand implements Callable<Integer> {
     }
 
     private void warn(String text) {
-        spec.commandLine().getErr().println("warning: " + text);
+        err().println("warning: " + text);
     }
 
     /** The host name without its domain. */

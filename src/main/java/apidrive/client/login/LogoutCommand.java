@@ -3,29 +3,24 @@ package apidrive.client.login;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Subcommand;
 import apidrive.client.crypto.Keyring;
 import apidrive.client.http.NodeQuery;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code logout}: revokes and deletes the token of the login. */
 @Command(name = "logout", mixinStandardHelpOptions = true,
     description = "Revokes the token of your login, and deletes it from this computer. Locks all encrypted spaces.")
-public final class LogoutCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+public final class LogoutCommand extends Subcommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Keyring.lockAll();
         Optional<Login> login = Login.read();
         if (login.isEmpty()) {
-            spec.commandLine().getOut().println("You are not logged in.");
+            out().println("You are not logged in.");
             return ExitCode.DONE;
         }
         try {
@@ -36,7 +31,7 @@ public final class LogoutCommand implements Callable<Integer> {
         } finally {
             Files.deleteIfExists(Login.file());
         }
-        spec.commandLine().getOut().println("Logged out " + login.get() + ".");
+        out().println("Logged out " + login.get() + ".");
         return ExitCode.DONE;
     }
 }

@@ -1,18 +1,16 @@
 package apidrive.client.storage;
 
-import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Subcommand;
 import apidrive.common.wire.Document;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code storage policy}: chooses where a space stores its files. */
 @Command(name = "policy", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
@@ -21,11 +19,8 @@ import picocli.CommandLine.Spec;
     "  apidrive storage policy members --copies 2",
     "  apidrive storage policy servers --pieces 4+2 --min-age P7D",
     "  apidrive storage policy servers --copies 3"})
-final class PolicyCommand implements Callable<Integer> {
+final class PolicyCommand extends Subcommand {
     private static final Pattern PIECES = Pattern.compile("(\\d{1,3})\\+(\\d{1,3})");
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "LOCATION", description = "servers, members (your computers), clouds, or external "
             + "(members and clouds).")
@@ -53,7 +48,7 @@ final class PolicyCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         Document policy = layout().with("Location", location).with("MinBytes", minBytes).with("MinAge", minAge);
         StatusText.printSpace(options.authenticated().send("PUT", options.spaceUrl("/policy"), policy),
-                spec.commandLine().getOut());
+                out());
         return ExitCode.DONE;
     }
 

@@ -2,16 +2,14 @@ package apidrive.client.storage;
 
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.concurrent.Callable;
 
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
 import apidrive.common.wire.Document;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code storage}: says where the files of a space are and whether they are safe. Its subcommands change that. */
 @Command(name = "storage", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n",
@@ -22,10 +20,7 @@ import picocli.CommandLine.Spec;
         "  apidrive storage",
         "  apidrive storage add-webdav nas --url https://nas.example.org/dav --user ada",
         "  apidrive storage policy external --copies 2"})
-public final class StorageCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+public final class StorageCommand extends Subcommand {
     @Option(names = "--json", description = "Print JSON, with sizes in bytes.")
     private boolean isJson;
 
@@ -34,7 +29,7 @@ public final class StorageCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         if (options.isShared()) {
             printShared(options.sharedStores(), out);
         } else {

@@ -1,22 +1,16 @@
 package apidrive.client.storage;
 
-import java.util.concurrent.Callable;
-
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Subcommand;
 import apidrive.common.wire.Document;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code storage verify}: asks the server to read all pieces of a store. */
 @Command(name = "verify", mixinStandardHelpOptions = true,
     description = "Tells the server to read all pieces of a store now, and to repair damaged ones.")
-final class VerifyStoreCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+final class VerifyStoreCommand extends Subcommand {
     @Parameters(paramLabel = "NAME", description = "The name of the store.")
     private String name;
 
@@ -26,7 +20,7 @@ final class VerifyStoreCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         options.authenticated().send("POST", options.storeUrl(name, "/verify"), new Document());
-        spec.commandLine().getOut().println("Verifying " + name + " in the background. apidrive storage shows what "
+        out().println("Verifying " + name + " in the background. apidrive storage shows what "
                 + "needs repair.");
         return ExitCode.DONE;
     }

@@ -5,11 +5,11 @@ import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.concurrent.Callable;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Prompt;
+import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
 import apidrive.client.files.DriveFiles;
 import apidrive.client.files.DriveOptions;
@@ -21,11 +21,9 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.Lifetime;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code share}: shares a file or folder through a link, or with an account or group. */
 @Command(name = "share", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
@@ -34,10 +32,7 @@ import picocli.CommandLine.Spec;
     "  apidrive share drive:/cat.jpg --password --ends P7D --max-downloads 3",
     "  apidrive share drive:/inbox --only-add",
     "  apidrive share drive:/plans --with team --rights read,add,change"})
-public final class ShareCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+public final class ShareCommand extends Subcommand {
     @Parameters(paramLabel = "PATH", description = "The file or folder, such as drive:/photos.")
     private DrivePath path;
 
@@ -93,7 +88,7 @@ public final class ShareCommand implements Callable<Integer> {
         Document share = query.send("POST", drive.server().api("shares"), request);
         String text = with == null ? Table.value(share, "Url")
                 : "Shared with " + with + " as " + SharesCommand.path(share);
-        spec.commandLine().getOut().println(isJson ? Table.json(share) : text);
+        out().println(isJson ? Table.json(share) : text);
         return ExitCode.DONE;
     }
 

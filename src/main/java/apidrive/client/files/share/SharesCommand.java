@@ -3,10 +3,10 @@ package apidrive.client.files.share;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
 import apidrive.client.files.DrivePath;
 import apidrive.client.http.ServerResponse;
@@ -15,18 +15,13 @@ import apidrive.client.login.ServerOptions;
 import apidrive.common.wire.Document;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code shares}: lists what a user shares, or what others share with the user. */
 @Command(name = "shares", mixinStandardHelpOptions = true, description = {
     "Lists what you share, or what is shared with you.",
     "Each line has the id of a share, its path, its link or recipient, its rights and its limits."})
-public final class SharesCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+public final class SharesCommand extends Subcommand {
     @Option(names = "--with-me", description = "List what others share with you and your groups.")
     private boolean isWithMe;
 
@@ -43,7 +38,7 @@ public final class SharesCommand implements Callable<Integer> {
         while (query.isPresent()) {
             Document page = options.authenticated().get(options.server().api(route + query.get()));
             for (Document share : ServerResponse.documents(page, "Entries")) {
-                spec.commandLine().getOut().println(isJson ? Table.json(share) : line(share));
+                out().println(isJson ? Table.json(share) : line(share));
             }
             query = page.get("Next").map(next -> "?after=" + ServerUrl.encoded(next.toString()));
         }

@@ -1,10 +1,10 @@
 package apidrive.client.files.sync;
 
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 
 import apidrive.client.chunks.TransferOptions;
 import apidrive.client.cli.Report;
+import apidrive.client.cli.Subcommand;
 import apidrive.client.files.Download;
 import apidrive.client.files.DriveFiles;
 import apidrive.client.files.DriveOptions;
@@ -13,11 +13,9 @@ import apidrive.client.files.Upload;
 import apidrive.client.http.Http;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code sync}: makes a folder on the drive equal to a local one, or the other way round. */
 @Command(name = "sync", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
@@ -28,10 +26,7 @@ import picocli.CommandLine.Spec;
     footer = {
     "  apidrive sync photos drive:/photos",
     "  apidrive sync --delete --dry-run drive:/photos photos"})
-public final class SyncCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
+public final class SyncCommand extends Subcommand {
     @Parameters(index = "0", paramLabel = "SOURCE", description = "The folder whose contents are copied.")
     private String source;
 
