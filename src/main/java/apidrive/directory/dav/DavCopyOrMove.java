@@ -67,7 +67,7 @@ public record DavCopyOrMove(Directory directory, Caller caller, FilePath from, F
     public void copy() {
         replace(change -> {
             Directory.copy(change, from, Optional.empty(), to, condition, isNewVersion());
-            copyProperties(change);
+            DeadProperties.copy(change, from, to);
         });
     }
 
@@ -78,7 +78,7 @@ public record DavCopyOrMove(Directory directory, Caller caller, FilePath from, F
             Found created = change.folder(to);
             EntryRows.setExplicit(change.connection(), created.space(), created.last(), true);
             change.log(created.space(), Action.CREATE, to.toString());
-            copyProperties(change);
+            DeadProperties.copy(change, from, to);
         });
     }
 
@@ -107,18 +107,9 @@ public record DavCopyOrMove(Directory directory, Caller caller, FilePath from, F
     private void moveOntoFile(Change change) throws SQLException {
         Found file = PathLookup.require(change.connection(), to, caller);
         FileVersion old = FileLookup.current(change.connection(), file);
-        copyProperties(change);
+        DeadProperties.copy(change, from, to);
         Directory.move(change, from, to, condition, true);
         Sql.run(change.connection(), RESTORE_TYPE, old.object().label().mediaType(), file.space(), file.last(),
                 old.number(), Label.OCTETS);
-    }
-
-    private void copyProperties(Change change) throws SQLException {
-        if (!change.allows(Action.ANNOTATE)) {
-            return;  // an encrypted space gets the files without their properties, which are plain text
-        }
-        Connection connection = change.connection();
-        DeadProperties.copy(connection, FileLookup.requireRead(connection, from, caller),
-                PathLookup.require(connection, to, caller));
     }
 }

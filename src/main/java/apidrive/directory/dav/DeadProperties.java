@@ -9,6 +9,7 @@ import java.util.Set;
 
 import apidrive.common.sql.Sql;
 import apidrive.directory.Action;
+import apidrive.directory.Change;
 import apidrive.directory.Directory;
 import apidrive.directory.FileLookup;
 import apidrive.directory.FilePath;
@@ -82,13 +83,19 @@ public final class DeadProperties {
             // By now the path may belong to another client's file.
             Found found = PathLookup.find(change.connection(), copy, caller);
             if (found.isVisible() && found.rights().has(Right.CHANGE)) {
-                copy(change.connection(), FileLookup.requireRead(change.connection(), original, caller), found);
+                copy(change, original, copy);
             }
         });
     }
 
-    /** Gives a copy, and everything in it, the properties of the original. Checks no rights. */
-    static void copy(Connection connection, Found original, Found copy) throws SQLException {
+    /** Gives a copy, and everything in it, the properties of the original. Checks no right to the copy. */
+    static void copy(Change change, FilePath from, FilePath to) throws SQLException {
+        if (!change.allows(Action.ANNOTATE)) {
+            return;  // an encrypted space gets the files without their properties, which are plain text
+        }
+        Connection connection = change.connection();
+        Found original = FileLookup.requireRead(connection, from, change.caller());
+        Found copy = PathLookup.require(connection, to, change.caller());
         Sql.run(connection, DELETE, copy.space(), copy.last());
         Sql.run(connection, COPY, original.space(), original.last(), copy.space(), copy.last());
     }
