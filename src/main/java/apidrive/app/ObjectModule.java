@@ -32,8 +32,8 @@ import apidrive.object.ObjectPins;
 import apidrive.object.read.ChunkSource;
 import apidrive.object.read.ObjectLookup;
 import apidrive.object.read.ObjectReader;
-import apidrive.object.upload.UploadAppend;
-import apidrive.object.upload.Uploads;
+import apidrive.object.resumable.UploadAppend;
+import apidrive.object.resumable.Uploads;
 import apidrive.object.write.ObjectPinner;
 import apidrive.object.write.ObjectWriter;
 

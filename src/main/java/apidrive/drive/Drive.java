@@ -21,6 +21,11 @@ import apidrive.directory.VersionDraft;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.dav.DavCopyOrMove;
 import apidrive.directory.right.Caller;
+import apidrive.drive.upload.ContentWriter;
+import apidrive.drive.upload.Destination;
+import apidrive.drive.upload.PartJoiner;
+import apidrive.drive.upload.Upload;
+import apidrive.drive.upload.UploadLimit;
 import apidrive.object.ContentKey;
 import apidrive.object.read.OpenObject;
 

@@ -10,6 +10,7 @@ import apidrive.directory.Precondition;
 import apidrive.directory.Trash;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.right.Caller;
+import apidrive.drive.upload.Destination;
 import apidrive.object.read.ObjectReader;
 import apidrive.object.read.OpenObject;
 import apidrive.object.write.ObjectPinner;

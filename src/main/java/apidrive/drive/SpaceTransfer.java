@@ -14,6 +14,8 @@ import apidrive.directory.Listing;
 import apidrive.directory.Precondition;
 import apidrive.directory.dav.DeadProperties;
 import apidrive.directory.right.Caller;
+import apidrive.drive.upload.ContentWriter;
+import apidrive.drive.upload.Upload;
 import apidrive.object.read.RangeReader;
 
 /**

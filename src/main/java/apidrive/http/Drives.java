@@ -4,7 +4,7 @@ import apidrive.common.tree.StoredObject;
 import apidrive.directory.right.Caller;
 import apidrive.drive.Drive;
 import apidrive.drive.Services;
-import apidrive.drive.UploadLimit;
+import apidrive.drive.upload.UploadLimit;
 import apidrive.http.limit.UploadRateLimit;
 import apidrive.object.read.OpenObject;
 import jakarta.servlet.http.HttpServletRequest;

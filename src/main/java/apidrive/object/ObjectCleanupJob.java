@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 import apidrive.common.job.Job;
-import apidrive.object.upload.Uploads;
+import apidrive.object.resumable.Uploads;
 
 /** Deletes uploads that have expired, and objects whose lifetime has ended, with their chunks. */
 public final class ObjectCleanupJob implements Job {

@@ -6,7 +6,7 @@
  * which is its own root: two chunks would double the cost of small files.
  *
  * <p>{@link apidrive.object.write.ObjectWriter} stores an object from one request,
- * {@link apidrive.object.upload.Uploads} from several. Both build the tree with
+ * {@link apidrive.object.resumable.Uploads} from several. Both build the tree with
  * {@link apidrive.object.write.ObjectChunker} and store its chunks through a
  * {@link apidrive.object.write.ChunkUploader}, which slows the client down to the speed of the network.
  * {@link apidrive.object.read.ObjectReader} opens an object, and {@link apidrive.object.read.ReadAhead} fetches its

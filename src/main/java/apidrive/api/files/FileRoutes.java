@@ -21,7 +21,7 @@ import apidrive.drive.Drive;
 import apidrive.drive.OpenFile;
 import apidrive.drive.Thumbnail;
 import apidrive.drive.Thumbnails;
-import apidrive.drive.Upload;
+import apidrive.drive.upload.Upload;
 import apidrive.http.Answer;
 import apidrive.http.Drives;
 import apidrive.http.LazyBody;

@@ -13,7 +13,7 @@ import apidrive.common.problem.ProblemException;
 import apidrive.directory.Precondition;
 import apidrive.directory.s3.Multipart;
 import apidrive.directory.s3.Multiparts;
-import apidrive.drive.PartJoiner;
+import apidrive.drive.upload.PartJoiner;
 import org.gaul.s3proxy.S3ErrorCode;
 import org.gaul.s3proxy.S3ProxyException;
 

@@ -3,7 +3,7 @@ package apidrive.http.limit;
 import java.util.Map;
 import java.util.Optional;
 
-import apidrive.drive.UploadLimit;
+import apidrive.drive.upload.UploadLimit;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;

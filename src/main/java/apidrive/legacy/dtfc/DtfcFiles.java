@@ -18,9 +18,9 @@ import apidrive.directory.Listing;
 import apidrive.directory.Precondition;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.right.Caller;
-import apidrive.drive.Destination;
 import apidrive.drive.Drive;
-import apidrive.drive.Upload;
+import apidrive.drive.upload.Destination;
+import apidrive.drive.upload.Upload;
 import apidrive.http.Drives;
 
 /**

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import apidrive.common.tree.Label;
-import apidrive.drive.MediaTypes;
+import apidrive.drive.upload.MediaTypes;
 
 /** Sanitizes file names as dtfc does, and finds their media types. */
 final class FileNames {

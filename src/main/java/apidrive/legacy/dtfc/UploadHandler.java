@@ -10,7 +10,7 @@ import java.util.Optional;
 import apidrive.common.tree.Label;
 import apidrive.directory.right.Caller;
 import apidrive.drive.Drive;
-import apidrive.drive.Upload;
+import apidrive.drive.upload.Upload;
 import apidrive.http.Conditions;
 import apidrive.http.Drives;
 import apidrive.http.LazyBody;

@@ -21,10 +21,10 @@ import apidrive.directory.Precondition;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.legacy.HifadhiSpace;
 import apidrive.directory.right.Caller;
-import apidrive.drive.Destination;
 import apidrive.drive.Drive;
 import apidrive.drive.OpenFile;
-import apidrive.drive.Upload;
+import apidrive.drive.upload.Destination;
+import apidrive.drive.upload.Upload;
 import apidrive.http.Drives;
 import apidrive.object.write.UploadPreconditions;
 

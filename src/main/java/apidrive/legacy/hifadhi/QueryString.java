@@ -11,7 +11,7 @@ import apidrive.common.config.HifadhiConfig;
 import apidrive.common.tree.Label;
 import apidrive.directory.FilePath;
 import apidrive.directory.legacy.HifadhiSpace;
-import apidrive.drive.MediaTypes;
+import apidrive.drive.upload.MediaTypes;
 
 /** A file id, {@code instance@name}, which Hifadhi calls a "query string". Names that could be paths are refused. */
 record QueryString(String instance, String name) {

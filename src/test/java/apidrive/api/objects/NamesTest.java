@@ -10,7 +10,7 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.Label;
 import apidrive.common.wire.Disposition;
 import apidrive.http.download.ContentHeaders;
-import apidrive.object.upload.UploadMetadata;
+import apidrive.object.resumable.UploadMetadata;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,4 +1,4 @@
-package apidrive.drive;
+package apidrive.drive.upload;
 
 import java.io.FilterInputStream;
 import java.io.IOException;

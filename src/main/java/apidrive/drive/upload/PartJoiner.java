@@ -1,4 +1,4 @@
-package apidrive.drive;
+package apidrive.drive.upload;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -20,6 +20,7 @@ import apidrive.directory.PrivateContent;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.s3.Multipart;
 import apidrive.directory.s3.Multiparts;
+import apidrive.drive.Services;
 import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
@@ -38,7 +39,7 @@ public final class PartJoiner {
     private final ContentWriter contents;
     private final Services services;
 
-    PartJoiner(ContentWriter contents) {
+    public PartJoiner(ContentWriter contents) {
         this.contents = contents;
         this.services = contents.services();
     }

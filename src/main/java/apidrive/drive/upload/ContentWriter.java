@@ -1,4 +1,4 @@
-package apidrive.drive;
+package apidrive.drive.upload;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +16,7 @@ import apidrive.directory.PrivateContent;
 import apidrive.directory.SpaceSettings;
 import apidrive.directory.Spaces;
 import apidrive.directory.VersionDraft;
+import apidrive.drive.Services;
 import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
 import apidrive.object.read.OpenObject;
@@ -25,9 +26,9 @@ import apidrive.object.write.ObjectWriter;
 import apidrive.object.write.UploadPreconditions;
 
 /** Stores the bytes of one request in the form that their space needs, and then lets the directory commit them. */
-record ContentWriter(Services services, WriteConcern writeConcern, UploadLimit limit) {
+public record ContentWriter(Services services, WriteConcern writeConcern, UploadLimit limit) {
     /** The checks of every upload before its first byte: largest size, quota and rate limit. */
-    void requireRoom(long room, long length) {
+    public void requireRoom(long room, long length) {
         services.writer().requireAllowed(length, UploadPreconditions.NONE);
         if (length > room) {
             throw Spaces.quotaExceeded();
@@ -35,7 +36,7 @@ record ContentWriter(Services services, WriteConcern writeConcern, UploadLimit l
         limit.requireRemaining().accept(ObjectWriter.chunks(Math.max(0, length)));
     }
 
-    <T> T write(Destination<T> destination, Upload upload) throws IOException {
+    public <T> T write(Destination<T> destination, Upload upload) throws IOException {
         long room = destination.room().getAsLong();
         requireRoom(room, upload.length());
         InputStream bytes = new QuotaStream(upload.bytes(), room);
@@ -52,7 +53,7 @@ record ContentWriter(Services services, WriteConcern writeConcern, UploadLimit l
     }
 
     /** Pins the chunks of an existing object; stores its bytes again only if the space needs another form. */
-    <T> T writeFromObject(Destination<T> destination, ChunkId root, Optional<ContentKey> key, Upload upload)
+    public <T> T writeFromObject(Destination<T> destination, ChunkId root, Optional<ContentKey> key, Upload upload)
             throws IOException {
         OpenObject stored = services.reader().open(root);
         long size = stored.object().size();

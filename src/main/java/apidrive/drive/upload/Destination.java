@@ -1,4 +1,4 @@
-package apidrive.drive;
+package apidrive.drive.upload;
 
 import java.util.function.Function;
 import java.util.function.LongSupplier;

@@ -1,4 +1,4 @@
-package apidrive.drive;
+package apidrive.drive.upload;
 
 import apidrive.common.tree.Label;
 import org.apache.tika.Tika;

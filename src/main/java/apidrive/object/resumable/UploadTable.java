@@ -1,4 +1,4 @@
-package apidrive.object.upload;
+package apidrive.object.resumable;
 
 import static apidrive.common.problem.Problem.OFFSET_MISMATCH;
 import static apidrive.common.problem.Problem.UPLOAD_LOCKED;
@@ -27,6 +27,7 @@ import apidrive.common.wire.Digest;
 import apidrive.object.ObjectPins;
 import apidrive.object.Uploader;
 import apidrive.object.write.ObjectChunker;
+import jakarta.ws.rs.DELETE;
 
 /**
  * The table of uploads. A request claims an upload by writing a random id to its row; a row lock would tie up a

@@ -1,4 +1,4 @@
-package apidrive.object.upload;
+package apidrive.object.resumable;
 
 import java.time.Instant;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package apidrive.object.upload;
+package apidrive.object.resumable;
 
 import static apidrive.common.problem.Problem.UPLOAD_LOCKED;
 import static apidrive.common.problem.Problem.UPLOAD_NOT_FOUND;

@@ -3,4 +3,4 @@
  * {@link UploadAppend} handles one request. {@link UploadTable} stores the state between requests, so an upload
  * survives a restart.
  */
-package apidrive.object.upload;
+package apidrive.object.resumable;

@@ -1,4 +1,4 @@
-package apidrive.drive;
+package apidrive.drive.upload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/** The rules of {@link Drive} hold in every protocol. */
+/** The rules of {@link apidrive.drive.Drive} hold in every protocol. */
 class UploadRulesTest {
     @Test
     void an_upload_above_the_rate_limit_is_refused_before_any_chunk_is_counted() {

@@ -1,4 +1,4 @@
-package apidrive.drive;
+package apidrive.drive.upload;
 
 import java.io.InputStream;
 import java.util.Map;
