@@ -89,7 +89,7 @@ public final class Drive {
         return contents.writeFromObject(file(path, condition), root, key, upload);
     }
 
-    /** Runs the early checks of a write of {@code length} bytes, and writes nothing. */
+    /** Checks rights, conditions, size and quota for a write of {@code length} bytes, and writes nothing. */
     public void requireWritable(FilePath path, long length, Precondition condition) {
         contents.requireRoom(file(path, condition).room().getAsLong(), length);
     }

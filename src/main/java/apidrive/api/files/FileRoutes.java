@@ -86,7 +86,7 @@ public abstract class FileRoutes implements Handler {
                 request.http());
     }
 
-    /** Answers 204 if rights, conditions and limits allow a file of the given size. Writes nothing. */
+    /** Answers 204 if rights, conditions and the quota allow a file of the given size. Writes nothing. */
     final Answer check(FileRequest request, Drive drive) {
         drive.requireWritable(request.path(), request.number("size"), request.condition());
         return Answer.of(204);

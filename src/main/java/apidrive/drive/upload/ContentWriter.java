@@ -27,18 +27,18 @@ import apidrive.object.write.UploadPreconditions;
 
 /** Stores the bytes of one request in the form that their space needs, and then lets the directory commit them. */
 public record ContentWriter(Services services, WriteConcern writeConcern, UploadLimit limit) {
-    /** The checks of every upload before its first byte: largest size, quota and rate limit. */
+    /** Checks the largest size and the quota. Not the rate limit: a resumable upload has paid for its chunks. */
     public void requireRoom(long room, long length) {
         services.writer().requireAllowed(length, UploadPreconditions.NONE);
         if (length > room) {
             throw Spaces.quotaExceeded();
         }
-        limit.requireRemaining().accept(ObjectWriter.chunks(Math.max(0, length)));
     }
 
     public <T> T write(Destination<T> destination, Upload upload) throws IOException {
         long room = destination.room().getAsLong();
         requireRoom(room, upload.length());
+        limit.requireRemaining().accept(ObjectWriter.chunks(Math.max(0, upload.length())));
         InputStream bytes = new QuotaStream(upload.bytes(), room);
         if (FilePath.isPublic(destination.space())) {
             return services.writer().write(bytes, upload.condition(), upload.label(), writeConcern, limit.admit(),

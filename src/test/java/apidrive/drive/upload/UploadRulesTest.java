@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
+import java.util.Random;
 
 import apidrive.api.s3.TestS3;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.S3Exception;
@@ -26,6 +28,19 @@ class UploadRulesTest {
                     RequestBody.fromBytes(tooLarge))).isInstanceOf(S3Exception.class);
 
             assertThat(s3.person().write("/api/drive/files/ada/small", "the limit is untouched")).isEqualTo(201);
+        }
+    }
+
+    @Test
+    void bytes_that_are_stored_already_need_no_second_allowance() {
+        try (TestNode node = TestNode.start(Map.of("rate-chunks", "8"))) {
+            TestClient client = TestClient.of(node);
+            byte[] bytes = new byte[5 * Chunk.MAX_BYTES];
+            new Random(1).nextBytes(bytes);
+            String root = client.put("/api/drive/object", bytes).document().text("Root").orElseThrow();
+
+            assertThat(client.status("PUT", "/api/drive/files/public/a?check&size=" + bytes.length)).isEqualTo(204);
+            assertThat(client.status("PUT", "/api/drive/files/public/a?root=" + root)).isEqualTo(201);
         }
     }
 }
