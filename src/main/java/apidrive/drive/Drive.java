@@ -171,7 +171,7 @@ public final class Drive {
         services.directory().requireSource(request.from(), caller, request.condition(), isMove);
         request.freeDestination();
         SpaceTransfer transfer = new SpaceTransfer(contents, caller, request.from(), request.to(), request.condition(),
-                Optional.of(request.toCondition()).filter(condition -> request.isNewVersion()));
+                Optional.of(request.toCondition()).filter(condition -> request.isNewVersion()), true);
         if (isMove) {
             transfer.move();
         } else {
@@ -218,7 +218,7 @@ public final class Drive {
 
     private SpaceTransfer transfer(FilePath from, FilePath to, Precondition condition, boolean isOverwrite) {
         return new SpaceTransfer(contents, caller, from, to, condition,
-                Optional.of(Precondition.NONE).filter(any -> isOverwrite));
+                Optional.of(Precondition.NONE).filter(any -> isOverwrite), false);
     }
 
     private static <T> Optional<T> unlessMissing(Supplier<T> call) {

@@ -12,6 +12,7 @@ import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Listing;
 import apidrive.directory.Precondition;
+import apidrive.directory.WrittenVersion;
 import apidrive.directory.dav.DeadProperties;
 import apidrive.directory.right.Caller;
 import apidrive.drive.upload.ContentWriter;
@@ -25,21 +26,18 @@ import apidrive.object.read.RangeReader;
  * @param condition the condition on {@code from}
  * @param overwrite the condition on which an existing file gets a new version, and an existing folder is merged; if
  *                  empty, they cause FILE_EXISTS
+ * @param replacesProperties whether an existing file loses its WebDAV properties to those of the source
  */
 record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FilePath to, Precondition condition,
-        Optional<Precondition> overwrite) {
+        Optional<Precondition> overwrite, boolean replacesProperties) {
     private static final int PAGE = 1_000;
 
     /** Copies a version of the file, or the folder, with its WebDAV properties. */
     FilePath copy(Optional<Integer> version) throws IOException {
         Directory directory = services().directory();
         directory.requireSource(from, caller, condition, false);
-        if (from.isFolder()) {
-            copyFolder();
-        } else {
-            copyFile(from, version, to);
-        }
-        if (!from.isTop() && !to.isTop()) {
+        boolean isNew = from.isFolder() ? copyFolder() : copyFile(from, version, to).isNew();
+        if ((isNew || replacesProperties) && !from.isTop()) {
             new DeadProperties(directory).copy(from, to, caller);
         }
         return to;
@@ -53,8 +51,10 @@ record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FileP
         return to;
     }
 
-    private void copyFolder() throws IOException {
-        if (!services().directory().createFolder(to, caller) && overwrite.isEmpty()) {
+    /** Returns false if the folder existed. */
+    private boolean copyFolder() throws IOException {
+        boolean isNew = services().directory().createFolder(to, caller);
+        if (!isNew && overwrite.isEmpty()) {
             throw exists(to);
         }
         Optional<String> after = Optional.of("");
@@ -70,9 +70,10 @@ record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FileP
             }
             after = page.next();
         }
+        return isNew;
     }
 
-    private void copyFile(FilePath source, Optional<Integer> number, FilePath copy) throws IOException {
+    private WrittenVersion copyFile(FilePath source, Optional<Integer> number, FilePath copy) throws IOException {
         FileVersion version = services().listing().open(source, caller, number);
         Precondition onCopy = overwrite.orElse(existing -> {
             if (existing.isPresent()) {
@@ -81,7 +82,7 @@ record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FileP
         });
         long size = version.object().size();
         try (RangeReader all = services().open(version).openRange(0, size)) {
-            contents.write(services().file(copy, caller, onCopy),
+            return contents.write(services().file(copy, caller, onCopy),
                     new Upload(all.stream(), size, version.object().label().withFileName(copy.name()),
                             version.metadata()));
         }

@@ -377,6 +377,16 @@ class DavTest {
     }
 
     @Test
+    void a_native_overwrite_from_another_space_leaves_the_properties() {
+        proppatch(ada, file, "<Z:note>kept</Z:note>");
+        browser.write(FILES + "public/" + name + "a.txt", "second");
+
+        browser.ok("POST", FILES + "public/" + name + "a.txt?space=ada&overwrite&copy=" + name + "a.txt");
+
+        assertThat(property(ada, file, "note")).containsExactly("kept");
+    }
+
+    @Test
     void a_native_move_of_a_locked_file_publishes_no_copy() {
         lock(ada, file);
 
