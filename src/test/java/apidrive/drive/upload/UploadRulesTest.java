@@ -19,7 +19,7 @@ class UploadRulesTest {
     @Test
     void an_upload_above_the_rate_limit_is_refused_before_any_chunk_is_counted() {
         byte[] tooLarge = new byte[4 * Chunk.MAX_BYTES];
-        try (TestS3 s3 = TestS3.on(TestNode.start(Map.of("rate-chunks", "3")), "ada")) {
+        try (TestNode node = TestNode.start(Map.of("rate-chunks", "3")); TestS3 s3 = TestS3.on(node, "ada")) {
             String bucket = s3.newBucket();
 
             assertThat(s3.person().put("/api/drive/files/ada/a", tooLarge).problem()).isEqualTo("rate-limited");
