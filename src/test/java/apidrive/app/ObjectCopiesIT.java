@@ -13,7 +13,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** Objects in a real network of nodes, each with a database of its own. */
-class ObjectCopiesTest {
+class ObjectCopiesIT {
     @Test
     void every_node_serves_an_object_even_after_one_dies() {
         byte[] data = new byte[5_000_000];

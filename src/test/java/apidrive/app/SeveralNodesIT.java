@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Several WARs on one database are one node. */
-class SeveralNodesTest {
+class SeveralNodesIT {
     private static final String FILE = "/api/drive/files/public/raced";
     private static final int WRITERS = 20;
     private static final Map<String, String> THREE_SLOTS = Map.of("slots", "3");
