@@ -90,14 +90,18 @@ class NetworkPageIT extends NetworkPageFixture {
 
     @Test
     void live_updates_preserve_focus_and_scroll_position() {
-        browser.driver.executeScript("document.querySelector('[data-state=draining]').focus(); scrollTo(0, 300);"
-                + "window.marked = document.querySelector('tr[data-key] td'); window.oldScrollY = scrollY;");
+        // The card of copies above the list changes its height, for which the browser itself would adjust scrollY.
+        browser.driver.executeScript("""
+                document.documentElement.style.overflowAnchor = 'none';
+                document.querySelector('[data-state=draining]').focus();
+                scrollTo(0, 100);
+                window.marked = document.querySelector('[aria-label=Servers] tr[data-key] td');""");
         int used = used();
         store(CHUNKS, CHUNKS + 5);
         browser.await("the new number", () -> used() >= used + 5);
         assertThat(browser.driver.executeScript("return document.activeElement.dataset.state")).isEqualTo("draining");
-        assertThat(browser.driver.executeScript("return scrollY === oldScrollY && marked.isConnected"))
-                .isEqualTo(true);
+        assertThat(browser.driver.executeScript("return marked.isConnected")).isEqualTo(true);
+        assertThat(browser.driver.executeScript("return scrollY")).isEqualTo(100L);
         browser.driver.executeScript("scrollTo(0, 0)");
     }
 
