@@ -3,6 +3,7 @@ package apidrive.legacy.dtfc;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -39,7 +40,7 @@ final class OriginalPeer {
                 if (loaded.isPresent()) {
                     return loaded;
                 }
-            } catch (IOException e) {
+            } catch (IOException | UncheckedIOException e) {
                 continue;  // try the next peer
             }
         }
