@@ -3,14 +3,15 @@ package apidrive.api.admin;
 import java.util.function.Supplier;
 
 /**
- * Caches the result of a query that gets slower as the database grows. The result is reused for 100 times the query's
- * duration, so the query runs at most 1 % of the time. Thread-safe.
+ * Caches the result of a query that gets slower as the database grows. The result is reused for 100 times the
+ * shorter of the last two durations, so the query runs about 1 % of the time. Thread-safe.
  */
 final class CachedQuery<T> {
     private static final int REUSE_FACTOR = 100;
 
     private final Supplier<T> query;
     private T result;
+    private long lastNanos;
     private long validUntil;  // System.nanoTime
 
     CachedQuery(Supplier<T> query) {
@@ -22,7 +23,8 @@ final class CachedQuery<T> {
         if (result == null || begun - validUntil >= 0) {
             result = query.get();
             long ended = System.nanoTime();
-            validUntil = ended + REUSE_FACTOR * (ended - begun);
+            validUntil = ended + REUSE_FACTOR * Math.min(ended - begun, lastNanos);  // one stall must not freeze it
+            lastNanos = ended - begun;
         }
         return result;
     }
