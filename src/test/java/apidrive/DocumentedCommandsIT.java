@@ -57,7 +57,7 @@ class DocumentedCommandsIT {
             assertThat(out).endsWith("Z  cat.jpg\n");
             assertThat(folder.resolve("restored/cat.jpg")).hasContent("a cat");
             assertThat(folder.resolve("cat.jpg")).hasContent("a cat");
-            assertThat(node.database().texts("SELECT path FROM apidrive.trash")).containsExactly("backup/2026/");
+            assertThat(node.database().texts("SELECT path FROM directory.trash")).containsExactly("backup/2026/");
         }
     }
 
@@ -180,7 +180,7 @@ class DocumentedCommandsIT {
                     assertThat(web.get("/api/drive/object/" + root).status()).isEqualTo(404));
             assertThat(node.database()
                     .number("SELECT count(*) FROM apidrive_view.blocks WHERE chunk = '" + id + "'")).isOne();
-            assertThat(node.database().texts("SELECT action FROM apidrive.audit ORDER BY number")).contains(
+            assertThat(node.database().texts("SELECT action FROM directory.audit ORDER BY number")).contains(
                     "run-job", "set-limit", "delete-object", "block-chunk", "release-now", "join-network", "set-state",
                     "forget-server", "delete-blob", "create-token", "create-link");
         }

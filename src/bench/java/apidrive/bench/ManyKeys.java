@@ -2,12 +2,13 @@ package apidrive.bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import apidrive.bench.SpaceClient.Protocol;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.IntFunction;
+
+import apidrive.bench.SpaceClient.Protocol;
 
 /**
  * Lists 1,000 keys from random places in a bucket of a million, and searches their names. The rows are inserted by
@@ -26,22 +27,22 @@ record ManyKeys(Testbed testbed) implements Section {
     /** Keys are FOLDER/FILE, both of six digits. A folder has the number of its first file. */
     private static final String FOLDERS = """
             WITH folder AS (
-                INSERT INTO apidrive.entry (space, parent, key, modified_at)
+                INSERT INTO directory.entry (space, parent, key, modified_at)
                 SELECT space, entry, to_char(first, 'FM000000/'), now()
-                  FROM apidrive.entry, generate_series(%1$d, %2$d - 1, %3$d) AS first WHERE key = 'bucket/'
+                  FROM directory.entry, generate_series(%1$d, %2$d - 1, %3$d) AS first WHERE key = 'bucket/'
                 RETURNING space, entry, left(key, 6)::integer AS first)
-            INSERT INTO apidrive.entry (space, parent, key, version, modified_at)
+            INSERT INTO directory.entry (space, parent, key, version, modified_at)
             SELECT space, entry, to_char(number, 'FM000000'), 1, now()
               FROM folder, generate_series(first, first + %3$d - 1) AS number""";
     private static final String CONTENTS = """
-            INSERT INTO apidrive.content (space, content, root, size, sha1, sha256, sha512, stored_at, aes_key, md5)
+            INSERT INTO directory.content (space, content, root, size, sha1, sha256, sha512, stored_at, aes_key, md5)
             SELECT space, md5(entry::text)::uuid, hash, 1, substr(hash, 1, 20), hash, hash || hash, now(), hash,
                    substr(hash, 1, 16)
-              FROM apidrive.entry, sha256(int8send(entry)) AS hash WHERE version = 1""";
+              FROM directory.entry, sha256(int8send(entry)) AS hash WHERE version = 1""";
     private static final String VERSIONS = """
-            INSERT INTO apidrive.version (space, entry, version, content, media_type, metadata, modified_at)
+            INSERT INTO directory.version (space, entry, version, content, media_type, metadata, modified_at)
             SELECT space, entry, 1, md5(entry::text)::uuid, 'text/plain', '{}', now()
-              FROM apidrive.entry WHERE version = 1""";
+              FROM directory.entry WHERE version = 1""";
 
     /** The keys numbered {@code from} to below {@code to} are in folders of the same size. */
     private record Range(int from, int to, int filesPerFolder) {

@@ -1,9 +1,5 @@
 package apidrive.app;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +37,6 @@ import apidrive.directory.account.Sessions;
 import apidrive.directory.s3.Multiparts;
 import apidrive.directory.secret.JwtSigner;
 import apidrive.directory.secret.MasterKey;
-import apidrive.directory.secret.Secret;
 import apidrive.directory.share.Shares;
 import apidrive.directory.store.Stores;
 import apidrive.http.auth.Authenticator;
@@ -89,7 +84,7 @@ final class AccessModule implements AutoCloseable {
         Database directory = context.directoryDatabase();
         this.config = context.config();
         this.clock = context.clock();
-        this.masterKey = masterKey(config);
+        this.masterKey = context.directory().masterKey();
         this.jwts = masterKey.signer("access tokens", clock);
         this.grants = new Grants(directory, masterKey.signer("application tokens", clock));
         this.mailer = config.access().smtp().map(Mailer::new);
@@ -182,27 +177,5 @@ final class AccessModule implements AutoCloseable {
     public void close() {
         mailer.ifPresent(Mailer::close);
         proxy.ifPresent(DirectoryProxy::close);
-    }
-
-    /**
-     * Loads or creates the master key. If the data folder is not writable, as is common in containers, uses a
-     * temporary key; no stored file depends on it.
-     */
-    private static MasterKey masterKey(NodeConfig config) {
-        Optional<Path> file = config.access().masterKeyFile();
-        if (file.isEmpty() && config.network().key().isPresent()) {
-            return new MasterKey(config.network().key().get().bytes());
-        }
-        try {
-            return MasterKey.load(file.orElse(config.data().resolve("master.key")));
-        } catch (IOException e) {
-            if (file.isPresent()) {
-                throw new IllegalStateException("APIDRIVE_MASTER_KEY_FILE cannot be read or created: " + e, e);
-            }
-            LOG.warn("The master key cannot be saved. After a restart, access keys stop working with S3, and "
-                    + "owners cannot look up their shared links. Set APIDRIVE_MASTER_KEY_FILE. cause={}",
-                    e.toString());
-            return new MasterKey(Secret.random().getBytes(UTF_8));
-        }
     }
 }

@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
 public final class DirectoryRestore {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryRestore.class);
     private static final String IS_NEW = "SELECT key IS NULL FROM apidrive.node";
-    private static final String FILES = "SELECT count(*) FROM apidrive.entry WHERE version IS NOT NULL";
+    private static final String FILES = "SELECT count(*) FROM directory.entry WHERE version IS NOT NULL";
     private static final Comparator<DumpList.Stored> NEWEST_FIRST =
             Comparator.comparingLong(DumpList.Stored::epoch).thenComparing(DumpList.Stored::at).reversed();
 
@@ -71,7 +71,8 @@ public final class DirectoryRestore {
         });
         try (NodeDatabase database = NodeDatabase.open(config, config.postgres().startTimeout());
                 PeerClient peers = client(config)) {
-            Schema.migrate(database.owner(), database.runner());
+            database.migrate(Schema.NODE);
+            database.migrate(Schema.DIRECTORY);
             Database runner = new Database(database.runner());
             if (!runner.first(IS_NEW, row -> row.getBoolean(1)).orElseThrow()) {
                 throw new IllegalStateException("A node uses this database already. Restore into a new one, for "
@@ -81,7 +82,7 @@ public final class DirectoryRestore {
                 Path file = Files.createTempFile("apidrive-directory-", ".dump");
                 try {
                     download(dump, file, key);
-                    restore(new Database(database.owner()), file, key);
+                    restore(database, file, key);
                     long files = runner.first(FILES, row -> row.getLong(1)).orElseThrow();
                     return "Restored " + files + " files as they were at " + dump.stored().at() + ".";
                 } catch (IOException e) {
@@ -137,9 +138,9 @@ public final class DirectoryRestore {
         }
     }
 
-    private static void restore(Database owner, Path file, byte[] key) throws IOException {
+    private static void restore(NodeDatabase database, Path file, byte[] key) throws IOException {
         try (InputStream in = EncryptedFile.read(file, key)) {
-            owner.inTransaction(connection -> read(connection, in));
+            database.asOwner(owner -> new Database(owner).inTransaction(connection -> read(connection, in)));
         } catch (SqlFailure e) {
             throw new IllegalStateException("The dump could not be restored: " + e.getMessage(), e);
         }

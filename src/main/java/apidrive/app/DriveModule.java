@@ -25,6 +25,7 @@ import apidrive.directory.Trash;
 import apidrive.directory.TrashCleanupJob;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
+import apidrive.directory.connection.JobLock;
 import apidrive.directory.dav.Resources;
 import apidrive.directory.dump.DumpJob;
 import apidrive.directory.legacy.Annotations;
@@ -112,19 +113,14 @@ final class DriveModule implements AutoCloseable {
                 forwarded(access.cloudstrype(database)), forwarded(cloudstrypeFiles), hifadhi.protocol(),
                 s3(database), dav(database, shares));
 
-        jobs.add(new TrashCleanupJob(database, config.directory().restoreWindow()));
-        jobs.add(new MultipartCleanupJob(database, config.directory().restoreWindow()));
+        JobLock lock = context.jobLock();
+        jobs.add(lock.guard(new TrashCleanupJob(lock.database(), config.directory().restoreWindow())));
+        jobs.add(lock.guard(new MultipartCleanupJob(lock.database(), config.directory().restoreWindow())));
         jobs.addAll(hifadhi.jobs());
         if (config.directory().isLocal()) {
             config.network().key().ifPresent(key ->
                     jobs.add(new DumpJob(database, objects.writer(), objects.pins(), chunks.writeConcern(null, null),
                             key.bytes(), network.dumps(), config.url())));
-        }
-        if (access.proxy().isPresent() && !listing.isEmpty()) {
-            throw new IllegalStateException("This node has files, but APIDRIVE_DIRECTORY_NODE or a "
-                    + "join token says that another node has the files. Start this node without it, download the "
-                    + "files with 'apidrive cp -r drive:/ FOLDER', and delete them here. Then "
-                    + "start the node with it again, and upload them with 'apidrive cp -r FOLDER/. drive:/'.");
         }
     }
 

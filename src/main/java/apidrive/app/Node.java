@@ -31,6 +31,7 @@ import apidrive.common.sql.DatabaseClock;
 import apidrive.common.sql.Schema;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.Digest;
+import apidrive.directory.connection.DirectoryState;
 import apidrive.http.AbortedResponseFilter;
 import apidrive.http.ContentNegotiation;
 import apidrive.http.DocumentWriter;
@@ -83,8 +84,7 @@ public final class Node implements AutoCloseable {
     static Node start(NodeConfig config, Duration databaseWait) {
         NodeDatabase database = NodeDatabase.open(config, databaseWait);
         try {
-            Schema.migrate(database.owner(), database.runner());
-            database.closeOwner();
+            database.migrate(Schema.NODE);
             Node node = new Node(config, database);
             node.startBackgroundWork();
             return node;
@@ -153,6 +153,7 @@ public final class Node implements AutoCloseable {
             admin.close();
             network.close();
             jobs.close();
+            context.directory().close();
             stores.close();
             access.close();
             drive.close();
@@ -175,6 +176,7 @@ public final class Node implements AutoCloseable {
 
     private void startBackgroundWork() {
         NodeConfig config = context.config();
+        context.directory().start(jobs);
         chunks.start(jobs);
         jobs.start(traffic.quota());
         jobs.start(new ClockJob(context.clock(), context.leaseClock()));
@@ -209,6 +211,7 @@ public final class Node implements AutoCloseable {
         checks.put("Database", () -> context.database().first(NODE_ID, row -> true).isPresent());
         checks.put("Partitions", chunks::isReady);
         checks.put("Identity", network::hasUniqueIdentity);
+        checks.put("Directory", () -> context.directory().connection().state() == DirectoryState.UP);
         return new Readiness(checks);
     }
 

@@ -7,6 +7,7 @@ import apidrive.common.sql.DatabaseClock;
 import apidrive.common.sql.Disk;
 import apidrive.common.sql.ExternalDisk;
 import apidrive.directory.Spaces;
+import apidrive.directory.connection.JobLock;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 
@@ -14,19 +15,28 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
  * The settings, databases, clocks and metric registry that all modules of a node share.
  *
  * @param database          this node's own database
- * @param directoryDatabase the database with the directory; the same as {@code database} unless the settings name one
+ * @param directory         the way to the directory, which may be away at any time, also while the node starts
  * @param disk              the disk of {@code database}
  * @param clock             real time, the same for all WARs on this database
  * @param leaseClock        the node's running time, in which leases expire
  */
-record NodeContext(NodeConfig config, Database database, Database directoryDatabase, Spaces spaces, Disk disk,
+record NodeContext(NodeConfig config, Database database, DirectoryModule directory, Spaces spaces, Disk disk,
         DatabaseClock clock, LeaseClock leaseClock, PrometheusMeterRegistry metrics) {
 
     static NodeContext create(NodeConfig config, NodeDatabase pools) {
         Database database = new Database(pools.runner());
-        Database directory = new Database(pools.directory());
-        return new NodeContext(config, database, directory, new Spaces(directory),
+        DirectoryModule directory = new DirectoryModule(config, database, pools.openDirectory(config.directory()));
+        return new NodeContext(config, database, directory, new Spaces(directory.connection().database()),
                 pools.disk().orElseGet(ExternalDisk::new), new DatabaseClock(database), new LeaseClock(database),
                 new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
+    }
+
+    /** The directory's database, for requests. Jobs use that of {@link #jobLock}. */
+    Database directoryDatabase() {
+        return directory.connection().database();
+    }
+
+    JobLock jobLock() {
+        return directory.jobLock();
     }
 }

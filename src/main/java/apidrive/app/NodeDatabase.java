@@ -5,8 +5,12 @@ import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import javax.sql.DataSource;
@@ -14,6 +18,9 @@ import javax.sql.DataSource;
 import apidrive.app.postgres.EmbeddedDatabase;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.sql.Disk;
+import apidrive.common.sql.Schema;
+import apidrive.directory.connection.DirectoryConnection;
+import apidrive.directory.connection.DirectorySource;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import org.slf4j.Logger;
@@ -31,28 +38,27 @@ final class NodeDatabase implements AutoCloseable {
     /** Fits several chunks and their headers in one write. The default size wakes the server twice per chunk. */
     private static final String SEND_BUFFER_BYTES = "262144";
     private static final String DRIVER = "org.postgresql.Driver";
+    private static final String SERVER_TYPE = "targetServerType";
+    private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(90);  // longer than the statement timeout
+    private static final String OWNER_POOL = "apidrive-owner";
     private static final int OWNER_CONNECTIONS = 2;  // Flyway needs two
-    private static final int DIRECTORY_CONNECTIONS = 8;
     private static final long CONNECTION_TIMEOUT_MILLIS = 5_000;  // then the request fails with 503
     private static final long RETRY_MILLIS = 500;
     /** A slower statement is stuck on a lock or a failing disk, and its client has already received a 503. */
     private static final String STATEMENT_TIMEOUT = "SET statement_timeout = '60s'";
     private static final String LOCK_TIMEOUT = "SET lock_timeout = '60s'";
+    /** A node that is frozen in a transaction must not keep its locks in the directory. */
+    private static final String IDLE_TIMEOUT = "SET idle_in_transaction_session_timeout = '10s'";
 
-    private final DataSource owner;
+    private final Supplier<DataSource> owner;
     private final DataSource runner;
-    private final DataSource directory;
     private final Optional<EmbeddedDatabase> embedded;
+    private final List<HikariDataSource> directoryPools = new ArrayList<>();
 
-    private NodeDatabase(DataSource owner, DataSource runner, Optional<EmbeddedDatabase> embedded) {
-        this(owner, runner, runner, embedded);
-    }
-
-    private NodeDatabase(DataSource owner, DataSource runner, DataSource directory,
-            Optional<EmbeddedDatabase> embedded) {
+    /** {@code owner} opens connections of the role that runs migrations, which {@link #asOwner} closes again. */
+    private NodeDatabase(Supplier<DataSource> owner, DataSource runner, Optional<EmbeddedDatabase> embedded) {
         this.owner = owner;
         this.runner = runner;
-        this.directory = directory;
         this.embedded = embedded;
     }
 
@@ -64,14 +70,12 @@ final class NodeDatabase implements AutoCloseable {
         NodeDatabase database = config.postgres().jdbc().map(jdbc -> external(jdbc, config.postgres().pool()))
                 .or(NodeDatabase::ofContainer).orElseGet(() -> embedded(config));
         try {
-            database.await(timeout);
+            database.asOwner(owner -> database.await(owner, timeout));
         } catch (IllegalStateException e) {
             database.close();
             throw e;
         }
-        return config.directory().jdbc().map(jdbc -> new NodeDatabase(database.owner, database.runner,
-                pool("apidrive-directory", jdbc.url(), jdbc.runner(), DIRECTORY_CONNECTIONS), database.embedded))
-                .orElse(database);
+        return database;
     }
 
     /** Opens the database for a command. If a node is running in the data folder, uses its embedded PostgreSQL. */
@@ -86,13 +90,25 @@ final class NodeDatabase implements AutoCloseable {
         return running.map(server -> {
             DataSource runner = pool("apidrive", server.jdbcUrl(),
                     new NodeConfig.Role(EmbeddedDatabase.RUNNER, server.password()), 1);
-            return new NodeDatabase(runner, runner, Optional.empty());
+            return new NodeDatabase(() -> runner, runner, Optional.empty());
         }).orElseGet(() -> open(config, config.postgres().startTimeout()));
     }
 
-    /** Connections of the role that runs migrations; available until {@link #closeOwner}. */
-    DataSource owner() {
-        return owner;
+    /** Runs {@code work} with connections of the role that runs migrations, and closes them afterwards. */
+    <T> T asOwner(Function<DataSource, T> work) {
+        DataSource source = owner.get();
+        try {
+            return work.apply(source);
+        } finally {
+            if (source instanceof HikariDataSource pool && pool.getPoolName().equals(OWNER_POOL)) {
+                pool.close();
+            }
+        }
+    }
+
+    /** Migrates a schema in the node's own database; see {@link Schema#migrate}. */
+    int migrate(Schema schema) {
+        return asOwner(source -> schema.migrate(source, runner));
     }
 
     /** Connections of the role that the node runs as. */
@@ -100,9 +116,22 @@ final class NodeDatabase implements AutoCloseable {
         return runner;
     }
 
-    /** Connections to the directory's database. The node still serves chunks and objects while it is down. */
-    DataSource directory() {
-        return directory;
+    /** Opens the pools for the directory, without waiting for its database. */
+    DirectorySource openDirectory(NodeConfig.Directory config) {
+        if (config.jdbc().isEmpty()) {
+            return new DirectorySource(runner, Optional.empty(), false, () -> migrate(Schema.DIRECTORY));
+        }
+        NodeConfig.Jdbc jdbc = config.jdbc().get();
+        LOG.info("directory {} as {}", jdbc.url().replaceAll("\\?.*", ""), jdbc.runner());
+        DataSource pool = directoryPool("apidrive-directory", jdbc, config.pool(), SOCKET_TIMEOUT);
+        DataSource heartbeat = directoryPool("apidrive-heartbeat", jdbc, 1, DirectoryConnection.LEASE);
+        return new DirectorySource(pool, Optional.of(heartbeat), true, () -> {
+            HikariConfig owners = ownerConnections(jdbc.url(), jdbc.owner());
+            owners.addDataSourceProperty(SERVER_TYPE, "primary");
+            try (HikariDataSource source = new HikariDataSource(owners)) {
+                return Schema.DIRECTORY.migrate(source, heartbeat);
+            }
+        });
     }
 
     /** The disk of the embedded PostgreSQL; empty if the database is external. */
@@ -110,19 +139,9 @@ final class NodeDatabase implements AutoCloseable {
         return embedded.map(EmbeddedDatabase::disk);
     }
 
-    /** Closes the owner's connections, which are not needed after the migration. */
-    void closeOwner() {
-        if (owner != runner && owner instanceof HikariDataSource pool) {
-            pool.close();
-        }
-    }
-
     @Override
     public void close() {
-        closeOwner();
-        if (directory != runner && directory instanceof HikariDataSource pool) {
-            pool.close();
-        }
+        directoryPools.forEach(HikariDataSource::close);
         if (runner instanceof HikariDataSource pool) {
             pool.close();
         }
@@ -132,14 +151,15 @@ final class NodeDatabase implements AutoCloseable {
 
     private static NodeDatabase external(NodeConfig.Jdbc jdbc, int connections) {
         LOG.info("database {} as {}", jdbc.url().replaceAll("\\?.*", ""), jdbc.runner());
-        return new NodeDatabase(ownerPool(jdbc.url(), jdbc.owner()),
+        return new NodeDatabase(() -> ownerPool(jdbc.url(), jdbc.owner()),
                 pool("apidrive", jdbc.url(), jdbc.runner(), connections), Optional.empty());
     }
 
     private static Optional<NodeDatabase> ofContainer() {
         return lookUp(JNDI_RUNNER).map(runner -> {
             LOG.info("database of the container: jdbc/apidrive");
-            return new NodeDatabase(lookUp(JNDI_OWNER).orElse(runner), runner, Optional.empty());
+            DataSource owner = lookUp(JNDI_OWNER).orElse(runner);
+            return new NodeDatabase(() -> owner, runner, Optional.empty());
         });
     }
 
@@ -147,7 +167,7 @@ final class NodeDatabase implements AutoCloseable {
         EmbeddedDatabase server = EmbeddedDatabase.start(config.data());
         LOG.info("database embedded in {}", config.data());
         return new NodeDatabase(
-                ownerPool(server.jdbcUrl(), role(server, EmbeddedDatabase.OWNER)),
+                () -> ownerPool(server.jdbcUrl(), role(server, EmbeddedDatabase.OWNER)),
                 pool("apidrive", server.jdbcUrl(), role(server, EmbeddedDatabase.RUNNER), config.postgres().pool()),
                 Optional.of(server));
     }
@@ -159,8 +179,19 @@ final class NodeDatabase implements AutoCloseable {
     private static HikariDataSource pool(String name, String url, NodeConfig.Role role, int connections) {
         HikariConfig config = connections(name, url, role, connections);
         config.setConnectionInitSql(STATEMENT_TIMEOUT);
-        config.addDataSourceProperty("socketTimeout", "90");
+        config.addDataSourceProperty("socketTimeout", Long.toString(SOCKET_TIMEOUT.toSeconds()));
         return new HikariDataSource(config);
+    }
+
+    private HikariDataSource directoryPool(String name, NodeConfig.Jdbc jdbc, int connections, Duration timeout) {
+        HikariConfig config = connections(name, jdbc.url(), jdbc.runner(), connections);
+        config.setConnectionInitSql(STATEMENT_TIMEOUT + "; " + IDLE_TIMEOUT);
+        config.addDataSourceProperty("socketTimeout", Long.toString(timeout.toSeconds()));
+        config.addDataSourceProperty("connectTimeout", Long.toString(DirectoryConnection.LEASE.toSeconds()));
+        config.addDataSourceProperty(SERVER_TYPE, "primary");
+        HikariDataSource pool = new HikariDataSource(config);
+        directoryPools.add(pool);
+        return pool;
     }
 
     /**
@@ -168,9 +199,13 @@ final class NodeDatabase implements AutoCloseable {
      * other statements would queue behind a blocked migration.
      */
     private static HikariDataSource ownerPool(String url, NodeConfig.Role role) {
-        HikariConfig config = connections("apidrive-owner", url, role, OWNER_CONNECTIONS);
+        return new HikariDataSource(ownerConnections(url, role));
+    }
+
+    private static HikariConfig ownerConnections(String url, NodeConfig.Role role) {
+        HikariConfig config = connections(OWNER_POOL, url, role, OWNER_CONNECTIONS);
         config.setConnectionInitSql(LOCK_TIMEOUT);
-        return new HikariDataSource(config);
+        return config;
     }
 
     private static HikariConfig connections(String name, String url, NodeConfig.Role role, int connections) {
@@ -200,13 +235,13 @@ final class NodeDatabase implements AutoCloseable {
         }
     }
 
-    private void await(Duration timeout) {
+    private Void await(DataSource owner, Duration timeout) {
         long begin = System.nanoTime();
         boolean isLogged = false;
         while (true) {
             try (Connection ofOwner = owner.getConnection(); Connection ofRunner = runner.getConnection()) {
                 LOG.debug("database answers {} {}", ofOwner, ofRunner);
-                return;
+                return null;
             } catch (SQLException e) {
                 String reason = e.getCause() == null ? e.getMessage() : e.getCause().getMessage();
                 if (System.nanoTime() - begin > timeout.toNanos()) {

@@ -16,7 +16,7 @@ import apidrive.directory.right.Right;
 public record Bucket(int space, long entry, Versioning versioning) {
 
     private static final String VERSIONING =
-            "SELECT versioning FROM apidrive.entry WHERE space = ? AND entry = ? AND versioning IS NOT NULL";
+            "SELECT versioning FROM directory.entry WHERE space = ? AND entry = ? AND versioning IS NOT NULL";
 
     /** The states of S3 versioning. The space's limit on versions applies only with NEVER. */
     public enum Versioning { NEVER, ENABLED, SUSPENDED }

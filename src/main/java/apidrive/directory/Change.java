@@ -27,9 +27,9 @@ import apidrive.directory.right.Rights;
 public final class Change {
     private static final int MAX_NUMBERED = 20;  // tries "(2)" to "(20)", then a random number
     private static final String TRASH_FOLDER =
-            "SELECT entry FROM apidrive.entry WHERE space = ? AND parent IS NULL AND key = 'trash/'";
+            "SELECT entry FROM directory.entry WHERE space = ? AND parent IS NULL AND key = 'trash/'";
     private static final String INSERT_TRASH = """
-            INSERT INTO apidrive.trash (space, entry, path, deleted_at, ends_at) VALUES (?, ?, ?, ?, ?)""";
+            INSERT INTO directory.trash (space, entry, path, deleted_at, ends_at) VALUES (?, ?, ?, ?, ?)""";
 
     /**
      * A file or folder that is locked until this transaction ends.

@@ -13,8 +13,8 @@ public final class ChangeTable {
     static final Duration RETENTION = Duration.ofDays(365);
 
     private static final String INSERT = """
-            INSERT INTO apidrive.change (space, at, actor, client, action, path) VALUES (?, ?, ?, ?::cidr, ?, ?)""";
-    private static final String DELETE = "DELETE FROM apidrive.change WHERE at < ?";
+            INSERT INTO directory.change (space, at, actor, client, action, path) VALUES (?, ?, ?, ?::cidr, ?, ?)""";
+    private static final String DELETE = "DELETE FROM directory.change WHERE at < ?";
 
     private ChangeTable() {
     }

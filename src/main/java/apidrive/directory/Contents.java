@@ -17,29 +17,30 @@ import apidrive.object.PinnedObjects;
 public final class Contents implements PinnedObjects {
     private static final String AFTER = """
             SELECT pin, root, stored_at
-              FROM (SELECT space, content AS pin, root, stored_at FROM apidrive.content
-                     UNION ALL SELECT space, pin, root, stored_at FROM apidrive.part) AS pinned
-             WHERE pin > ? AND NOT EXISTS (SELECT FROM apidrive.piece_set WHERE piece_set.space = pinned.space
+              FROM (SELECT space, content AS pin, root, stored_at FROM directory.content
+                     UNION ALL SELECT space, pin, root, stored_at FROM directory.part) AS pinned
+             WHERE pin > ? AND NOT EXISTS (SELECT FROM directory.piece_set WHERE piece_set.space = pinned.space
                                               AND piece_set.pin = pinned.pin
                                               AND state = 'active' AND release_at IS NULL)
              ORDER BY pin LIMIT ?""";
     private static final String UNFINISHED = """
             SELECT name || '/' || bucket || '/' || key || ' (an unfinished upload)'
-              FROM apidrive.part JOIN apidrive.multipart_upload USING (space, upload) JOIN apidrive.space USING (space)
+              FROM directory.part JOIN directory.multipart_upload USING (space, upload)
+              JOIN directory.space USING (space)
              WHERE pin = ?""";
     private static final String PATH = """
             WITH RECURSIVE found AS (
                 (SELECT space, parent, COALESCE(trash.path, key) AS path
-                   FROM apidrive.content JOIN apidrive.version USING (space, content)
-                   JOIN apidrive.entry USING (space, entry)
-                   LEFT JOIN apidrive.trash USING (space, entry)
-                  WHERE content = COALESCE((SELECT content FROM apidrive.part WHERE pin = ?), ?) LIMIT 1)
+                   FROM directory.content JOIN directory.version USING (space, content)
+                   JOIN directory.entry USING (space, entry)
+                   LEFT JOIN directory.trash USING (space, entry)
+                  WHERE content = COALESCE((SELECT content FROM directory.part WHERE pin = ?), ?) LIMIT 1)
                  UNION ALL
                 SELECT entry.space, entry.parent, COALESCE(trash.path, entry.key) || found.path
-                  FROM found JOIN apidrive.entry ON entry.space = found.space AND entry.entry = found.parent
-                  LEFT JOIN apidrive.trash ON trash.space = entry.space AND trash.entry = entry.entry)
+                  FROM found JOIN directory.entry ON entry.space = found.space AND entry.entry = found.parent
+                  LEFT JOIN directory.trash ON trash.space = entry.space AND trash.entry = entry.entry)
             SELECT space.name || CASE WHEN path LIKE 'trash/%' THEN substr(path, 6) || ' (in the trash)' ELSE path END
-              FROM found JOIN apidrive.space USING (space) WHERE parent IS NULL""";
+              FROM found JOIN directory.space USING (space) WHERE parent IS NULL""";
 
     private final Database database;
 

@@ -20,38 +20,38 @@ import apidrive.directory.account.Audit;
  */
 public final class EncryptedSpaces {
     private static final String IS_OWN = """
-            space.account = ANY (?::uuid || ARRAY(SELECT group_id FROM apidrive.membership WHERE member = ?))""";
-    private static final String FIND = "SELECT space FROM apidrive.space WHERE name = ? AND " + IS_OWN;
+            space.account = ANY (?::uuid || ARRAY(SELECT group_id FROM directory.membership WHERE member = ?))""";
+    private static final String FIND = "SELECT space FROM directory.space WHERE name = ? AND " + IS_OWN;
     private static final String OF_ACCOUNT = """
             SELECT name, key_id, sender, envelope
-              FROM apidrive.space
-              LEFT JOIN apidrive.space_key ON space_key.space = space.space AND space_key.account = ?
+              FROM directory.space
+              LEFT JOIN directory.space_key ON space_key.space = space.space AND space_key.account = ?
              WHERE key_id IS NOT NULL AND %s ORDER BY name""".formatted(IS_OWN);
     private static final String MEMBERS = """
             SELECT person.account, person.name, public_key, sender IS NOT DISTINCT FROM person.name
-              FROM apidrive.space
-              JOIN apidrive.account AS person ON NOT is_group AND person.account =
-                   ANY (space.account || ARRAY(SELECT member FROM apidrive.membership WHERE group_id = space.account))
-              LEFT JOIN apidrive.account_key ON account_key.account = person.account
-              LEFT JOIN apidrive.space_key ON space_key.space = space.space AND space_key.account = person.account
+              FROM directory.space
+              JOIN directory.account AS person ON NOT is_group AND person.account =
+                   ANY (space.account || ARRAY(SELECT member FROM directory.membership WHERE group_id = space.account))
+              LEFT JOIN directory.account_key ON account_key.account = person.account
+              LEFT JOIN directory.space_key ON space_key.space = space.space AND space_key.account = person.account
              WHERE space.space = ? ORDER BY person.name""";
     private static final String IS_IN_USE = """
-            SELECT EXISTS (SELECT FROM apidrive.entry WHERE space = ? AND parent IS NOT NULL)
-                OR EXISTS (SELECT FROM apidrive.share WHERE space = ?)""";
-    private static final String START = "UPDATE apidrive.space SET key_id = ? WHERE space = ? AND key_id IS NULL";
+            SELECT EXISTS (SELECT FROM directory.entry WHERE space = ? AND parent IS NOT NULL)
+                OR EXISTS (SELECT FROM directory.share WHERE space = ?)""";
+    private static final String START = "UPDATE directory.space SET key_id = ? WHERE space = ? AND key_id IS NULL";
     private static final String STOP = """
-            WITH deleted AS (DELETE FROM apidrive.space_key WHERE space = ?)
-            UPDATE apidrive.space SET key_id = NULL WHERE space = ?""";
+            WITH deleted AS (DELETE FROM directory.space_key WHERE space = ?)
+            UPDATE directory.space SET key_id = NULL WHERE space = ?""";
     /** An account that has not accepted its key may only store its own envelope. */
     private static final String MAY_GIVE = """
-            SELECT 1 FROM apidrive.space JOIN apidrive.space_key USING (space)
+            SELECT 1 FROM directory.space JOIN directory.space_key USING (space)
              WHERE space = ? AND key_id = ? AND space_key.account = ? AND ? IN (sender, ?)""";
     /** Never replaces an envelope that the account stored itself: it may be the last one that opens. */
     private static final String PUT = """
-            INSERT INTO apidrive.space_key (space, account, sender, envelope)
-            SELECT ?, account, ?, ? FROM apidrive.account_key WHERE account = ? AND public_key = ?
+            INSERT INTO directory.space_key (space, account, sender, envelope)
+            SELECT ?, account, ?, ? FROM directory.account_key WHERE account = ? AND public_key = ?
                 ON CONFLICT (space, account) DO UPDATE SET sender = excluded.sender, envelope = excluded.envelope
-                WHERE space_key.sender <> (SELECT name FROM apidrive.account WHERE account = space_key.account)""";
+                WHERE space_key.sender <> (SELECT name FROM directory.account WHERE account = space_key.account)""";
 
     /** An encrypted space as one account sees it. Sender and envelope are empty until a member gives it the key. */
     public record Space(String name, byte[] keyId, Optional<String> sender, Optional<byte[]> envelope) {

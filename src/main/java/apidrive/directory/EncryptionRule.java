@@ -24,7 +24,7 @@ import apidrive.directory.right.Right;
  * @param suffix the end of the names under the space's key; empty in an ordinary space
  */
 record EncryptionRule(Optional<String> suffix) {
-    private static final String KEY_ID = "SELECT key_id FROM apidrive.space WHERE name = ? AND key_id IS NOT NULL";
+    private static final String KEY_ID = "SELECT key_id FROM directory.space WHERE name = ? AND key_id IS NOT NULL";
 
     /** Returns the rule of the path's space, after applying it to the path. Throws FORBIDDEN for a stranger. */
     static EncryptionRule check(Connection connection, FilePath path, Caller caller) throws SQLException {

@@ -17,39 +17,39 @@ public final class EntryRows {
      */
     private static final String INSERT = """
             WITH created AS (
-                INSERT INTO apidrive.entry (space, parent, key, version, modified_at, created_at)
+                INSERT INTO directory.entry (space, parent, key, version, modified_at, created_at)
                 VALUES (?, ?, ?, ?, ?, ?)
                     ON CONFLICT (space, parent, key) DO NOTHING
                 RETURNING space, entry),
             owned AS (
-                INSERT INTO apidrive.right (space, entry, subject, is_recursive,
+                INSERT INTO directory.right (space, entry, subject, is_recursive,
                                             may_see, may_read, may_add, may_change, may_delete)
                 SELECT space, entry, owner, false, true, true, true, true, true
                   FROM created, (SELECT ?::text) AS given (owner) WHERE owner IS NOT NULL)""";
     private static final String INSERT_FOLDER = INSERT + "SELECT entry FROM created";
     private static final String INSERT_FILE = INSERT + """
-            INSERT INTO apidrive.version (space, entry, version, content, media_type, headers, metadata, modified_at,
+            INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata, modified_at,
                                           modified_by)
             SELECT space, entry, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?::uuid FROM created
             RETURNING entry""";
     private static final String LOCK = """
-            SELECT entry, version FROM apidrive.entry WHERE space = ? AND parent = ? AND key = ? FOR UPDATE""";
-    private static final String FIND = "SELECT entry FROM apidrive.entry WHERE space = ? AND parent = ? AND key = ?";
+            SELECT entry, version FROM directory.entry WHERE space = ? AND parent = ? AND key = ? FOR UPDATE""";
+    private static final String FIND = "SELECT entry FROM directory.entry WHERE space = ? AND parent = ? AND key = ?";
     private static final String SET_VERSION = """
-            UPDATE apidrive.entry SET version = ?, modified_at = ? WHERE space = ? AND entry = ?""";
+            UPDATE directory.entry SET version = ?, modified_at = ? WHERE space = ? AND entry = ?""";
     private static final String SET_NEWEST_VERSION = """
-            UPDATE apidrive.entry SET version = newest.version, modified_at = newest.modified_at
-              FROM (SELECT * FROM apidrive.version WHERE space = ? AND entry = ? ORDER BY version DESC LIMIT 1) newest
+            UPDATE directory.entry SET version = newest.version, modified_at = newest.modified_at
+              FROM (SELECT * FROM directory.version WHERE space = ? AND entry = ? ORDER BY version DESC LIMIT 1) newest
              WHERE entry.space = newest.space AND entry.entry = newest.entry""";
-    private static final String MOVE = "UPDATE apidrive.entry SET parent = ?, key = ? WHERE space = ? AND entry = ?";
-    private static final String DELETE = "DELETE FROM apidrive.entry WHERE space = ? AND entry = ANY (?)";
+    private static final String MOVE = "UPDATE directory.entry SET parent = ?, key = ? WHERE space = ? AND entry = ?";
+    private static final String DELETE = "DELETE FROM directory.entry WHERE space = ? AND entry = ANY (?)";
     private static final String SET_EXPLICIT =
-            "UPDATE apidrive.entry SET is_explicit = ? WHERE space = ? AND entry = ?";
+            "UPDATE directory.entry SET is_explicit = ? WHERE space = ? AND entry = ?";
     private static final String CHILD = """
-            SELECT entry FROM apidrive.entry AS child
+            SELECT entry FROM directory.entry AS child
              WHERE space = ? AND parent = ?
                AND (key <> ''
-                    OR (SELECT max(size) > 0 FROM apidrive.version JOIN apidrive.content USING (space, content)
+                    OR (SELECT max(size) > 0 FROM directory.version JOIN directory.content USING (space, content)
                          WHERE space = child.space AND entry = child.entry))
              LIMIT 1""";
 

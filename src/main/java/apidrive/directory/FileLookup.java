@@ -15,8 +15,8 @@ import apidrive.directory.right.Right;
 public final class FileLookup {
     private static final String CURRENT = """
             SELECT %s
-              FROM apidrive.entry JOIN apidrive.version USING (space, entry, version)
-                                  JOIN apidrive.content USING (space, content)
+              FROM directory.entry JOIN directory.version USING (space, entry, version)
+                                  JOIN directory.content USING (space, content)
              WHERE space = ? AND entry = ?""".formatted(FileRows.COLUMNS);
 
     private FileLookup() {

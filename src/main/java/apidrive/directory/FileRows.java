@@ -34,57 +34,57 @@ import apidrive.object.ContentKey;
 public final class FileRows {
     /**
      * The columns that {@link #version} reads, for a query on
-     * {@code apidrive.version JOIN apidrive.content USING (space, content)}.
+     * {@code directory.version JOIN directory.content USING (space, content)}.
      */
     public static final String COLUMNS = """
             version.version AS file_version, root, size, sha1, sha256, sha512, media_type, metadata::text,
             version.modified_at AS file_modified_at, content, aes_key, deflated, md5, headers::text, multipart_tag""";
 
     private static final String VERSION = """
-            SELECT %s FROM apidrive.version JOIN apidrive.content USING (space, content)
+            SELECT %s FROM directory.version JOIN directory.content USING (space, content)
              WHERE space = ? AND entry = ? AND version = ?""".formatted(COLUMNS);
     private static final String INSERT_CONTENT = """
-            INSERT INTO apidrive.content (space, content, root, size, sha1, sha256, sha512, stored_at, aes_key, md5,
+            INSERT INTO directory.content (space, content, root, size, sha1, sha256, sha512, stored_at, aes_key, md5,
                                           deflated, multipart_tag)
             SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?
-            WHERE NOT EXISTS (SELECT FROM apidrive.content WHERE content = ?)
-               AND NOT EXISTS (SELECT FROM apidrive.part WHERE pin = ?)""";
+            WHERE NOT EXISTS (SELECT FROM directory.content WHERE content = ?)
+               AND NOT EXISTS (SELECT FROM directory.part WHERE pin = ?)""";
     private static final String INSERT_VERSION = """
-            INSERT INTO apidrive.version (space, entry, version, content, media_type, headers, metadata, modified_at,
+            INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata, modified_at,
                                           modified_by)
             VALUES (?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?::uuid)""";
     /** Counts rows, because S3 leaves gaps in the numbers. The version that an S3 write replaces does not count. */
     private static final String DELETE_OLD = """
-            DELETE FROM apidrive.version
+            DELETE FROM directory.version
              WHERE space = ? AND entry = ?
-               AND version < (SELECT version FROM apidrive.version WHERE space = ? AND entry = ? AND s3_id IS NOT NULL
+               AND version < (SELECT version FROM directory.version WHERE space = ? AND entry = ? AND s3_id IS NOT NULL
                                ORDER BY version DESC
-                              OFFSET (SELECT max_versions - 1 FROM apidrive.space WHERE space.space = ?) LIMIT 1)
+                              OFFSET (SELECT max_versions - 1 FROM directory.space WHERE space.space = ?) LIMIT 1)
             RETURNING content""";
     private static final String DELETE_ONE =
-            "DELETE FROM apidrive.version WHERE space = ? AND entry = ? AND version = ? RETURNING content";
+            "DELETE FROM directory.version WHERE space = ? AND entry = ? AND version = ? RETURNING content";
     private static final String DELETE_ALL =
-            "DELETE FROM apidrive.version WHERE space = ? AND entry = ANY (?) RETURNING content";
+            "DELETE FROM directory.version WHERE space = ? AND entry = ANY (?) RETURNING content";
     /**
      * If another transaction adds a version with the content at the same time, the deletion violates the foreign key,
      * and {@link apidrive.common.sql.Database} retries the transaction. Returns each pin, and the bytes that it frees.
      */
     private static final String DELETE_CONTENT = """
             WITH deleted AS (
-                DELETE FROM apidrive.content
+                DELETE FROM directory.content
                  WHERE space = ? AND content = ANY (?)
-                   AND NOT EXISTS (SELECT FROM apidrive.version
+                   AND NOT EXISTS (SELECT FROM directory.version
                                     WHERE version.space = content.space AND version.content = content.content)
                 RETURNING space, content, size, multipart_tag),
             parts AS (
-                DELETE FROM apidrive.part USING deleted
+                DELETE FROM directory.part USING deleted
                  WHERE multipart_tag IS NOT NULL AND part.space = deleted.space AND part.content = deleted.content
                 RETURNING pin)
             SELECT content, size FROM deleted UNION ALL SELECT pin, 0 FROM parts""";
 
     /** Waits for transactions that are deleting other versions that refer to these contents. */
     private static final String LOCK_CONTENT = """
-            SELECT content FROM apidrive.content WHERE space = ? AND content = ANY (?) ORDER BY content FOR UPDATE""";
+            SELECT content FROM directory.content WHERE space = ? AND content = ANY (?) ORDER BY content FOR UPDATE""";
 
     private static final Duration RETRY = Duration.ofSeconds(1);
 

@@ -19,16 +19,16 @@ final class FolderRows {
 
     private static final String BELOW = """
             WITH RECURSIVE below AS (
-                SELECT entry, parent, key, version, is_explicit FROM apidrive.entry WHERE space = ? AND entry = ?
+                SELECT entry, parent, key, version, is_explicit FROM directory.entry WHERE space = ? AND entry = ?
                  UNION ALL
                 SELECT entry.entry, entry.parent, entry.key, entry.version, entry.is_explicit
-                  FROM below JOIN apidrive.entry ON entry.space = ? AND entry.parent = below.entry)""";
+                  FROM below JOIN directory.entry ON entry.space = ? AND entry.parent = below.entry)""";
     private static final String NOT_OWNED = BELOW + """
 
             SELECT count(*) FROM (
                 SELECT FROM below
                  WHERE NOT EXISTS (
-                       SELECT FROM apidrive.right AS granted
+                       SELECT FROM directory.right AS granted
                         WHERE granted.space = ? AND granted.entry = below.entry AND subject = ANY (?) AND may_delete)
                  LIMIT 1) AS not_owned""";
     private static final String COUNT = BELOW + """
@@ -40,28 +40,28 @@ final class FolderRows {
                 SELECT ?::bigint AS entry, 0 AS depth
                  UNION ALL
                 SELECT entry.entry, depth + 1
-                  FROM below JOIN apidrive.entry ON entry.space = ? AND entry.parent = below.entry
+                  FROM below JOIN directory.entry ON entry.space = ? AND entry.parent = below.entry
                  WHERE depth <= ?)
             SELECT count(*) FROM (SELECT FROM below WHERE depth > ? LIMIT 1) AS deep""";
     private static final String COPY = BELOW + """
             ,
             numbered AS MATERIALIZED (
-                SELECT below.*, nextval('apidrive.entry_entry_seq') AS number FROM below),
+                SELECT below.*, nextval('directory.entry_entry_seq') AS number FROM below),
             given AS (
                 SELECT ?::integer AS space, ?::bigint AS folder, ?::text AS key, ?::timestamptz AS now,
                        ?::text AS owner),
             entries AS (
-                INSERT INTO apidrive.entry (space, entry, parent, key, version, modified_at, created_at, is_explicit)
+                INSERT INTO directory.entry (space, entry, parent, key, version, modified_at, created_at, is_explicit)
                 SELECT space, copy.number, coalesce(above.number, folder),
                        CASE WHEN above.number IS NULL THEN given.key ELSE copy.key END,
                        CASE WHEN copy.version IS NOT NULL THEN 1 END, now, now, copy.is_explicit
                   FROM given, numbered AS copy LEFT JOIN numbered AS above ON above.entry = copy.parent),
             versions AS (
-                INSERT INTO apidrive.version (space, entry, version, content, media_type, headers, metadata,
+                INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata,
                                               modified_at, modified_by)
                 SELECT space, number, 1, content, media_type, headers, metadata, now, ?::uuid
-                  FROM given JOIN apidrive.version USING (space) JOIN numbered USING (entry, version))
-            INSERT INTO apidrive.right (space, entry, subject, is_recursive,
+                  FROM given JOIN directory.version USING (space) JOIN numbered USING (entry, version))
+            INSERT INTO directory.right (space, entry, subject, is_recursive,
                                         may_see, may_read, may_add, may_change, may_delete)
             SELECT space, number, owner, false, true, true, true, true, true
               FROM given, numbered WHERE owner IS NOT NULL""";

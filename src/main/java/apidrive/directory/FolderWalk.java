@@ -14,10 +14,10 @@ final class FolderWalk {
     /** LATERAL with its own LIMIT makes PostgreSQL look up each version by index, even with stale statistics. */
     private static final String CHILDREN = """
             SELECT page.entry, page.key, page.modified_at, current.*
-              FROM (SELECT * FROM apidrive.entry
+              FROM (SELECT * FROM directory.entry
                      WHERE space = ? AND parent = ? AND key > ? AND key >= ? AND key < ? ORDER BY key LIMIT ?) AS page
               LEFT JOIN LATERAL (
-                   SELECT %s FROM apidrive.version JOIN apidrive.content USING (space, content)
+                   SELECT %s FROM directory.version JOIN directory.content USING (space, content)
                     WHERE version.space = page.space AND version.entry = page.entry AND version.version = page.version
                     LIMIT 1) AS current ON true
              ORDER BY page.key""".formatted(FileRows.COLUMNS);

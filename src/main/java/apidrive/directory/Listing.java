@@ -18,13 +18,13 @@ import apidrive.directory.right.Rights;
 public final class Listing {
     private static final String ANY = """
             SELECT entry.entry
-              FROM apidrive.entry AS top JOIN apidrive.entry ON entry.space = top.space AND entry.parent = top.entry
+              FROM directory.entry AS top JOIN directory.entry ON entry.space = top.space AND entry.parent = top.entry
              WHERE top.parent IS NULL AND top.key = '/' LIMIT 1""";
     private static final String VERSIONS = """
-            SELECT %s FROM apidrive.version JOIN apidrive.content USING (space, content)
+            SELECT %s FROM directory.version JOIN directory.content USING (space, content)
              WHERE space = ? AND entry = ? ORDER BY version DESC""".formatted(FileRows.COLUMNS);
     private static final String AUTHORS = """
-            SELECT version, name FROM apidrive.version JOIN apidrive.account ON account = modified_by
+            SELECT version, name FROM directory.version JOIN directory.account ON account = modified_by
              WHERE space = ? AND entry = ?""";
 
     /**

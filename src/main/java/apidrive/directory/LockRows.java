@@ -17,9 +17,9 @@ import apidrive.directory.right.Caller;
 public final class LockRows {
     private static final String ABOVE_OR_BELOW = """
             SELECT token, path, is_recursive, is_exclusive, creator, owner, ceil(extract(epoch FROM ends_at - now()))
-              FROM apidrive.lock
+              FROM directory.lock
              WHERE space = ? AND ends_at > now() AND (starts_with(?, path) OR ? AND starts_with(path, ?))""";
-    private static final String DELETE = "DELETE FROM apidrive.lock WHERE space = ? AND token = ?";
+    private static final String DELETE = "DELETE FROM directory.lock WHERE space = ? AND token = ?";
 
     private LockRows() {
     }

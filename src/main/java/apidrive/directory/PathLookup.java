@@ -16,14 +16,14 @@ public final class PathLookup {
     private static final String FIND = """
             WITH RECURSIVE found AS (
                 SELECT space, entry, 0 AS depth
-                  FROM apidrive.space JOIN apidrive.entry USING (space)
+                  FROM directory.space JOIN directory.entry USING (space)
                  WHERE space.name = ? AND parent IS NULL AND key = '/'
                  UNION ALL
                 SELECT entry.space, entry.entry, depth + 1
-                  FROM found JOIN apidrive.entry ON entry.space = found.space AND entry.parent = found.entry
+                  FROM found JOIN directory.entry ON entry.space = found.space AND entry.parent = found.entry
                                                 AND entry.key = (?::text[])[depth + 1])
             SELECT found.space, found.entry, depth, is_recursive, may_see, may_read, may_add, may_change, may_delete
-              FROM found LEFT JOIN apidrive.right AS granted
+              FROM found LEFT JOIN directory.right AS granted
                                 ON granted.space = found.space AND granted.entry = found.entry AND subject = ANY (?)
                AND (ends_at IS NULL OR ends_at > now())
              ORDER BY depth""";

@@ -35,7 +35,7 @@ public final class Search {
     private static final String SETTINGS = """
             SELECT set_config('plan_cache_mode', 'force_custom_plan', true), set_config('jit', 'off', true)""";
     private static final String SPACES = """
-            SELECT name FROM apidrive.space WHERE 'account ' || account = ANY (?) AND key_id IS NULL
+            SELECT name FROM directory.space WHERE 'account ' || account = ANY (?) AND key_id IS NULL
              ORDER BY account <> ?::uuid, name""";
     private static final String SHARES = Share.SELECT + "WHERE subject = ANY (?) AND top = '/' ORDER BY id";
     /**
@@ -53,23 +53,23 @@ public final class Search {
                                SELECT named.parent, named.key, '' COLLATE "C"
                                 UNION ALL
                                SELECT above.parent, above.key, up.key || up.path
-                                 FROM up, LATERAL (SELECT parent, key FROM apidrive.entry
+                                 FROM up, LATERAL (SELECT parent, key FROM directory.entry
                                                     WHERE space = named.space AND entry = up.parent LIMIT 1) AS above)
                            SELECT path FROM up WHERE parent IS NULL AND key = '/') AS place
                      LIMIT ?) AS found
               LEFT JOIN LATERAL (
-                   SELECT %s FROM apidrive.version JOIN apidrive.content USING (space, content)
+                   SELECT %s FROM directory.version JOIN directory.content USING (space, content)
                     WHERE (version.space, version.entry, version.version) = (found.space, found.entry, found.version)
                     LIMIT 1) AS current ON true
              ORDER BY path""";
-    private static final String IN_SPACE = MATCHES.formatted("apidrive.entry", FileRows.COLUMNS);
+    private static final String IN_SPACE = MATCHES.formatted("directory.entry", FileRows.COLUMNS);
     /** Searches only inside the share, so that the response time reveals nothing about other names. */
     private static final String IN_SHARE = """
             WITH RECURSIVE below AS (
-                SELECT * FROM apidrive.entry WHERE space = ? AND entry = ?
+                SELECT * FROM directory.entry WHERE space = ? AND entry = ?
                  UNION ALL
                 SELECT entry.*
-                  FROM below JOIN apidrive.entry ON entry.space = below.space AND entry.parent = below.entry
+                  FROM below JOIN directory.entry ON entry.space = below.space AND entry.parent = below.entry
                  WHERE below.version IS NULL)
             """ + MATCHES.formatted("below", FileRows.COLUMNS);
     private static final int MAX_TEXT_LENGTH = 255;

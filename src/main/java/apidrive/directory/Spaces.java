@@ -39,50 +39,51 @@ public final class Spaces {
     private static final String LOCK_SHARED = LOCK.replace("xact_lock", "xact_lock_shared");
     private static final String TRY_LOCK = "SELECT pg_try_advisory_xact_lock_shared(?, hashtext(?))";
     private static final String CREATE = """
-            WITH created AS (INSERT INTO apidrive.space (name, account) VALUES (?, ?) RETURNING space),
+            WITH created AS (INSERT INTO directory.space (name, account) VALUES (?, ?) RETURNING space),
             top AS (
-                INSERT INTO apidrive.entry (space, key, modified_at)
+                INSERT INTO directory.entry (space, key, modified_at)
                 SELECT space, key, now() FROM created, (VALUES ('/'), ('trash/')) AS folder (key)
                 RETURNING space, entry, key)
-            INSERT INTO apidrive.right
+            INSERT INTO directory.right
                    (space, entry, subject, is_recursive, may_see, may_read, may_add, may_change, may_delete)
             SELECT space, entry, ?, true, true, true, true, true, true FROM top WHERE key = '/'""";
     private static final String ANY_ENTRY = """
-            SELECT entry FROM apidrive.space JOIN apidrive.entry USING (space)
+            SELECT entry FROM directory.space JOIN directory.entry USING (space)
              WHERE name = ? AND parent IS NOT NULL LIMIT 1""";
     private static final String DELETE = """
-            WITH deleted AS (DELETE FROM apidrive.space WHERE name = ? RETURNING space)
-            DELETE FROM apidrive.entry WHERE space = (SELECT space FROM deleted) AND parent IS NULL""";
+            WITH deleted AS (DELETE FROM directory.space WHERE name = ? RETURNING space)
+            DELETE FROM directory.entry WHERE space = (SELECT space FROM deleted) AND parent IS NULL""";
     private static final String ROOM = """
-            SELECT GREATEST(0, quota - used) FROM apidrive.space WHERE name = ? AND quota IS NOT NULL""";
+            SELECT GREATEST(0, quota - used) FROM directory.space WHERE name = ? AND quota IS NOT NULL""";
     private static final String ADD_USED = """
-            UPDATE apidrive.space SET used = used + ? WHERE name = ? AND quota IS NOT NULL RETURNING used > quota""";
+            UPDATE directory.space SET used = used + ? WHERE name = ? AND quota IS NOT NULL RETURNING used > quota""";
     private static final String SET_QUOTA = """
-            UPDATE apidrive.space
+            UPDATE directory.space
                SET quota = ?, used = CASE WHEN ? THEN
-                   (SELECT COALESCE(sum(size), 0) FROM apidrive.content WHERE content.space = space.space)
-                 + (SELECT COALESCE(sum(size), 0) FROM apidrive.part
+                   (SELECT COALESCE(sum(size), 0) FROM directory.content WHERE content.space = space.space)
+                 + (SELECT COALESCE(sum(size), 0) FROM directory.part
                      WHERE part.space = space.space AND upload IS NOT NULL) END
              WHERE name = ?""";
     private static final String SETTINGS =
-            "SELECT max_versions, copies, compresses FROM apidrive.space WHERE name = ?";
+            "SELECT max_versions, copies, compresses FROM directory.space WHERE name = ?";
     private static final String FEWEST_COPIES = """
-            SELECT min(COALESCE(setting, ?)) FROM apidrive.space, unnest(earlier_copies || copies) AS setting
+            SELECT min(COALESCE(setting, ?)) FROM directory.space, unnest(earlier_copies || copies) AS setting
              WHERE name = ? GROUP BY space""";
     /** Remembers the old number of copies while any content or part of the space has chunks. */
     private static final String CONFIGURE = """
-            UPDATE apidrive.space SET max_versions = ?, copies = ?, compresses = ?, earlier_copies = CASE WHEN EXISTS (
-                       SELECT FROM (SELECT space, content AS pin FROM apidrive.content
-                                     UNION ALL SELECT space, pin FROM apidrive.part) AS object
+            UPDATE directory.space SET max_versions = ?, copies = ?, compresses = ?,
+                   earlier_copies = CASE WHEN EXISTS (
+                       SELECT FROM (SELECT space, content AS pin FROM directory.content
+                                     UNION ALL SELECT space, pin FROM directory.part) AS object
                         WHERE object.space = space.space AND NOT EXISTS (
-                              SELECT FROM apidrive.piece_set AS moved
+                              SELECT FROM directory.piece_set AS moved
                                WHERE (moved.space, moved.pin) = (object.space, object.pin)
                                  AND state = 'active' AND release_at IS NULL))
                    THEN array_remove(earlier_copies, copies) || copies ELSE '{}' END
              WHERE name = ? AND account IS NOT NULL AND (? OR 'account ' || account = ANY (?))""";
     private static final String OF_ACCOUNT = """
-            SELECT name FROM apidrive.space
-             WHERE account = ANY (?::uuid || ARRAY(SELECT group_id FROM apidrive.membership WHERE member = ?))
+            SELECT name FROM directory.space
+             WHERE account = ANY (?::uuid || ARRAY(SELECT group_id FROM directory.membership WHERE member = ?))
              ORDER BY account <> ?, name""";
     /**
      * Counts each content once, in the first category that applies: current (1), older version (2), trash (3). The
@@ -90,20 +91,20 @@ public final class Spaces {
      */
     private static final String USAGE = """
             WITH RECURSIVE chosen AS (
-                SELECT space, quota, is_group FROM apidrive.space LEFT JOIN apidrive.account USING (account)
+                SELECT space, quota, is_group FROM directory.space LEFT JOIN directory.account USING (account)
                  WHERE space.name = ?),
             trashed AS (
-                SELECT space, entry FROM chosen JOIN apidrive.trash USING (space)
+                SELECT space, entry FROM chosen JOIN directory.trash USING (space)
                  UNION ALL
                 SELECT entry.space, entry.entry
-                  FROM trashed JOIN apidrive.entry ON entry.space = trashed.space AND entry.parent = trashed.entry),
+                  FROM trashed JOIN directory.entry ON entry.space = trashed.space AND entry.parent = trashed.entry),
             sizes AS (
                 SELECT size, min(CASE WHEN trashed.entry IS NOT NULL THEN 3
                                       WHEN version.version < entry.version THEN 2 ELSE 1 END) AS use
-                  FROM chosen JOIN apidrive.content USING (space) JOIN apidrive.version USING (space, content)
-                  JOIN apidrive.entry USING (space, entry) LEFT JOIN trashed USING (space, entry)
+                  FROM chosen JOIN directory.content USING (space) JOIN directory.version USING (space, content)
+                  JOIN directory.entry USING (space, entry) LEFT JOIN trashed USING (space, entry)
                  GROUP BY content, size
-                 UNION ALL SELECT size, 4 FROM chosen JOIN apidrive.part USING (space) WHERE upload IS NOT NULL)
+                 UNION ALL SELECT size, 4 FROM chosen JOIN directory.part USING (space) WHERE upload IS NOT NULL)
             SELECT is_group, quota, sums.*
               FROM chosen, (SELECT sum(size) FILTER (WHERE use = 1), sum(size) FILTER (WHERE use = 2),
                                    sum(size) FILTER (WHERE use = 3), sum(size) FILTER (WHERE use = 4)

@@ -27,16 +27,16 @@ public final class Trash {
     /** Lists only what the caller may delete. */
     private static final String ITEMS = """
             SELECT entry, path, deleted_at, ends_at, version IS NOT NULL
-              FROM apidrive.trash JOIN apidrive.entry USING (space, entry)
+              FROM directory.trash JOIN directory.entry USING (space, entry)
              WHERE space = ? AND ends_at > ? AND entry > ?
-               AND (? OR EXISTS (SELECT FROM apidrive.right AS granted
+               AND (? OR EXISTS (SELECT FROM directory.right AS granted
                                   WHERE granted.space = trash.space AND granted.entry = trash.entry
                                     AND subject = ANY (?) AND may_delete
                                     AND (granted.ends_at IS NULL OR granted.ends_at > now())))
              ORDER BY entry LIMIT ?""";
-    private static final String REMOVE = "DELETE FROM apidrive.trash WHERE space = ? AND entry = ? AND ends_at > ?";
+    private static final String REMOVE = "DELETE FROM directory.trash WHERE space = ? AND entry = ? AND ends_at > ?";
     private static final String SET_END =
-            "UPDATE apidrive.trash SET ends_at = ? WHERE space = ? AND entry = ? AND ends_at > ?";
+            "UPDATE directory.trash SET ends_at = ? WHERE space = ? AND entry = ? AND ends_at > ?";
 
     /**
      * A file or folder in the trash.

@@ -23,10 +23,10 @@ public final class TrashCleanupJob implements Job {
     private static final Duration LOG_INTERVAL = Duration.ofHours(1);
 
     private static final String DUE = """
-            SELECT space, name, entry FROM apidrive.trash JOIN apidrive.space USING (space)
+            SELECT space, name, entry FROM directory.trash JOIN directory.space USING (space)
              WHERE ends_at <= ? ORDER BY ends_at LIMIT 1 FOR UPDATE OF trash SKIP LOCKED""";
     private static final String CHILDREN = """
-            SELECT entry, version IS NULL FROM apidrive.entry WHERE space = ? AND parent = ? LIMIT ?""";
+            SELECT entry, version IS NULL FROM directory.entry WHERE space = ? AND parent = ? LIMIT ?""";
 
     private record Due(int space, String name, long entry) {
     }

@@ -24,30 +24,30 @@ import apidrive.object.write.ObjectCommitter;
 public final class ObjectPins implements PinnedObjects {
     /** The uploader of a node's own objects: a valid digest that matches no client's {@link Uploader#proof}. */
     private static final String NODE = "0".repeat(64);
-    private static final String UPLOADS = "SELECT count(DISTINCT root) FROM apidrive.object_pin WHERE uploader <> ?";
+    private static final String UPLOADS = "SELECT count(DISTINCT root) FROM directory.object_pin WHERE uploader <> ?";
     private static final String INSERT = """
-            INSERT INTO apidrive.object_pin (pin, root, uploader, stored_at, ends_at) VALUES (?, ?, ?, ?, ?)""";
+            INSERT INTO directory.object_pin (pin, root, uploader, stored_at, ends_at) VALUES (?, ?, ?, ?, ?)""";
     private static final String AFTER = """
-            SELECT pin, root, stored_at FROM apidrive.object_pin WHERE pin > ? ORDER BY pin LIMIT ?""";
-    private static final String ROOT = "SELECT root FROM apidrive.object_pin WHERE pin = ?";
+            SELECT pin, root, stored_at FROM directory.object_pin WHERE pin > ? ORDER BY pin LIMIT ?""";
+    private static final String ROOT = "SELECT root FROM directory.object_pin WHERE pin = ?";
     private static final String DELETE = """
-            DELETE FROM apidrive.object_pin WHERE root = ? AND (? OR uploader = ANY (?)) AND stored_at <= ?
+            DELETE FROM directory.object_pin WHERE root = ? AND (? OR uploader = ANY (?)) AND stored_at <= ?
             RETURNING pin""";
     private static final String STORED_AT = """
-            SELECT max(stored_at) FROM apidrive.object_pin WHERE root = ? AND (? OR uploader = ANY (?))""";
+            SELECT max(stored_at) FROM directory.object_pin WHERE root = ? AND (? OR uploader = ANY (?))""";
     private static final String RETENTION = """
             SELECT count(*), CASE WHEN count(ends_at) = count(*) THEN max(ends_at) END
-              FROM apidrive.object_pin WHERE root = ?""";
+              FROM directory.object_pin WHERE root = ?""";
     private static final String OWNED = """
-            SELECT pin, root, ends_at, uploader FROM apidrive.object_pin WHERE pin > ? ORDER BY pin LIMIT ?""";
+            SELECT pin, root, ends_at, uploader FROM directory.object_pin WHERE pin > ? ORDER BY pin LIMIT ?""";
     private static final String UNSETTLED = """
-            SELECT (SELECT count(*) FROM apidrive.object_pin) + (SELECT count(*) FROM apidrive.pending_release)
+            SELECT (SELECT count(*) FROM directory.object_pin) + (SELECT count(*) FROM directory.pending_release)
                  + (SELECT count(*) FROM apidrive.released_pin WHERE NOT is_sent)""";
-    private static final String DELETE_ONE = "DELETE FROM apidrive.object_pin WHERE pin = ? RETURNING pin";
+    private static final String DELETE_ONE = "DELETE FROM directory.object_pin WHERE pin = ? RETURNING pin";
     private static final String DELETE_DUE = """
-            DELETE FROM apidrive.object_pin
+            DELETE FROM directory.object_pin
              WHERE pin = ANY (ARRAY(
-                   SELECT pin FROM apidrive.object_pin WHERE ends_at <= ?
+                   SELECT pin FROM directory.object_pin WHERE ends_at <= ?
                    ORDER BY ends_at LIMIT ? FOR UPDATE SKIP LOCKED))
             RETURNING pin""";
 

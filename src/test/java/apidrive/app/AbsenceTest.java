@@ -50,7 +50,7 @@ class AbsenceTest {
         database.execute("""
                 UPDATE apidrive.running_period SET real_start = real_start - interval '365 days',
                     seen_at = seen_at - interval '365 days';
-                UPDATE apidrive.content SET stored_at = stored_at - interval '365 days'""");
+                UPDATE directory.content SET stored_at = stored_at - interval '365 days'""");
     }
 
     private Reply call(TestNode node, String method, String path, byte[] body) {

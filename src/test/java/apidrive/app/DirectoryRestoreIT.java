@@ -92,7 +92,7 @@ class DirectoryRestoreIT {
 
             DirectoryRestore.run(config(second, settings));
             try (TestNode restored = TestNode.start(second, settings)) {
-                List<String> names = second.texts("SELECT key FROM apidrive.entry WHERE version IS NOT NULL");
+                List<String> names = second.texts("SELECT key FROM directory.entry WHERE version IS NOT NULL");
                 assertThat(names).isNotEmpty().allSatisfy(name -> Awaitility.await().pollDelay(Duration.ZERO)
                         .untilAsserted(() -> assertThat(TestClient.of(restored).get(FILES + name).bytes())
                                 .isEqualTo(random(Integer.parseInt(name)))));
@@ -105,7 +105,7 @@ class DirectoryRestoreIT {
                      WHERE stored_at = (SELECT min(stored_at) FROM apidrive.directory_dump)""");
             DirectoryRestore.run(config(third, settings));
             assertThat(third.number("SELECT epoch FROM apidrive.node")).isEqualTo(2);
-            assertThat(third.number("SELECT count(*) FROM apidrive.pending_release")).isPositive();
+            assertThat(third.number("SELECT count(*) FROM directory.pending_release")).isPositive();
         }
     }
 

@@ -1,12 +1,9 @@
 package apidrive.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Properties;
@@ -15,6 +12,7 @@ import javax.sql.DataSource;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.Settings;
+import apidrive.common.sql.Database;
 import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,22 +24,22 @@ class NodeDatabaseTest {
 
     @ParameterizedTest
     @ValueSource(strings = {TestDatabase.OWNER, TestDatabase.RUNNER})
-    void statements_time_out_after_a_minute_except_in_migrations(String owner) throws SQLException {
+    void statements_time_out_after_a_minute_except_in_migrations(String owner) {
         try (TestDatabase database = TestDatabase.migrated();
                 NodeDatabase opened = NodeDatabase.open(config(database, owner), TIMEOUT)) {
-            assertThat(setting(opened.owner(), "statement_timeout")).isEqualTo("0");
-            assertThat(setting(opened.owner(), "lock_timeout")).as("a lock wait blocks others").isEqualTo("1min");
+            assertThat(opened.<String>asOwner(source -> setting(source, "statement_timeout"))).isEqualTo("0");
+            assertThat(opened.<String>asOwner(source -> setting(source, "lock_timeout")))
+                    .as("a lock wait blocks others").isEqualTo("1min");
             assertThat(setting(opened.runner(), "statement_timeout")).isEqualTo("1min");
         }
     }
 
     @Test
-    void the_connections_of_the_owner_are_closed_before_the_node_serves() throws SQLException {
+    void the_connections_of_the_owner_are_closed_before_the_node_serves() {
         try (TestDatabase database = TestDatabase.migrated();
                 NodeDatabase opened = NodeDatabase.open(config(database, TestDatabase.OWNER), TIMEOUT)) {
-            opened.closeOwner();
-            assertThat(database.number("SELECT count(*) FROM pg_stat_activity WHERE usename = '" + TestDatabase.OWNER
-                    + "' AND datname = current_database()")).isZero();
+            await().until(() -> database.number("SELECT count(*) FROM pg_stat_activity WHERE usename = '"
+                    + TestDatabase.OWNER + "' AND datname = current_database()") == 0);
             assertThat(setting(opened.runner(), "statement_timeout")).isEqualTo("1min");
         }
     }
@@ -52,11 +50,7 @@ class NodeDatabaseTest {
                 "APIDRIVE_JDBC_OWNER", owner, "APIDRIVE_DATA", Path.of("target", "no-embedded-database").toString())));
     }
 
-    private static String setting(DataSource source, String name) throws SQLException {
-        try (Connection connection = source.getConnection(); Statement statement = connection.createStatement();
-             ResultSet row = statement.executeQuery("SHOW " + name)) {
-            row.next();
-            return row.getString(1);
-        }
+    private static String setting(DataSource source, String name) {
+        return new Database(source).first("SHOW " + name, row -> row.getString(1)).orElseThrow();
     }
 }

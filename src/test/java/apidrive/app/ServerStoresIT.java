@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.UUID;
 
@@ -36,6 +37,7 @@ import apidrive.common.sql.ExternalDisk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.Spaces;
+import apidrive.directory.connection.DirectorySource;
 import apidrive.directory.store.StoreAddress;
 import apidrive.directory.store.StoreKind;
 import apidrive.piece.ByteStore;
@@ -165,9 +167,11 @@ class ServerStoresIT extends ByteStoreContract {
     private static ServerStores storesOf(int node, boolean isClosed) {
         NodeConfig config = ConfigReader.read(Settings.of(new Properties(),
                 Map.of("APIDRIVE_ZONE", "zone-" + node, "APIDRIVE_ALLOW_PRIVATE_PEERS", "true",
+                "APIDRIVE_DATA", "target/no-embedded-database",
                 "APIDRIVE_NETWORK_KEY_FILE", isClosed ? keyFile.toString() : "")));
         Database database = new Database(database(node).runner());
-        NodeContext context = new NodeContext(config, database, database,
+        DirectorySource unused = new DirectorySource(database(node).runner(), Optional.empty(), false, () -> 0);
+        NodeContext context = new NodeContext(config, database, new DirectoryModule(config, database, unused),
                 new Spaces(database), new ExternalDisk(), new DatabaseClock(database), new LeaseClock(database),
                 new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
         MembershipModule peers = new MembershipModule(context, "test", () -> LoadReport.NONE);

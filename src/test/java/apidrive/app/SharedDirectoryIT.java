@@ -83,7 +83,7 @@ class SharedDirectoryIT {
             assertThat(TestClient.of(node).get(PATH + "a/b").bytes()).isEqualTo(data);
             assertThat(TestClient.of(node).get(PATH).text()).contains("\"Name\":\"a\"");
         }
-        assertThat(second.database().number("SELECT count(*) FROM apidrive.content")).isZero();
+        assertThat(second.database().number("SELECT count(*) FROM directory.content")).isZero();
         assertThat(copies(data)).isEqualTo(3);
 
         assertThat(TestClient.of(third).delete(PATH + "a/b", SECRET).status()).isEqualTo(204);
@@ -163,7 +163,7 @@ class SharedDirectoryIT {
         assertThat(stranger.with("Origin", "https://evil.example").status("GET", FILES + "ben/"))
                 .isEqualTo(401);
 
-        first.database().execute("UPDATE apidrive.right SET ends_at = now() WHERE ends_at IS NOT NULL");
+        first.database().execute("UPDATE directory.right SET ends_at = now() WHERE ends_at IS NOT NULL");
         assertThat(stranger.status("GET", FILES + "ben/")).isEqualTo(401);
     }
 

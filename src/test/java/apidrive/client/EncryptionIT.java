@@ -110,7 +110,7 @@ class EncryptionIT {
             assertThat(has(places.get("dump"), Digest.of(text("ordinary").getBytes(UTF_8)).toString())).isTrue();
             assertThat(network.node(0).database().texts("""
                     SELECT DISTINCT media_type || headers::text || metadata::text
-                      FROM apidrive.version JOIN apidrive.space USING (space) WHERE name = 'hidden'"""))
+                      FROM directory.version JOIN directory.space USING (space) WHERE name = 'hidden'"""))
                     .containsExactly("application/vnd.apidrive.encrypted{}{}");
         } finally {
             logger.setLevel(null);
@@ -277,7 +277,7 @@ class EncryptionIT {
     @Test
     void sends_nothing_if_the_server_calls_an_encrypted_space_ordinary() {
         String space = encryptedGroup("lied");
-        network.node(0).database().execute("UPDATE apidrive.space SET key_id = NULL WHERE name = 'lied'");
+        network.node(0).database().execute("UPDATE directory.space SET key_id = NULL WHERE name = 'lied'");
         proxy.traffic.clear();
 
         assertThat(ada.fails("cp", ada.file("text"), space + "name")).contains("was encrypted");
@@ -411,7 +411,7 @@ class EncryptionIT {
     /** A name that the server accepts in the space, but that no key decrypts. */
     private static String fakeName(String space) {
         return "A".repeat(59) + EncryptedForm.nameSuffix(HexFormat.of().parseHex(network.node(0).database()
-                .texts("SELECT encode(key_id, 'hex') FROM apidrive.space WHERE name = '" + space + "'").get(0)));
+                .texts("SELECT encode(key_id, 'hex') FROM directory.space WHERE name = '" + space + "'").get(0)));
     }
 
     private static String cat(String... paths) {
@@ -429,9 +429,10 @@ class EncryptionIT {
     /** The text of all rows of all tables; binary values are hexadecimal. */
     /** Returns all rows as text, except the full chunks of large files, which are slow to read. */
     private static String rows(TestDatabase database) {
-        return database.texts("SELECT tablename FROM pg_tables WHERE schemaname = 'apidrive'").stream()
+        return database.texts("SELECT schemaname || '.' || tablename FROM pg_tables "
+                + "WHERE schemaname IN ('apidrive', 'directory')").stream()
                 .flatMap(table -> database.texts("""
-                        SELECT whole::text FROM ONLY apidrive.%s AS whole %s"""
+                        SELECT whole::text FROM ONLY %s AS whole %s"""
                         .formatted(table, table.startsWith("chunk_data") ? "WHERE length(data) < 65536" : ""))
                         .stream())
                 .collect(Collectors.joining("\n"));

@@ -138,7 +138,7 @@ class FileCommandsTest {
         Files.writeString(journal, node.uri(upload) + "\n20000000 " + changed + "\n");
 
         assertThat(run("cp", film, "drive:/films/").code()).isZero();
-        assertThat(node.database().number("SELECT count(*) FROM apidrive.upload WHERE length = 20000000"))
+        assertThat(node.database().number("SELECT count(*) FROM directory.upload WHERE length = 20000000"))
                 .as("the same upload").isOne();
         assertThat(run("ls", "--json", "drive:/films/film.bin").out()).contains(Digest.of(data).toString());
         assertThat(journal).doesNotExist();
@@ -227,7 +227,7 @@ class FileCommandsTest {
         run("cp", write(folder.resolve("a"), "a"), write(folder.resolve("b"), "b"), "drive:/removed/");
         assertThat(run("rm", "drive:/removed/a").code()).isZero();
         assertThat(run("rm", "--forever", "drive:/removed/b").code()).isZero();
-        String trashed = "SELECT count(*) FROM apidrive.trash WHERE path LIKE 'removed/%'";
+        String trashed = "SELECT count(*) FROM directory.trash WHERE path LIKE 'removed/%'";
         assertThat(node.database().number(trashed)).isOne();
 
         assertThat(run("rm", "drive:/removed/b").code()).isOne();

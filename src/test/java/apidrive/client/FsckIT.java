@@ -127,7 +127,7 @@ class FsckIT {
         for (Chunk chunk : List.of(zeros, nodes.get(0), nodes.get(1), root)) {
             call("PUT", "/api/drive/chunk?ack=all", chunk.data());
         }
-        database(0).execute("UPDATE apidrive.content SET root = '\\x" + root.digest() + "' WHERE size = 1000");
+        database(0).execute("UPDATE directory.content SET root = '\\x" + root.digest() + "' WHERE size = 1000");
         assertThat(fsck("--repair").out()).as("pins").contains("found: 4, repaired: 4\n");
         assertNoFaults();
 
@@ -148,14 +148,14 @@ class FsckIT {
         byte[] likeNode = ByteBuffer.wrap(Cli.bytes(100, 12)).putLong(0x8941_4454_5245_450AL).array();
         Chunk other = Chunk.of(likeNode);
         call("PUT", "/api/drive/chunk?ack=all", likeNode);
-        database(0).execute("UPDATE apidrive.content SET root = '\\x" + other.digest() + "' WHERE size = 200000");
+        database(0).execute("UPDATE directory.content SET root = '\\x" + other.digest() + "' WHERE size = 200000");
         call("POST", FILES + "broken/?trash", null);
         Cli.Run run = fsck("--repair");
         assertThat(run.code()).isEqualTo(ExitCode.INCOMPLETE);
         assertThat(run.out()).as(run.err()).startsWith(
                 "tree-broken " + other.id() + ": public/broken/a (in the trash): the root is not part of a tree\n")
                 .contains("; repaired\n", "found: 2, repaired: 1\n");
-        database(0).execute("DELETE FROM apidrive.version; DELETE FROM apidrive.content");
+        database(0).execute("DELETE FROM directory.version; DELETE FROM directory.content");
     }
 
     @Test
@@ -167,7 +167,7 @@ class FsckIT {
         assertRepairs("pin-missing " + root + ": object " + root);
         assertThat(database(0).number("SELECT count(*) FROM apidrive.pin WHERE chunk = '" + root + "'")).isOne();
         assertNoFaults();
-        assertThat(database(0).number("SELECT count(*) FROM apidrive.audit WHERE action = 'repair-pin-missing'"
+        assertThat(database(0).number("SELECT count(*) FROM directory.audit WHERE action = 'repair-pin-missing'"
                 + " AND subject = '" + root + "' AND outcome = 'done'")).isOne();
     }
 

@@ -174,7 +174,7 @@ class ObjectCommandsTest {
         String server = node.uri("").toString();
         assertThat(Cli.run("put", "--object", "--lifetime", "PT12H", file, "--server", server).code()).isZero();
         assertThat(node.database().number("""
-                SELECT count(*) FROM apidrive.object_pin
+                SELECT count(*) FROM directory.object_pin
                  WHERE ends_at BETWEEN now() + interval '11 hours' AND now() + interval '12 hours'"""))
                 .isOne();
         assertThat(Cli.run("put", "--object", "--lifetime", "never", file, "--server", server).code()).isEqualTo(2);
@@ -199,18 +199,19 @@ class ObjectCommandsTest {
         Process process = Cli.process(folder.resolve("log"), "put", "--object", file, "--server", node.uri(""));
         await().pollInterval(Duration.ofMillis(20))
                 .until(() -> node.database()
-                        .number("SELECT COALESCE(max(received), 0) FROM apidrive.upload WHERE length = 83886080") > 0);
+                        .number(
+                        "SELECT COALESCE(max(received), 0) FROM directory.upload WHERE length = 83886080") > 0);
         process.destroyForcibly().waitFor();
         assertThat(journal).exists();
-        await().until(() -> node.database().number("SELECT count(*) FROM apidrive.upload WHERE writer IS NOT NULL")
+        await().until(() -> node.database().number("SELECT count(*) FROM directory.upload WHERE writer IS NOT NULL")
                 == 0);
-        long received = node.database().number("SELECT received FROM apidrive.upload WHERE length = 83886080");
+        long received = node.database().number("SELECT received FROM directory.upload WHERE length = 83886080");
         assertThat(received).isBetween(1L, data.length - 1L);
 
         Cli.Run put = Cli.run("put", "--object", file, "--server", node.uri(""), "--json");
         assertThat(put.code()).as(put.err()).isZero();
         assertThat(put.file().text("Sha256")).contains(Digest.of(data).toString());
-        assertThat(node.database().number("SELECT count(*) FROM apidrive.upload WHERE length = 83886080"))
+        assertThat(node.database().number("SELECT count(*) FROM directory.upload WHERE length = 83886080"))
                 .as("the same upload").isOne();
         assertThat(journal).doesNotExist();
     }

@@ -58,14 +58,14 @@ class DirectoryTest {
         put("a", "public");
         try (Connection writer = database.owner().getConnection(); Statement statement = writer.createStatement()) {
             writer.setAutoCommit(false);
-            statement.execute("LOCK apidrive.content");  // stops the reader after it has checked its rights
+            statement.execute("LOCK directory.content");  // stops the reader after it has checked its rights
             CompletableFuture<FileVersion> read =
                     CompletableFuture.supplyAsync(() -> listing.open(file("a"), CALLER, Optional.empty()));
             Awaitility.await().until(() -> database.number("""
                     SELECT count(*) FROM pg_locks JOIN pg_database ON pg_database.oid = database
                     WHERE datname = current_database() AND NOT granted""") > 0);
-            statement.execute("DELETE FROM apidrive.right");
-            statement.execute("UPDATE apidrive.version SET metadata = '{\"content\": \"secret\"}'");
+            statement.execute("DELETE FROM directory.right");
+            statement.execute("UPDATE directory.version SET metadata = '{\"content\": \"secret\"}'");
             writer.commit();
 
             assertThat(read.get().metadata()).containsEntry("content", "public");
@@ -142,15 +142,16 @@ class DirectoryTest {
         assertThat(files()).isEqualTo(model);
         clean();
         assertThat(database.number("""
-                SELECT count(*) FROM apidrive.content
-                FULL JOIN (SELECT DISTINCT space, content FROM apidrive.version) AS used
+                SELECT count(*) FROM directory.content
+                FULL JOIN (SELECT DISTINCT space, content FROM directory.version) AS used
                        USING (space, content) WHERE root IS NULL""")).as("versions without content").isZero();
-        assertThat(database.number("SELECT count(*) FROM apidrive.pending_release JOIN apidrive.content ON content = "
+        assertThat(database.number(
+                "SELECT count(*) FROM directory.pending_release JOIN directory.content ON content = "
                 + "pin"))
                 .as("released contents that are still there").isZero();
         assertThat(database.number("""
-                SELECT (SELECT count(*) FROM apidrive.pending_release) + (SELECT count(*) FROM apidrive.content)
-                     - (SELECT count(*) FROM apidrive.change WHERE action = 'write')"""))
+                SELECT (SELECT count(*) FROM directory.pending_release) + (SELECT count(*) FROM directory.content)
+                     - (SELECT count(*) FROM directory.change WHERE action = 'write')"""))
                      .as("contents that were forgotten").isZero();
     }
 
@@ -219,7 +220,7 @@ class DirectoryTest {
             return begun;
         });
         other.get();
-        assertThat(database.number("SELECT count(*) FROM apidrive.content")).isZero();
+        assertThat(database.number("SELECT count(*) FROM directory.content")).isZero();
     }
 
     private static String path(Random random) {

@@ -49,13 +49,13 @@ class EncryptionRuleTest {
     void createEncryptedSpace() {
         UUID account = UUID.randomUUID();
         database.execute("""
-                INSERT INTO apidrive.account (account, name, display_name, is_group, is_administrator)
+                INSERT INTO directory.account (account, name, display_name, is_group, is_administrator)
                 VALUES ('%s', 'ada', 'Ada', false, false)""".formatted(account));
         runner.inTransaction(connection -> {
             Spaces.create(connection, "ada", account);
             return null;
         });
-        database.execute("UPDATE apidrive.space SET key_id = decode(repeat('00', 16), 'hex') WHERE name = 'ada'");
+        database.execute("UPDATE directory.space SET key_id = decode(repeat('00', 16), 'hex') WHERE name = 'ada'");
         directory.createFolder(KEY.path().parent(), CALLER);
     }
 
@@ -76,7 +76,7 @@ class EncryptionRuleTest {
         assertRefused(() -> start(ENCRYPTED, Map.of(), PLAIN));
         start(ENCRYPTED, Map.of(), Map.of());
 
-        assertThat(database.number("SELECT count(*) FROM apidrive.multipart_upload")).isOne();
+        assertThat(database.number("SELECT count(*) FROM directory.multipart_upload")).isOne();
     }
 
     @Test
@@ -100,7 +100,7 @@ class EncryptionRuleTest {
         new DavCopyOrMove(directory, CALLER, from, KEY.path().parent().child(NAME + "/"), Optional.empty(),
                 Precondition.NONE, Precondition.NONE).copyFolderOnly();
 
-        assertThat(database.number("SELECT count(*) FROM apidrive.dead_properties")).isOne();
+        assertThat(database.number("SELECT count(*) FROM directory.dead_properties")).isOne();
     }
 
     private void start(Label label, Map<String, String> metadata, Map<String, String> tags) {

@@ -119,8 +119,8 @@ class DesktopsAndBucketIT {
 
     @Test
     void a_blocked_file_is_not_served_from_its_pieces() {
-        String root = node.database().texts("SELECT encode(root, 'hex') FROM apidrive.content JOIN apidrive.version "
-                + "USING (space, content) JOIN apidrive.entry USING (space, entry) WHERE key = 'diary'").get(0);
+        String root = node.database().texts("SELECT encode(root, 'hex') FROM directory.content JOIN directory.version "
+                + "USING (space, content) JOIN directory.entry USING (space, entry) WHERE key = 'diary'").get(0);
         String block = "/api/admin/blocks/" + ChunkId.of(Digest.parse(root).orElseThrow());
         TestClient admin = administrator(node);
 
@@ -139,8 +139,8 @@ class DesktopsAndBucketIT {
         files.awaitNoChunks(node);
         ada.status("POST", files.url("original?copy=copy"));
         String key = node.database().texts("""
-                SELECT key FROM apidrive.content JOIN apidrive.piece_set USING (space, content)
-                  JOIN apidrive.piece USING (space, piece_set) JOIN apidrive.store USING (store)
+                SELECT key FROM directory.content JOIN directory.piece_set USING (space, content)
+                  JOIN directory.piece USING (space, piece_set) JOIN directory.store USING (store)
                  WHERE content.size = %d AND kind = 's3' AND state = 'active'""".formatted(data.length)).get(0);
         assertThat(bucket.objects()).anyMatch(object -> object.endsWith(key));
 

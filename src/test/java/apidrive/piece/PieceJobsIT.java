@@ -226,7 +226,7 @@ class PieceJobsIT {
         space.pass(MINUTE);
         space.pass(Duration.ofDays(1));
 
-        assertThat(space.database.number("SELECT count(*) FROM apidrive.piece_deletion"))
+        assertThat(space.database.number("SELECT count(*) FROM directory.piece_deletion"))
                 .isEqualTo(StoreScrub.MAX_UNKNOWN_KEYS);
     }
 
@@ -309,7 +309,7 @@ class PieceJobsIT {
         space.pass(RESTORE_WINDOW);
 
         assertThat(space.keys()).isEmpty();
-        assertThat(space.database.number("SELECT count(*) FROM apidrive.piece_set")).isZero();
+        assertThat(space.database.number("SELECT count(*) FROM directory.piece_set")).isZero();
     }
 
     @Test
@@ -382,7 +382,7 @@ class PieceJobsIT {
     @Test
     void never_deletes_a_key_that_a_piece_refers_to() {
         moved(2, TWO_COPIES, SMALL);
-        space.database.execute("INSERT INTO apidrive.piece_deletion SELECT store, key, 'epoch' FROM apidrive.piece");
+        space.database.execute("INSERT INTO directory.piece_deletion SELECT store, key, 'epoch' FROM directory.piece");
 
         space.pass(MINUTE);
 

@@ -82,7 +82,7 @@ final class SpaceWithStores implements AutoCloseable {
     SpaceWithStores(int storeCount) {
         UUID account = UUID.randomUUID();
         database.execute("""
-                INSERT INTO apidrive.account (account, name, display_name, is_group, is_administrator)
+                INSERT INTO directory.account (account, name, display_name, is_group, is_administrator)
                 VALUES ('%s', 'ada', 'Ada', false, false)""".formatted(account));
         runner.inTransaction(connection -> {
             Spaces.create(connection, NAME, account);
@@ -195,7 +195,7 @@ final class SpaceWithStores implements AutoCloseable {
 
     /** Whether the release of the file's chunks is scheduled. */
     boolean isReleased(FileVersion file) {
-        return database.texts("SELECT pin FROM apidrive.pending_release").contains(file.content().toString());
+        return database.texts("SELECT pin FROM directory.pending_release").contains(file.content().toString());
     }
 
     @Override

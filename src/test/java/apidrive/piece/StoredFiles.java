@@ -14,8 +14,8 @@ import apidrive.testing.TestClient;
 /** The files that a test has stored in one space of a running node. */
 final class StoredFiles {
     private static final String PINS = """
-            SELECT content FROM apidrive.content JOIN apidrive.space USING (space) WHERE name = '%1$s'
-             UNION ALL SELECT pin FROM apidrive.part JOIN apidrive.space USING (space) WHERE name = '%1$s'""";
+            SELECT content FROM directory.content JOIN directory.space USING (space) WHERE name = '%1$s'
+             UNION ALL SELECT pin FROM directory.part JOIN directory.space USING (space) WHERE name = '%1$s'""";
 
     private final TestClient owner;
     private final String space;

@@ -234,7 +234,8 @@ public final class TestDatabase implements AutoCloseable {
             PGSimpleDataSource runner = new PGSimpleDataSource();
             runner.setUrl(owner.getUrl());
             runner.setUser(RUNNER);
-            Schema.migrate(owner, runner);
+            Schema.NODE.migrate(owner, runner);
+            Schema.DIRECTORY.migrate(owner, runner);
             return server;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

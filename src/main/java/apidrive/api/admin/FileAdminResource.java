@@ -28,9 +28,9 @@ import jakarta.ws.rs.core.Context;
 @Path("/api/admin")
 @Produces(Format.JSON_TYPE)
 public final class FileAdminResource {
-    private static final String NAMES = "SELECT name FROM apidrive.space ORDER BY name";
+    private static final String NAMES = "SELECT name FROM directory.space ORDER BY name";
     private static final String USAGE = "SELECT name, files, bytes, in_trash FROM apidrive_view.spaces ORDER BY name";
-    private static final String QUOTAS = "SELECT name, quota FROM apidrive.space WHERE quota IS NOT NULL";
+    private static final String QUOTAS = "SELECT name, quota FROM directory.space WHERE quota IS NOT NULL";
 
     private record Usage(String name, long files, long bytes, long inTrash) {
     }

@@ -30,16 +30,16 @@ public final class PostgresReleases implements Releases {
     public static final Duration SEARCH_AGAIN = Duration.ofMinutes(2);
 
     private static final String SCHEDULE = """
-            INSERT INTO apidrive.pending_release (pin, due_at) SELECT pin, ? FROM unnest(?) AS given (pin)
+            INSERT INTO directory.pending_release (pin, due_at) SELECT pin, ? FROM unnest(?) AS given (pin)
                 ON CONFLICT (pin) DO UPDATE SET due_at = least(pending_release.due_at, excluded.due_at)""";
-    private static final String EXPEDITE = "UPDATE apidrive.pending_release SET due_at = ? WHERE due_at > ?";
-    private static final String POSTPONE = "UPDATE apidrive.pending_release SET due_at = ? WHERE due_at < ?";
+    private static final String EXPEDITE = "UPDATE directory.pending_release SET due_at = ? WHERE due_at > ?";
+    private static final String POSTPONE = "UPDATE directory.pending_release SET due_at = ? WHERE due_at < ?";
     private static final String RELEASE_DUE = """
             WITH due AS (
-                SELECT pin FROM apidrive.pending_release WHERE due_at <= ?
+                SELECT pin FROM directory.pending_release WHERE due_at <= ?
                 ORDER BY due_at LIMIT ? FOR UPDATE SKIP LOCKED),
-            moved AS (DELETE FROM apidrive.pending_release AS pending USING due WHERE pending.pin = due.pin),
-            known AS (DELETE FROM apidrive.unknown_pin USING due WHERE unknown_pin.pin = due.pin)
+            moved AS (DELETE FROM directory.pending_release AS pending USING due WHERE pending.pin = due.pin),
+            known AS (DELETE FROM directory.unknown_pin USING due WHERE unknown_pin.pin = due.pin)
             INSERT INTO apidrive.released_pin (pin, released_at, search_at, is_sent)
             SELECT pin, ?, ?, false FROM due
                 ON CONFLICT DO NOTHING""";
@@ -52,19 +52,19 @@ public final class PostgresReleases implements Releases {
      * for the small {@code upload} table.
      */
     private static final String NEEDED = """
-            SELECT pin FROM (SELECT space, content AS pin FROM apidrive.content WHERE content = ANY (?)
-                              UNION ALL SELECT space, pin FROM apidrive.part WHERE pin = ANY (?)) AS file
-             WHERE NOT EXISTS (SELECT FROM apidrive.piece_set WHERE (space, pin) = (file.space, file.pin)
+            SELECT pin FROM (SELECT space, content AS pin FROM directory.content WHERE content = ANY (?)
+                              UNION ALL SELECT space, pin FROM directory.part WHERE pin = ANY (?)) AS file
+             WHERE NOT EXISTS (SELECT FROM directory.piece_set WHERE (space, pin) = (file.space, file.pin)
                                   AND state = 'active' AND release_at IS NULL)
-             UNION ALL SELECT pin FROM apidrive.object_pin WHERE pin = ANY (?)
-             UNION ALL SELECT pin FROM apidrive.upload WHERE pin = ANY (?)
-             UNION ALL SELECT pin FROM apidrive.pending_release WHERE pin = ANY (?)""";
-    private static final String DELETE_UNKNOWN = "DELETE FROM apidrive.unknown_pin WHERE pin = ANY (?)";
+             UNION ALL SELECT pin FROM directory.object_pin WHERE pin = ANY (?)
+             UNION ALL SELECT pin FROM directory.upload WHERE pin = ANY (?)
+             UNION ALL SELECT pin FROM directory.pending_release WHERE pin = ANY (?)""";
+    private static final String DELETE_UNKNOWN = "DELETE FROM directory.unknown_pin WHERE pin = ANY (?)";
     private static final String INSERT_UNKNOWN = """
-            INSERT INTO apidrive.unknown_pin (pin, since) SELECT pin, ? FROM unnest(?) AS given (pin)
+            INSERT INTO directory.unknown_pin (pin, since) SELECT pin, ? FROM unnest(?) AS given (pin)
             ON CONFLICT DO NOTHING""";
     private static final String DELETE_EXPIRED_UNKNOWN =
-            "DELETE FROM apidrive.unknown_pin WHERE pin = ANY (?) AND since <= ? RETURNING pin";
+            "DELETE FROM directory.unknown_pin WHERE pin = ANY (?) AND since <= ? RETURNING pin";
     private static final String DUE = """
             SELECT pin FROM apidrive.released_pin WHERE NOT is_settled AND search_at <= ?
             ORDER BY search_at LIMIT ?""";

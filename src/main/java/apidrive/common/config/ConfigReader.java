@@ -482,21 +482,25 @@ public final class ConfigReader {
     private NodeConfig.Directory directory(URI self) {
         Duration restoreWindow = duration(RESTORE_WINDOW, Duration.ZERO, Duration.ofDays(366));
         Duration storeRepairDelay = duration(STORE_REPAIR_DELAY, Duration.ofSeconds(1), Duration.ofDays(30));
+        int pool = (int) number(Setting.DIRECTORY_POOL, 2, 200);
         Optional<URI> node = settings.text(DIRECTORY_NODE).isEmpty() ? token().map(JoinToken::directory)
                 : httpUrl(settings.text(DIRECTORY_NODE))
                 .or(() -> reject(DIRECTORY_NODE, "must be the http or https URL of a node", Optional.empty()));
         if (settings.text(DIRECTORY_JDBC_URL).isEmpty()) {
             requireClosed(DIRECTORY_NODE, !settings.text(DIRECTORY_NODE).isEmpty());
-            return new NodeConfig.Directory(Optional.empty(), node.filter(url -> !url.equals(self)), restoreWindow,
-                    storeRepairDelay);
+            return new NodeConfig.Directory(Optional.empty(), node.filter(url -> !url.equals(self)), pool,
+                    restoreWindow, storeRepairDelay);
         }
         checkUrl(DIRECTORY_JDBC_URL, DIRECTORY_JDBC_PASSWORD_FILE);
         requireClosed(DIRECTORY_JDBC_URL, true);
         NodeConfig.Role role = new NodeConfig.Role(roleName(DIRECTORY_JDBC_USER),
                 password(DIRECTORY_JDBC_PASSWORD_FILE));
+        NodeConfig.Role owner = settings.text(Setting.DIRECTORY_JDBC_OWNER).isEmpty() ? role
+                : new NodeConfig.Role(roleName(Setting.DIRECTORY_JDBC_OWNER),
+                        password(Setting.DIRECTORY_JDBC_OWNER_PASSWORD_FILE));
         return new NodeConfig.Directory(
-                Optional.of(new NodeConfig.Jdbc(settings.text(DIRECTORY_JDBC_URL), role, role)),
-                Optional.empty(), restoreWindow, storeRepairDelay);
+                Optional.of(new NodeConfig.Jdbc(settings.text(DIRECTORY_JDBC_URL), role, owner)),
+                Optional.empty(), pool, restoreWindow, storeRepairDelay);
     }
 
     private void requireClosed(Setting setting, boolean isSet) {

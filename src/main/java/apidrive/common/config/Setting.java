@@ -28,10 +28,14 @@ public enum Setting {
     JDBC_OWNER_PASSWORD_FILE("", "File with the password of JDBC_OWNER"),
     DIRECTORY_NODE("", "URL of the node that hosts the directory (files and folders) in a closed network; empty: the "
             + "one named by the token in JOIN, or else this node"),
-    DIRECTORY_JDBC_URL("", "jdbc:postgresql://… of the directory node's database, in a closed network; empty: this "
-            + "node's own database"),
-    DIRECTORY_JDBC_USER("apidrive", "Role that the directory node runs as"),
+    DIRECTORY_JDBC_URL("", "jdbc:postgresql://… of the directory's database, the same on all full nodes; list all "
+            + "hosts of a cluster; empty: this node's own database"),
+    DIRECTORY_JDBC_USER("apidrive", "Role that the node uses in the directory's database"),
     DIRECTORY_JDBC_PASSWORD_FILE("", "File with the password of DIRECTORY_JDBC_USER"),
+    DIRECTORY_JDBC_OWNER("", "Role that owns the directory's tables and migrates them; empty: DIRECTORY_JDBC_USER"),
+    DIRECTORY_JDBC_OWNER_PASSWORD_FILE("", "File with the password of DIRECTORY_JDBC_OWNER"),
+    DIRECTORY_POOL("8", "Connections to the directory, 2 to 200, plus one for heartbeats; a directory in the node's "
+            + "own database uses POOL"),
     RESTORE_WINDOW("P2D", "How long the bytes of deleted files are kept, so that a backup up to this age can be "
             + "restored, PT0S to P366D; shorter when less than 5 % of the slots are free"),
     STORE_REPAIR_DELAY("PT12H", "How long a desktop member or cloud may be unreachable before its pieces are rebuilt "

@@ -31,10 +31,34 @@ public final class Database {
         void on(Connection connection) throws SQLException;
     }
 
-    private final DataSource source;
+    /** Lends a connection, which the caller closes. */
+    @FunctionalInterface
+    public interface Connections {
+        Connection open() throws SQLException;
+    }
+
+    private final Connections connections;
+    private final Optional<Step> beforeCommit;
 
     public Database(DataSource source) {
-        this.source = source;
+        this(source::getConnection, Optional.empty());
+    }
+
+    private Database(Connections connections, Optional<Step> beforeCommit) {
+        this.connections = connections;
+        this.beforeCommit = beforeCommit;
+    }
+
+    public static Database of(Connections connections) {
+        return new Database(connections, Optional.empty());
+    }
+
+    /**
+     * Returns this database with a check that runs last in each transaction, and rolls it back by throwing. There,
+     * the work of {@link #autocommit} is one transaction.
+     */
+    public Database withCheckBeforeCommit(Step check) {
+        return new Database(connections, Optional.of(check));
     }
 
     /** Runs a transaction at READ COMMITTED. Commits if {@code work} returns, and rolls back if it throws. */
@@ -83,6 +107,9 @@ public final class Database {
 
     /** Runs each statement of {@code work} in its own transaction. */
     public <T> T autocommit(Work<T> work) {
+        if (beforeCommit.isPresent()) {
+            return attempt(work);
+        }
         try (Connection connection = connect()) {
             return work.on(connection);
         } catch (SQLException e) {
@@ -107,7 +134,7 @@ public final class Database {
 
     private Connection connect() {
         try {
-            return source.getConnection();
+            return connections.open();
         } catch (SQLException e) {
             throw SqlFailure.noConnection(e);
         }
@@ -119,6 +146,9 @@ public final class Database {
             boolean done = false;
             try {
                 T result = work.on(connection);
+                if (beforeCommit.isPresent()) {
+                    beforeCommit.get().on(connection);
+                }
                 connection.commit();
                 done = true;
                 return result;

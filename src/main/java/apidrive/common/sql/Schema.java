@@ -1,8 +1,7 @@
 package apidrive.common.sql;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.util.Locale;
 import java.util.Map;
 import java.util.logging.Level;
 import javax.sql.DataSource;
@@ -15,42 +14,56 @@ import org.flywaydb.core.api.MigrationState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Migrates the schema {@code apidrive} to the version of this build, and refuses a newer schema. */
-public final class Schema {
+/**
+ * The two schemas, each with migrations of its own in {@code db-migrations}. They may be in one database, but no
+ * foreign key, statement or transaction touches both.
+ */
+public enum Schema {
+    /** The chunks and the state of one node. */
+    NODE("apidrive", "APIDRIVE_JDBC_OWNER"),
+    /** Everything that has a name, shared by all full nodes. */
+    DIRECTORY("directory", "APIDRIVE_DIRECTORY_JDBC_OWNER (in a node's own database: APIDRIVE_JDBC_OWNER)");
+
     private static final Logger LOG = LoggerFactory.getLogger(Schema.class);
     /** Flyway logs too much. Without a strong reference its logger would lose its level. */
     private static final java.util.logging.Logger FLYWAY = java.util.logging.Logger.getLogger("org.flywaydb");
-    private static final String NAME = "apidrive";
-    private static final String LOCATION = "classpath:db-migrations";
     private static final String CURRENT_USER = "SELECT current_user";
     /** Checked first, because Flyway would try ten times, a second apart, before it reports a missing privilege. */
-    private static final String MAY_MIGRATE = """
-            SELECT to_regnamespace('apidrive') IS NOT NULL OR has_database_privilege(current_database(), 'CREATE')""";
-    private static final String REFUSED = "The database schema could not be migrated. Either let "
-            + "APIDRIVE_JDBC_OWNER name a role that may create tables, or migrate with one first. ";
+    private static final String MAY_MIGRATE =
+            "SELECT to_regnamespace(?) IS NOT NULL OR has_database_privilege(current_database(), 'CREATE')";
+    private static final String EXISTS = "SELECT FROM pg_namespace WHERE nspname = ?";
 
-    private interface RowReader<T> {
-        T of(ResultSet row) throws SQLException;
+    private final String schema;
+    private final String refusal;
+
+    Schema(String schema, String ownerSetting) {
+        this.schema = schema;
+        this.refusal = "The database schema could not be migrated. Either let " + ownerSetting
+                + " name a role that may create tables, or migrate with one first. ";
     }
 
-    private Schema() {
+    /** Whether the database has this schema, in any version. */
+    public boolean existsIn(Database database) {
+        return database.first(EXISTS, row -> true, schema).isPresent();
     }
 
     /**
      * Migrates as {@code owner}, and grants the role of {@code runner} the privileges that it needs. Nodes that start
      * at the same time take turns. Throws {@link IllegalStateException} with a message for the operator if the
      * database is newer than this build or cannot be migrated.
+     *
+     * @return the number of the last migration
      */
-    public static void migrate(DataSource owner, DataSource runner) {
+    public int migrate(DataSource owner, DataSource runner) {
         FLYWAY.setLevel(Level.WARNING);
-        if (!mayMigrate(owner)) {
-            throw new IllegalStateException(REFUSED + "The role may not create a schema in this database.");
+        if (!new Database(owner).first(MAY_MIGRATE, row -> row.getBoolean(1), schema).orElseThrow()) {
+            throw new IllegalStateException(refusal + "The role may not create a schema in this database.");
         }
         Flyway flyway = Flyway.configure(Schema.class.getClassLoader())
                 .dataSource(owner)
-                .locations(LOCATION)
-                .schemas(NAME)
-                .defaultSchema(NAME)
+                .locations("classpath:db-migrations/" + name().toLowerCase(Locale.ROOT))
+                .schemas(schema)
+                .defaultSchema(schema)
                 .placeholders(Map.of("runner", roleOf(runner)))
                 .lockRetryCount(-1)  // no limit: another node's migration may take hours
                 .load();
@@ -59,14 +72,16 @@ public final class Schema {
             refuseNewer(info);
             int pending = info.pending().length;
             if (pending > 0) {
-                LOG.info("migrating the schema, or waiting for another node to do so pending={}", pending);
+                LOG.info("migrating, or waiting for another node to do so schema={} pending={}", schema, pending);
                 int steps = flyway.migrate().migrationsExecuted;
-                LOG.info("schema migrated steps={} version={}", steps, flyway.info().current().getVersion());
-                refuseNewer(flyway.info());  // a newer build may have migrated while this one waited
+                info = flyway.info();
+                LOG.info("schema migrated schema={} steps={} version={}", schema, steps, info.current().getVersion());
+                refuseNewer(info);  // a newer build may have migrated while this one waited
             }
             flyway.validate();
+            return info.current().getVersion().getMajor().intValueExact();
         } catch (FlywayException e) {
-            throw new IllegalStateException(REFUSED + e.getMessage(), e);
+            throw new IllegalStateException(refusal + e.getMessage(), e);
         }
     }
 
@@ -80,21 +95,8 @@ public final class Schema {
         }
     }
 
-    private static boolean mayMigrate(DataSource owner) {
-        return queryOne(owner, MAY_MIGRATE, row -> row.getBoolean(1));
-    }
-
     private static String roleOf(DataSource runner) {
-        return queryOne(runner, CURRENT_USER, row -> requireQuotable(row.getString(1)));
-    }
-
-    private static <T> T queryOne(DataSource source, String query, RowReader<T> reader) {
-        return new Database(source).autocommit(connection -> {
-            try (Statement statement = connection.createStatement(); ResultSet row = statement.executeQuery(query)) {
-                row.next();
-                return reader.of(row);
-            }
-        });
+        return new Database(runner).first(CURRENT_USER, row -> requireQuotable(row.getString(1))).orElseThrow();
     }
 
     /** Refuses quotes in a role name, because the migration cannot bind the name and puts it in double quotes. */

@@ -17,7 +17,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 /** The secrets of access keys. Checking an S3 signature needs the secret, so it is stored encrypted. Thread-safe. */
 public final class AccessKeys {
     private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
-    private static final String STORE = "UPDATE apidrive.credential SET encrypted_secret = ? WHERE id = ?";
+    private static final String STORE = "UPDATE directory.credential SET encrypted_secret = ? WHERE id = ?";
     private static final String FIND = Credentials.BY_ID + " AND encrypted_secret IS NOT NULL";
     private static final Duration USE_PRECISION = Duration.ofMinutes(1);
 

@@ -14,29 +14,30 @@ import apidrive.common.sql.Sql;
 /** The key pairs with which accounts open encrypted spaces. Clients encrypt the private keys. Thread-safe. */
 public final class AccountKeys {
     private static final String FIND =
-            "SELECT public_key, by_password, by_recovery_key FROM apidrive.account_key WHERE account = ?";
+            "SELECT public_key, by_password, by_recovery_key FROM directory.account_key WHERE account = ?";
     private static final String INSERT = """
-            INSERT INTO apidrive.account_key (account, public_key, by_password, by_recovery_key) VALUES (?, ?, ?, ?)
+            INSERT INTO directory.account_key (account, public_key, by_password, by_recovery_key) VALUES (?, ?, ?, ?)
                 ON CONFLICT DO NOTHING""";
     private static final String SET_PASSWORD =
-            "UPDATE apidrive.account_key SET by_password = ? WHERE account = ? AND public_key = ?";
+            "UPDATE directory.account_key SET by_password = ? WHERE account = ? AND public_key = ?";
     /** Holds back new envelopes for the account. */
-    private static final String LOCK = "SELECT 1 FROM apidrive.account_key WHERE account = ? FOR UPDATE";
+    private static final String LOCK = "SELECT 1 FROM directory.account_key WHERE account = ? FOR UPDATE";
     /** Makes two accounts take turns, so that they cannot each rely on the other's key. */
     private static final String LOCK_SPACES = """
-            SELECT 1 FROM apidrive.space WHERE space IN (SELECT space FROM apidrive.space_key WHERE account = ?)
+            SELECT 1 FROM directory.space WHERE space IN (SELECT space FROM directory.space_key WHERE account = ?)
              ORDER BY space FOR NO KEY UPDATE""";
     /** Another key counts only if a current member has accepted it, which proves that its envelope opens. */
     private static final String WITHOUT_OTHER_KEY = """
-            SELECT space.name, EXISTS (SELECT FROM apidrive.entry WHERE entry.space = own.space AND parent IS NOT NULL)
-              FROM apidrive.space_key AS own JOIN apidrive.space ON space.space = own.space
+            SELECT space.name,
+                   EXISTS (SELECT FROM directory.entry WHERE entry.space = own.space AND parent IS NOT NULL)
+              FROM directory.space_key AS own JOIN directory.space ON space.space = own.space
              WHERE own.account = ? AND NOT EXISTS (
-                   SELECT FROM apidrive.space_key AS other
-                     JOIN apidrive.membership ON member = other.account AND group_id = space.account
-                     JOIN apidrive.account AS person ON person.account = other.account AND person.name = other.sender
+                   SELECT FROM directory.space_key AS other
+                     JOIN directory.membership ON member = other.account AND group_id = space.account
+                     JOIN directory.account AS person ON person.account = other.account AND person.name = other.sender
                     WHERE other.space = own.space AND other.account <> own.account)
              ORDER BY space.name""";
-    private static final String DELETE = "DELETE FROM apidrive.account_key WHERE account = ?";
+    private static final String DELETE = "DELETE FROM directory.account_key WHERE account = ?";
 
     /** A public key, and its private key in two envelopes. */
     public record Key(byte[] publicKey, byte[] byPassword, byte[] byRecoveryKey) {

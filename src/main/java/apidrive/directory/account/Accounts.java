@@ -26,12 +26,12 @@ public final class Accounts {
     private static final int MAX_SUGGESTIONS = 20;
     private static final String SELECT = """
             SELECT account, name, display_name, is_group, is_administrator, is_disabled,
-                   EXISTS (SELECT FROM apidrive.credential WHERE account = found.account AND kind = 'password')
+                   EXISTS (SELECT FROM directory.credential WHERE account = found.account AND kind = 'password')
                        AS has_password,
-                   ARRAY(SELECT name FROM apidrive.membership JOIN apidrive.account ON account = member
+                   ARRAY(SELECT name FROM directory.membership JOIN directory.account ON account = member
                           WHERE group_id = found.account ORDER BY name) AS members,
                    created_at, email
-            FROM apidrive.account AS found
+            FROM directory.account AS found
             """;
     private static final String ALL = SELECT + "ORDER BY name";
     private static final String BY_NAME = SELECT + "WHERE name = ?";
@@ -42,16 +42,16 @@ public final class Accounts {
             WHERE NOT is_disabled AND (starts_with(name, ?) OR starts_with(lower(display_name), ?))
             ORDER BY name LIMIT ?""";
     private static final String INSERT = """
-            INSERT INTO apidrive.account (name, display_name, is_group, is_administrator) VALUES (?, ?, ?, ?)
+            INSERT INTO directory.account (name, display_name, is_group, is_administrator) VALUES (?, ?, ?, ?)
                 ON CONFLICT (name) DO NOTHING RETURNING account""";
     private static final String UPDATE = """
-            UPDATE apidrive.account SET display_name = ?, is_administrator = ?, is_disabled = ? WHERE account = ?""";
-    private static final String SET_EMAIL = "UPDATE apidrive.account SET email = ? WHERE account = ?";
-    private static final String DELETE = "DELETE FROM apidrive.account WHERE account = ?";
+            UPDATE directory.account SET display_name = ?, is_administrator = ?, is_disabled = ? WHERE account = ?""";
+    private static final String SET_EMAIL = "UPDATE directory.account SET email = ? WHERE account = ?";
+    private static final String DELETE = "DELETE FROM directory.account WHERE account = ?";
     private static final String ADD_MEMBER = """
-            INSERT INTO apidrive.membership (member, group_id) VALUES (?, ?) ON CONFLICT DO NOTHING""";
-    private static final String REMOVE_MEMBER = "DELETE FROM apidrive.membership WHERE member = ? AND group_id = ?";
-    private static final String DELETE_LINKS = "DELETE FROM apidrive.credential WHERE account = ? AND kind = 'link'";
+            INSERT INTO directory.membership (member, group_id) VALUES (?, ?) ON CONFLICT DO NOTHING""";
+    private static final String REMOVE_MEMBER = "DELETE FROM directory.membership WHERE member = ? AND group_id = ?";
+    private static final String DELETE_LINKS = "DELETE FROM directory.credential WHERE account = ? AND kind = 'link'";
 
     /** A new account or group. Without a display name, people see its name. */
     public record Draft(String name, Optional<String> displayName, boolean isGroup, boolean isAdministrator,

@@ -17,15 +17,15 @@ public final class Applications {
 
     private static final String SELECT = """
             SELECT id, account.name, application.name, hash, redirect_uris
-            FROM apidrive.application JOIN apidrive.account ON account = owner
+            FROM directory.application JOIN directory.account ON account = owner
             WHERE NOT is_disabled
             """;
     private static final String BY_ID = SELECT + "AND id = ?";
     private static final String OF_OWNER = SELECT + "AND owner = ? ORDER BY application.name, id";
     private static final String INSERT = """
-            INSERT INTO apidrive.application (id, owner, name, hash, redirect_uris) VALUES (?, ?, ?, ?, ?)""";
-    private static final String UPDATE = "UPDATE apidrive.application SET name = ?, redirect_uris = ? WHERE id = ?";
-    private static final String DELETE = "DELETE FROM apidrive.application WHERE id = ?";
+            INSERT INTO directory.application (id, owner, name, hash, redirect_uris) VALUES (?, ?, ?, ?, ?)""";
+    private static final String UPDATE = "UPDATE directory.application SET name = ?, redirect_uris = ? WHERE id = ?";
+    private static final String DELETE = "DELETE FROM directory.application WHERE id = ?";
 
     private final Database database;
 

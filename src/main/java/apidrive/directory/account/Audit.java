@@ -17,10 +17,10 @@ public final class Audit {
     private static final int MAX_LENGTH = 500;  // characters of a subject or an outcome
 
     private static final String INSERT = """
-            INSERT INTO apidrive.audit (actor, client, action, subject, outcome) VALUES (?, ?::cidr, ?, ?, ?)""";
+            INSERT INTO directory.audit (actor, client, action, subject, outcome) VALUES (?, ?::cidr, ?, ?, ?)""";
     private static final String PAGE = """
             SELECT number, at, actor, client::text, action, subject, outcome
-              FROM apidrive.audit WHERE number < ? ORDER BY number DESC LIMIT ?""";
+              FROM directory.audit WHERE number < ? ORDER BY number DESC LIMIT ?""";
 
     /** The source of an action: the token's name, and the client's address (null for the command line). */
     public record Actor(String name, String client) {

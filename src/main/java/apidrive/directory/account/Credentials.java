@@ -24,27 +24,27 @@ import apidrive.directory.secret.TokenText;
 public final class Credentials {
     private static final int MAX_PER_ACCOUNT = 200;
     private static final String INSERT = """
-            INSERT INTO apidrive.credential (id, account, kind, name, hash, administers, ends_at)
+            INSERT INTO directory.credential (id, account, kind, name, hash, administers, ends_at)
             VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO NOTHING""";
     private static final String SELECT = """
             SELECT id, kind, credential.name, COALESCE(account.name, credential.name) AS holder, account,
                    administers AND is_administrator IS NOT FALSE AS acts_as_administrator, credential.created_at,
                    used_at, ends_at, hash, encrypted_secret
-              FROM apidrive.credential LEFT JOIN apidrive.account USING (account)
+              FROM directory.credential LEFT JOIN directory.account USING (account)
              WHERE kind <> 'password' AND is_disabled IS NOT TRUE AND (ends_at IS NULL OR ends_at > now())
             """;
     static final String BY_ID = SELECT + "AND id = ?";
     private static final String OF_ACCOUNT = SELECT + "AND account = ? AND kind <> 'link' ORDER BY 7, id";
     private static final String OF_NODE = SELECT + "AND account IS NULL ORDER BY 7, id";
     static final String USE = """
-            UPDATE apidrive.credential SET used_at = now()
+            UPDATE directory.credential SET used_at = now()
              WHERE id = ? AND (used_at IS NULL OR used_at < now() - interval '1 minute')""";
     private static final String DELETE = """
-            DELETE FROM apidrive.credential
+            DELETE FROM directory.credential
             WHERE id = ? AND account IS NOT DISTINCT FROM ?::uuid AND kind <> 'password'
             RETURNING name""";
-    private static final String DELETE_ENDED = "DELETE FROM apidrive.credential WHERE ends_at <= now()";
-    private static final String LOCK_SESSION = "SELECT id FROM apidrive.session WHERE id = ? FOR KEY SHARE";
+    private static final String DELETE_ENDED = "DELETE FROM directory.credential WHERE ends_at <= now()";
+    private static final String LOCK_SESSION = "SELECT id FROM directory.session WHERE id = ? FOR KEY SHARE";
 
     private final Database database;
 

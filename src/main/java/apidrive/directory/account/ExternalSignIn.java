@@ -18,8 +18,8 @@ import apidrive.directory.right.Subjects;
 public final class ExternalSignIn {
     private static final int MAX_NAME_LENGTH = 56;  // leaves room for a number
     private static final int MAX_DISPLAY_LENGTH = 64;
-    private static final String IS_TAKEN = "SELECT true FROM apidrive.space WHERE name = ?";
-    private static final String HAS_EMAIL = "SELECT true FROM apidrive.account WHERE email = ?";
+    private static final String IS_TAKEN = "SELECT true FROM directory.space WHERE name = ?";
+    private static final String HAS_EMAIL = "SELECT true FROM directory.account WHERE email = ?";
 
     private ExternalSignIn() {
     }

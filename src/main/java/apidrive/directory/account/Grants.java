@@ -26,23 +26,23 @@ public final class Grants {
     private static final int MAX_PER_APPLICATION = 10;  // grants per account; each device needs one
 
     private static final String INSERT = """
-            INSERT INTO apidrive.credential (id, account, kind, name, hash, administers, ends_at, application, scope)
+            INSERT INTO directory.credential (id, account, kind, name, hash, administers, ends_at, application, scope)
             VALUES (?, ?, 'grant', ?, ?, false, now() + ?::interval, ?, ?)""";
     private static final String DELETE_OLDEST = """
-            DELETE FROM apidrive.credential WHERE id IN (
-                SELECT id FROM apidrive.credential WHERE account = ? AND application = ?
+            DELETE FROM directory.credential WHERE id IN (
+                SELECT id FROM directory.credential WHERE account = ? AND application = ?
                 ORDER BY COALESCE(used_at, created_at) DESC OFFSET ?)""";
     private static final String SELECT = """
             SELECT credential.id, person.name, person.account, application.id, scope, credential.hash, ends_at
-            FROM apidrive.credential
-            JOIN apidrive.account AS person USING (account)
-            JOIN apidrive.application ON application.id = credential.application
-            JOIN apidrive.account AS owner ON owner.account = application.owner
+            FROM directory.credential
+            JOIN directory.account AS person USING (account)
+            JOIN directory.application ON application.id = credential.application
+            JOIN directory.account AS owner ON owner.account = application.owner
             WHERE credential.id = ? AND ends_at > now() AND NOT person.is_disabled AND NOT owner.is_disabled""";
     private static final String ROTATE = """
-            UPDATE apidrive.credential SET hash = ?, used_at = now(), ends_at = now() + ?::interval
+            UPDATE directory.credential SET hash = ?, used_at = now(), ends_at = now() + ?::interval
             WHERE id = ? AND hash = ?""";
-    private static final String DELETE = "DELETE FROM apidrive.credential WHERE id = ?";
+    private static final String DELETE = "DELETE FROM directory.credential WHERE id = ?";
 
     /** A valid grant. Its identity has no session and is never an administrator. Scopes are separated by spaces. */
     public record Grant(UUID id, Identity identity, UUID application, String scope, String hash, Instant endsAt) {

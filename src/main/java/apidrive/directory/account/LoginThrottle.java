@@ -28,15 +28,15 @@ public final class LoginThrottle {
     private static final int MAX_WAITING = 32;  // concurrent attempts; each holds a container thread
 
     private static final String LOCKED = """
-            SELECT failed_at FROM apidrive.sign_in_failure WHERE counter = ? AND failures >= ? AND failed_at > ?""";
+            SELECT failed_at FROM directory.sign_in_failure WHERE counter = ? AND failures >= ? AND failed_at > ?""";
     private static final String COUNT = """
-            INSERT INTO apidrive.sign_in_failure AS known (counter, failures, failed_at) VALUES (?, 1, ?)
+            INSERT INTO directory.sign_in_failure AS known (counter, failures, failed_at) VALUES (?, 1, ?)
                 ON CONFLICT (counter) DO UPDATE
                SET failures = CASE WHEN known.failed_at > ? THEN known.failures + 1 ELSE 1 END,
                    failed_at = CASE WHEN known.failed_at > ? AND known.failures + 1 < ? THEN known.failed_at
                                     ELSE excluded.failed_at END""";
-    private static final String RESET = "DELETE FROM apidrive.sign_in_failure WHERE counter = ?";
-    private static final String DELETE_OLD = "DELETE FROM apidrive.sign_in_failure WHERE failed_at <= ?";
+    private static final String RESET = "DELETE FROM directory.sign_in_failure WHERE counter = ?";
+    private static final String DELETE_OLD = "DELETE FROM directory.sign_in_failure WHERE failed_at <= ?";
 
     private record Counter(String name, int limit) {
         /** Names are hashed, because people sometimes type their password into the user name field. */

@@ -31,21 +31,21 @@ public final class Passwords {
     private static final Duration RECENT_SIGN_IN = Duration.ofMinutes(5);
 
     private static final String SELECT = """
-            SELECT id, account, hash FROM apidrive.credential JOIN apidrive.account USING (account)
+            SELECT id, account, hash FROM directory.credential JOIN directory.account USING (account)
              WHERE account.name = ? AND kind = 'password' AND NOT is_disabled""";
     private static final String INSERT = """
-            INSERT INTO apidrive.credential (id, account, kind, name, hash, administers)
+            INSERT INTO directory.credential (id, account, kind, name, hash, administers)
             VALUES (gen_random_uuid(), ?, 'password', 'password', ?, true) RETURNING id""";
-    private static final String MOVE_SESSION = "UPDATE apidrive.session SET credential = ? WHERE id = ?";
+    private static final String MOVE_SESSION = "UPDATE directory.session SET credential = ? WHERE id = ?";
     private static final String DELETE_OLD = """
-            DELETE FROM apidrive.credential WHERE account = ? AND kind IN ('password', 'link') AND id <> ?""";
-    private static final String DELETE_ALL = "DELETE FROM apidrive.credential WHERE account = ?";
+            DELETE FROM directory.credential WHERE account = ? AND kind IN ('password', 'link') AND id <> ?""";
+    private static final String DELETE_ALL = "DELETE FROM directory.credential WHERE account = ?";
     /** A session from a cloud provider has no credential, whose deletion would end it. */
     private static final String END_PROVIDER_SESSIONS = """
-            DELETE FROM apidrive.session WHERE account = ? AND credential IS NULL""";
+            DELETE FROM directory.session WHERE account = ? AND credential IS NULL""";
     private static final String END_PROVIDER_SIGN_IN = """
-            UPDATE apidrive.store SET allows_sign_in = false
-             WHERE allows_sign_in AND space IN (SELECT space FROM apidrive.space WHERE account = ?)""";
+            UPDATE directory.store SET allows_sign_in = false
+             WHERE allows_sign_in AND space IN (SELECT space FROM directory.space WHERE account = ?)""";
 
     /** An invitation, or a link that resets a password. */
     public record Link(TokenText token, Instant endsAt) {

@@ -27,28 +27,28 @@ public final class Sessions {
 
     /** Inserts nothing if the credential has been deleted since it was checked. */
     private static final String INSERT = """
-            INSERT INTO apidrive.session (id, hash, kind, account, credential, name, client, user_agent,
+            INSERT INTO directory.session (id, hash, kind, account, credential, name, client, user_agent,
                                           max_idle, ends_at)
             SELECT ?, ?, ?, ?::uuid, used, ?, ?::cidr, left(?, 300), ?::interval, now() + ?::interval
               FROM (SELECT ?::uuid) AS given (used)
-             WHERE used IS NULL OR EXISTS (SELECT FROM apidrive.credential WHERE id = used)""";
+             WHERE used IS NULL OR EXISTS (SELECT FROM directory.credential WHERE id = used)""";
     private static final String SELECT = """
             SELECT id, session.name, account, is_administrator IS NOT FALSE AS acts_as_administrator, hash, kind,
                    host(client) AS address, user_agent, session.created_at, used_at
-              FROM apidrive.session LEFT JOIN apidrive.account USING (account)
+              FROM directory.session LEFT JOIN directory.account USING (account)
              WHERE is_disabled IS NOT TRUE AND LEAST(ends_at, used_at + max_idle) > now()
             """;
     private static final String BY_ID = SELECT + "AND id = ?";
     private static final String OF_ACCOUNT = SELECT + "AND account = ? ORDER BY used_at DESC LIMIT 1000";
     private static final String USE = """
-            UPDATE apidrive.session SET used_at = now() WHERE id = ? AND used_at < now() - interval '1 minute'""";
+            UPDATE directory.session SET used_at = now() WHERE id = ? AND used_at < now() - interval '1 minute'""";
     private static final String ROTATE = """
-            UPDATE apidrive.session SET hash = ?, used_at = now() WHERE id = ? AND hash = ?""";
+            UPDATE directory.session SET hash = ?, used_at = now() WHERE id = ? AND hash = ?""";
     private static final String DELETE = """
-            DELETE FROM apidrive.session WHERE id = ? AND account IS NOT DISTINCT FROM ?::uuid""";
-    private static final String DELETE_ALL = "DELETE FROM apidrive.session WHERE account = ?";
+            DELETE FROM directory.session WHERE id = ? AND account IS NOT DISTINCT FROM ?::uuid""";
+    private static final String DELETE_ALL = "DELETE FROM directory.session WHERE account = ?";
     private static final String DELETE_ENDED = """
-            DELETE FROM apidrive.session WHERE LEAST(ends_at, used_at + max_idle) <= now()""";
+            DELETE FROM directory.session WHERE LEAST(ends_at, used_at + max_idle) <= now()""";
 
     /** How a client uses the secret of its session. */
     public enum Kind {

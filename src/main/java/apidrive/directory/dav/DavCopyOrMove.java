@@ -37,7 +37,7 @@ import apidrive.directory.right.Right;
 public record DavCopyOrMove(Directory directory, Caller caller, FilePath from, FilePath to,
         Optional<FilePath> replaced, Precondition condition, Precondition toCondition) {
     private static final String RESTORE_TYPE = """
-            UPDATE apidrive.version SET media_type = ?
+            UPDATE directory.version SET media_type = ?
              WHERE space = ? AND entry = ? AND version > ? AND media_type = ?""";
 
     /** Throws FORBIDDEN if one path contains the other. */

@@ -30,23 +30,23 @@ public final class DeadProperties {
     private static final int MAX_BYTES = 16 * 1024;  // of one entry; they are not part of the quota
 
     private static final String LOCK_ENTRY = """
-            SELECT entry FROM apidrive.entry WHERE space = ? AND entry = ? FOR NO KEY UPDATE""";
+            SELECT entry FROM directory.entry WHERE space = ? AND entry = ? FOR NO KEY UPDATE""";
     private static final String PATCH = """
-            INSERT INTO apidrive.dead_properties AS saved (space, entry, properties) VALUES (?, ?, ?::jsonb)
+            INSERT INTO directory.dead_properties AS saved (space, entry, properties) VALUES (?, ?, ?::jsonb)
             ON CONFLICT (space, entry) DO UPDATE SET properties = (saved.properties - ?::text[]) || excluded.properties
             RETURNING octet_length(properties::text)""";
-    private static final String DELETE = "DELETE FROM apidrive.dead_properties WHERE space = ? AND entry = ?";
+    private static final String DELETE = "DELETE FROM directory.dead_properties WHERE space = ? AND entry = ?";
     /** Walks down the copy, and finds the original of each entry by its key. */
     private static final String COPY = """
             WITH RECURSIVE pair (space, entry, copy_space, copy) AS (
                 SELECT ?::integer, ?::bigint, ?::integer, ?::bigint
                  UNION ALL
-                SELECT pair.space, (SELECT entry FROM apidrive.entry
+                SELECT pair.space, (SELECT entry FROM directory.entry
                                      WHERE space = pair.space AND parent = pair.entry AND key = child.key),
                        child.space, child.entry
-                  FROM pair JOIN apidrive.entry AS child ON child.space = copy_space AND child.parent = copy)
-            INSERT INTO apidrive.dead_properties (space, entry, properties)
-            SELECT copy_space, copy, properties FROM pair JOIN apidrive.dead_properties USING (space, entry)
+                  FROM pair JOIN directory.entry AS child ON child.space = copy_space AND child.parent = copy)
+            INSERT INTO directory.dead_properties (space, entry, properties)
+            SELECT copy_space, copy, properties FROM pair JOIN directory.dead_properties USING (space, entry)
             ON CONFLICT DO NOTHING""";
 
     private final Directory directory;

@@ -35,13 +35,13 @@ public final class Locks {
     private static final int MAX_OF_CREATOR = 1_000;  // in one space, where each write scans the locks
     private static final int MAX_SHARED = 32;  // a listing repeats a folder's locks for each file
 
-    private static final String DELETE_ENDED = "DELETE FROM apidrive.lock WHERE space = ? AND ends_at <= now()";
+    private static final String DELETE_ENDED = "DELETE FROM directory.lock WHERE space = ? AND ends_at <= now()";
     private static final String INSERT = """
-            INSERT INTO apidrive.lock (space, token, path, is_recursive, is_exclusive, creator, owner, ends_at)
+            INSERT INTO directory.lock (space, token, path, is_recursive, is_exclusive, creator, owner, ends_at)
             SELECT ?, ?, ?, ?, ?, ?, ?, now() + ? * interval '1 second'
-             WHERE (SELECT count(*) FROM apidrive.lock WHERE space = ? AND creator = ?) < ?""";
+             WHERE (SELECT count(*) FROM directory.lock WHERE space = ? AND creator = ?) < ?""";
     private static final String REFRESH = """
-            UPDATE apidrive.lock SET ends_at = now() + ? * interval '1 second' WHERE space = ? AND token = ?""";
+            UPDATE directory.lock SET ends_at = now() + ? * interval '1 second' WHERE space = ? AND token = ?""";
 
     private final Directory directory;
 

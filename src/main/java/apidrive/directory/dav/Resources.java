@@ -31,11 +31,11 @@ public final class Resources {
      */
     private static final String SELECT = """
             SELECT page.key, page.created_at,
-                   COALESCE((SELECT properties::text FROM apidrive.dead_properties
+                   COALESCE((SELECT properties::text FROM directory.dead_properties
                               WHERE space = page.space AND entry = page.entry), '{}'), current.*
-              FROM (SELECT * FROM apidrive.entry WHERE space = ? AND %s) AS page
+              FROM (SELECT * FROM directory.entry WHERE space = ? AND %s) AS page
               LEFT JOIN LATERAL (
-                   SELECT %s FROM apidrive.version JOIN apidrive.content USING (space, content)
+                   SELECT %s FROM directory.version JOIN directory.content USING (space, content)
                     WHERE version.space = page.space AND version.entry = page.entry AND version.version = page.version
                     LIMIT 1) AS current ON true
              ORDER BY page.key""";
@@ -43,7 +43,7 @@ public final class Resources {
     private static final String CHILDREN =
             SELECT.formatted("parent = ? AND key > ? AND key <> '/' ORDER BY key LIMIT ?", FileRows.COLUMNS);
     private static final String QUOTA = """
-            SELECT used, GREATEST(0, quota - used) FROM apidrive.space WHERE space = ? AND quota IS NOT NULL""";
+            SELECT used, GREATEST(0, quota - used) FROM directory.space WHERE space = ? AND quota IS NOT NULL""";
 
     /** The bytes that count against the quota of a space, and those that are left. */
     public record Quota(long used, long available) {

@@ -22,8 +22,8 @@ import org.postgresql.copy.CopyManager;
  * table in the text format of COPY. The identity is needed to release the pins of the files.
  */
 public final class Dump {
-    private static final List<String> TABLES = List.of("account", "membership", "application", "credential", "space",
-            "account_key", "space_key",
+    private static final List<String> TABLES = List.of("identity", "account", "membership", "application",
+            "credential", "space", "account_key", "space_key",
             "entry", "content", "version", "right", "share", "trash", "deleted_key", "change", "object_pin",
             "dtfc_tombstone", "dtfc_name", "pending_release", "tag", "entry_tag", "hifadhi_instance",
             "dead_properties", "multipart_upload", "part", "store", "storage_policy", "piece_set", "piece",
@@ -32,7 +32,7 @@ public final class Dump {
     private static final String VERSION = "flyway";
     private static final String COPY_NODE = "COPY (SELECT id, key, epoch, sequence FROM apidrive.node) TO STDOUT";
     private static final String COPY_VERSION =
-            "COPY (SELECT max(version) FROM apidrive.flyway_schema_history WHERE success) TO STDOUT";
+            "COPY (SELECT max(version) FROM directory.flyway_schema_history WHERE success) TO STDOUT";
     /** All tables are dumped from one snapshot. */
     private static final String SNAPSHOT = "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY";
     /** Copying a large table can exceed the usual statement timeout. */
@@ -47,8 +47,8 @@ public final class Dump {
     /** Clients may still know the ids of entries that were created after the dump. New entries must not get them. */
     private static final long SKIPPED_ENTRIES = 1_000_000_000;
     private static final String SET_SEQUENCE = """
-            SELECT setval(pg_get_serial_sequence('apidrive.%1$s', '%2$s'),
-                          (SELECT COALESCE(max(%2$s), 0) + ? FROM apidrive.%1$s))""";
+            SELECT setval(pg_get_serial_sequence('directory.%1$s', '%2$s'),
+                          (SELECT COALESCE(max(%2$s), 0) + ? FROM directory.%1$s))""";
 
     private Dump() {
     }
@@ -62,7 +62,7 @@ public final class Dump {
         write(copyManager, COPY_VERSION, VERSION, zip);
         write(copyManager, COPY_NODE, NODE, zip);
         for (String table : TABLES) {
-            write(copyManager, "COPY apidrive." + table + " TO STDOUT", table, zip);
+            write(copyManager, "COPY directory." + table + " TO STDOUT", table, zip);
         }
         zip.finish();
     }
@@ -81,15 +81,15 @@ public final class Dump {
      */
     public static void read(Connection connection, InputStream in) throws SQLException, IOException {
         Sql.run(connection, NO_LIMIT);
-        Sql.run(connection, "TRUNCATE apidrive.session, apidrive.lock, "
-                + TABLES.stream().map("apidrive."::concat).collect(Collectors.joining(", ")));
+        Sql.run(connection, "TRUNCATE directory.session, directory.lock, "
+                + TABLES.stream().map("directory."::concat).collect(Collectors.joining(", ")));
         CopyManager copyManager = connection.unwrap(PGConnection.class).getCopyAPI();
         ZipInputStream zip = new ZipInputStream(in);
         for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
             switch (entry.getName()) {
                 case VERSION -> requireVersion(connection, text(zip));
                 case NODE -> Sql.run(connection, SET_NODE, (Object[]) text(zip).replace("\\\\", "\\").split("\t"));
-                default -> copyManager.copyIn("COPY apidrive." + table(entry.getName()) + " FROM STDIN", zip);
+                default -> copyManager.copyIn("COPY directory." + table(entry.getName()) + " FROM STDIN", zip);
             }
         }
         PieceDeletions.postponeRestored(connection);
@@ -107,7 +107,7 @@ public final class Dump {
     }
 
     private static void requireVersion(Connection connection, String version) throws SQLException {
-        String own = Sql.first(connection, "SELECT max(version) FROM apidrive.flyway_schema_history WHERE success",
+        String own = Sql.first(connection, "SELECT max(version) FROM directory.flyway_schema_history WHERE success",
                 row -> row.getString(1)).orElseThrow();
         if (!own.equals(version)) {
             throw new IllegalStateException("The dump has schema version " + version + ", but this build has " + own

@@ -37,19 +37,19 @@ public final class Annotations {
     private static final Pattern TAG = Pattern.compile("(?!\\.\\.?$)[^/\\p{Cc}\\p{Cs}]{1,32}");
 
     private static final String LOCK = """
-            SELECT COALESCE(attributes::text, '{}') FROM apidrive.entry
+            SELECT COALESCE(attributes::text, '{}') FROM directory.entry
              WHERE space = ? AND entry = ? FOR NO KEY UPDATE""";
     private static final String SET_ATTRIBUTES = """
-            UPDATE apidrive.entry SET attributes = ?::json WHERE space = ? AND entry = ?""";
-    private static final String DETACH = "DELETE FROM apidrive.entry_tag WHERE space = ? AND entry = ? RETURNING tag";
+            UPDATE directory.entry SET attributes = ?::json WHERE space = ? AND entry = ?""";
+    private static final String DETACH = "DELETE FROM directory.entry_tag WHERE space = ? AND entry = ? RETURNING tag";
     private static final String ATTACH = """
-            INSERT INTO apidrive.entry_tag (space, entry, tag) SELECT ?, ?, unnest(?::text[])""";
-    private static final String TAGS = "SELECT tag FROM apidrive.tag WHERE space = ? ORDER BY tag";
-    private static final String COUNT = "SELECT count(*) FROM apidrive.tag WHERE space = ?";
+            INSERT INTO directory.entry_tag (space, entry, tag) SELECT ?, ?, unnest(?::text[])""";
+    private static final String TAGS = "SELECT tag FROM directory.tag WHERE space = ? ORDER BY tag";
+    private static final String COUNT = "SELECT count(*) FROM directory.tag WHERE space = ?";
     private static final String CREATE = """
-            INSERT INTO apidrive.tag (space, tag) SELECT ?, unnest(?::text[]) ON CONFLICT DO NOTHING""";
-    private static final String RENAME = "UPDATE apidrive.tag SET tag = ? WHERE space = ? AND tag = ?";
-    private static final String DELETE = "DELETE FROM apidrive.tag WHERE space = ? AND tag = ?";
+            INSERT INTO directory.tag (space, tag) SELECT ?, unnest(?::text[]) ON CONFLICT DO NOTHING""";
+    private static final String RENAME = "UPDATE directory.tag SET tag = ? WHERE space = ? AND tag = ?";
+    private static final String DELETE = "DELETE FROM directory.tag WHERE space = ? AND tag = ?";
 
     /** Changes the tags and attributes of an entry in place. Runs again if the transaction is retried. */
     @FunctionalInterface

@@ -42,45 +42,45 @@ public final class Catalog {
                     SELECT entry.parent, entry.key, '' COLLATE "C"
                      UNION ALL
                     SELECT above.parent, above.key, up.key || up.path
-                      FROM up JOIN apidrive.entry AS above ON above.space = entry.space AND above.entry = up.parent)
+                      FROM up JOIN directory.entry AS above ON above.space = entry.space AND above.entry = up.parent)
                 SELECT path FROM up WHERE parent IS NULL AND key = '/') AS place ON true""";
     private static final String PATH = """
-            SELECT name, path FROM apidrive.space JOIN apidrive.entry USING (space) %s
+            SELECT name, path FROM directory.space JOIN directory.entry USING (space) %s
              WHERE space = ? AND entry = ?""".formatted(WITH_PATH);
     /** One row for each folder and version. The first placeholder is a query for entries and their relative paths. */
     private static final String DETAILS = """
             SELECT chosen.entry, path, created_at, COALESCE(attributes::text, '{}') AS attributes,
-                   ARRAY(SELECT tag FROM apidrive.entry_tag
+                   ARRAY(SELECT tag FROM directory.entry_tag
                           WHERE space = chosen.space AND entry = chosen.entry ORDER BY tag) AS tags,
                    ARRAY(SELECT name
-                           FROM apidrive.share JOIN apidrive.right USING (space, entry, subject)
-                           JOIN apidrive.account ON account = substring(subject FROM '^account (.*)')::uuid
+                           FROM directory.share JOIN directory.right USING (space, entry, subject)
+                           JOIN directory.account ON account = substring(subject FROM '^account (.*)')::uuid
                           WHERE ? AND space = chosen.space AND entry = chosen.entry
                             AND (ends_at IS NULL OR ends_at > now())
                           ORDER BY name) AS shared_with,
                    (SELECT COALESCE(jsonb_object_agg(name, count), '{}')::text FROM (
                         SELECT CASE WHEN kind = 'server' THEN '' ELSE store.name END AS name, count(*)
-                          FROM apidrive.version JOIN apidrive.piece_set USING (space, content)
-                          JOIN apidrive.piece USING (space, piece_set) JOIN apidrive.store USING (store)
+                          FROM directory.version JOIN directory.piece_set USING (space, content)
+                          JOIN directory.piece USING (space, piece_set) JOIN directory.store USING (store)
                          WHERE ? AND version.space = chosen.space AND version.entry = chosen.entry
                            AND version.version = chosen.version AND state = 'active'
                          GROUP BY 1) AS counts) AS pieces,
                    kept.*
               FROM (%s) AS chosen
               LEFT JOIN LATERAL (
-                  SELECT %s FROM apidrive.version JOIN apidrive.content USING (space, content)
+                  SELECT %s FROM directory.version JOIN directory.content USING (space, content)
                    WHERE space = chosen.space AND entry = chosen.entry ORDER BY version) AS kept ON true
              ORDER BY path, kept.file_version LIMIT ?""";
     private static final String ONE = DETAILS.formatted("""
-            SELECT *, '' AS path FROM apidrive.entry WHERE space = ? AND entry = ?""", FileRows.COLUMNS);
+            SELECT *, '' AS path FROM directory.entry WHERE space = ? AND entry = ?""", FileRows.COLUMNS);
     private static final String CHILDREN = DETAILS.formatted("""
-            SELECT *, key AS path FROM apidrive.entry WHERE space = ? AND parent = ? AND key <> ''""",
+            SELECT *, key AS path FROM directory.entry WHERE space = ? AND parent = ? AND key <> ''""",
             FileRows.COLUMNS);
     private static final String TAGGED = DETAILS.formatted("""
-            SELECT entry.*, path FROM apidrive.entry_tag JOIN apidrive.entry USING (space, entry) %s
+            SELECT entry.*, path FROM directory.entry_tag JOIN directory.entry USING (space, entry) %s
              WHERE space = ? AND tag = ?""".formatted(WITH_PATH), FileRows.COLUMNS);
     private static final String IS_OWNER = """
-            SELECT 'account ' || account = ANY (?) FROM apidrive.space WHERE space = ?""";
+            SELECT 'account ' || account = ANY (?) FROM directory.space WHERE space = ?""";
 
     private final Database database;
 

@@ -17,15 +17,15 @@ import apidrive.common.wire.Format;
 public final class HifadhiInstances {
     private static final String ALL = """
             SELECT name, address, figures, healthy_at = checked_at, checked_at
-              FROM apidrive.hifadhi_instance ORDER BY name""";
+              FROM directory.hifadhi_instance ORDER BY name""";
     private static final String SAVE = """
-            INSERT INTO apidrive.hifadhi_instance (name, address, figures) VALUES (?, ?, ?::json)
+            INSERT INTO directory.hifadhi_instance (name, address, figures) VALUES (?, ?, ?::json)
                 ON CONFLICT (name) DO UPDATE SET address = excluded.address, figures = excluded.figures""";
     private static final String SET_HEALTH = """
-            UPDATE apidrive.hifadhi_instance
+            UPDATE directory.hifadhi_instance
                SET checked_at = now(), healthy_at = CASE WHEN ? THEN now() ELSE healthy_at END WHERE name = ?""";
     private static final String DELETE_DEAD = """
-            DELETE FROM apidrive.hifadhi_instance WHERE checked_at - healthy_at > interval '30 days'""";
+            DELETE FROM directory.hifadhi_instance WHERE checked_at - healthy_at > interval '30 days'""";
 
     /**
      * An instance that has its own storage.

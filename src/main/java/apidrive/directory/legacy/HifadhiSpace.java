@@ -48,41 +48,42 @@ public final class HifadhiSpace {
     private static final int BATCH = 1_000;
 
     private static final String INSERT_GROUP = """
-            INSERT INTO apidrive.account (account, name, display_name, is_group, is_administrator)
+            INSERT INTO directory.account (account, name, display_name, is_group, is_administrator)
             VALUES (?, 'hifadhi', 'Hifadhi', true, false) ON CONFLICT DO NOTHING""";
     private static final String WITH_FOLDERS = """
             WITH folder AS (
                 SELECT entry.space, entry.entry, entry.key
-                  FROM apidrive.space JOIN apidrive.entry AS top USING (space)
-                  JOIN apidrive.entry ON entry.space = top.space AND entry.parent = top.entry
+                  FROM directory.space JOIN directory.entry AS top USING (space)
+                  JOIN directory.entry ON entry.space = top.space AND entry.parent = top.entry
                  WHERE name = 'hifadhi' AND top.parent IS NULL AND top.key = '/' AND entry.version IS NULL)
             """;
     private static final String WITH_FILES = WITH_FOLDERS + """
             , file AS (
                 SELECT space, entry, version, key, size, metadata, version.modified_at
-                  FROM apidrive.entry JOIN apidrive.version USING (space, entry, version)
-                  JOIN apidrive.content USING (space, content)
+                  FROM directory.entry JOIN directory.version USING (space, entry, version)
+                  JOIN directory.content USING (space, content)
                  WHERE (space, parent) = (SELECT space, entry FROM folder WHERE key = ?))
             """;
     private static final String FOLDERS = WITH_FOLDERS + "SELECT left(key, -1) FROM folder ORDER BY key";
     private static final String TOTAL = WITH_FILES + "SELECT count(*), sum(size) FROM file";
     private static final String SELECT = WITH_FILES + """
             SELECT entry, key, size, modified_at, metadata::text,
-                   EXISTS (SELECT FROM apidrive.right WHERE space = file.space AND entry = file.entry
+                   EXISTS (SELECT FROM directory.right WHERE space = file.space AND entry = file.entry
                               AND subject = 'everybody' AND may_read AND ends_at IS NULL)
               FROM file
             """;
     private static final String FIND = SELECT + "WHERE key = ?";
     private static final String PAGE = SELECT + "WHERE key > ? ORDER BY key LIMIT ?";
     private static final String ADD_METADATA = WITH_FILES + """
-            UPDATE apidrive.version SET metadata = metadata || ?::jsonb
+            UPDATE directory.version SET metadata = metadata || ?::jsonb
              WHERE (space, entry, version) = (SELECT space, entry, version FROM file WHERE key = ?)""";
     private static final String SHARE = """
-            SELECT id FROM apidrive.share JOIN apidrive.space USING (space) WHERE name = 'hifadhi' AND subject = ?""";
+            SELECT id FROM directory.share
+            JOIN directory.space USING (space) WHERE name = 'hifadhi' AND subject = ?""";
     private static final String SHARE_OF_FILE = SHARE + " AND entry = ?";
     private static final String DELETE_EXPIRED = """
-            DELETE FROM apidrive.right WHERE ends_at <= now() AND (space, entry, subject) IN (
-                SELECT space, entry, subject FROM apidrive.right JOIN apidrive.space USING (space)
+            DELETE FROM directory.right WHERE ends_at <= now() AND (space, entry, subject) IN (
+                SELECT space, entry, subject FROM directory.right JOIN directory.space USING (space)
                  WHERE name = 'hifadhi' AND ends_at <= now() LIMIT ?)""";
 
     /**

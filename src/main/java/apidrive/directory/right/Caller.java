@@ -26,8 +26,8 @@ import apidrive.directory.FilePath;
 public record Caller(String name, String client, boolean isAdministrator, Optional<UUID> account,
         Optional<String> secret, List<String> otherSubjects, Set<UUID> lockTokens) {
     private static final String ACCOUNT_AND_GROUPS = """
-            SELECT unnest(account || ARRAY(SELECT group_id FROM apidrive.membership WHERE member = account))
-              FROM apidrive.account WHERE account = ? AND NOT is_disabled""";
+            SELECT unnest(account || ARRAY(SELECT group_id FROM directory.membership WHERE member = account))
+              FROM directory.account WHERE account = ? AND NOT is_disabled""";
 
     /** A caller without lock tokens. */
     public Caller(String name, String client, boolean isAdministrator, Optional<UUID> account,

@@ -21,10 +21,10 @@ import apidrive.directory.right.Right;
 public final class Buckets {
 
     private static final String ALL = """
-            SELECT left(key, -1), created_at FROM apidrive.entry
+            SELECT left(key, -1), created_at FROM directory.entry
              WHERE space = ? AND parent = ? AND version IS NULL ORDER BY key""";
     private static final String SET_VERSIONING =
-            "UPDATE apidrive.entry SET versioning = ? WHERE space = ? AND entry = ?";
+            "UPDATE directory.entry SET versioning = ? WHERE space = ? AND entry = ?";
 
     private final Directory directory;
     private final Database database;

@@ -27,8 +27,8 @@ import apidrive.directory.right.Right;
 public final class KeyDeletions {
 
     private static final String INSERT = """
-            INSERT INTO apidrive.deleted_key (space, bucket, key, number, entry, marker, deleted_at)
-            SELECT given.*, (SELECT COALESCE(max(number), 0) + 1 FROM apidrive.deleted_key
+            INSERT INTO directory.deleted_key (space, bucket, key, number, entry, marker, deleted_at)
+            SELECT given.*, (SELECT COALESCE(max(number), 0) + 1 FROM directory.deleted_key
                               WHERE (space, bucket, key) = (given.space, given.bucket, given.key)),
                    ?::bigint, ?::uuid, ?
               FROM (VALUES (?::integer, ?::bigint, ?::text)) AS given (space, bucket, key)""";
@@ -37,15 +37,15 @@ public final class KeyDeletions {
      * all folders of a key if one of them has a WebDAV lock.
      */
     private static final String DELETE_UNUSED_FOLDER = """
-            DELETE FROM apidrive.entry AS folder
+            DELETE FROM directory.entry AS folder
              WHERE space = ? AND entry = ? AND NOT is_explicit AND attributes IS NULL AND versioning IS NULL
-               AND NOT EXISTS (SELECT FROM apidrive.entry WHERE space = folder.space AND parent = folder.entry)
-               AND NOT EXISTS (SELECT FROM apidrive.right WHERE space = folder.space AND entry = folder.entry)
-               AND NOT EXISTS (SELECT FROM apidrive.dead_properties
+               AND NOT EXISTS (SELECT FROM directory.entry WHERE space = folder.space AND parent = folder.entry)
+               AND NOT EXISTS (SELECT FROM directory.right WHERE space = folder.space AND entry = folder.entry)
+               AND NOT EXISTS (SELECT FROM directory.dead_properties
                                 WHERE space = folder.space AND entry = folder.entry)
-               AND NOT EXISTS (SELECT FROM apidrive.lock
+               AND NOT EXISTS (SELECT FROM directory.lock
                                 WHERE space = folder.space AND starts_with(?, path) AND ends_at > now())
-               AND NOT EXISTS (SELECT FROM apidrive.entry_tag WHERE space = folder.space AND entry = folder.entry)""";
+               AND NOT EXISTS (SELECT FROM directory.entry_tag WHERE space = folder.space AND entry = folder.entry)""";
 
     /**
      * A key or version to delete.

@@ -32,30 +32,30 @@ record KeyHistory(Connection connection, Bucket bucket, String key, long entry) 
     static final long NO_ENTRY = 0;
     /** Excludes rows of {@code deleted_key AS deleted} whose file a client has just deleted from the trash. */
     static final String IS_KEPT = """
-            (entry IS NULL OR (SELECT ends_at = '%s' FROM apidrive.trash
+            (entry IS NULL OR (SELECT ends_at = '%s' FROM directory.trash
                                 WHERE space = deleted.space AND entry = deleted.entry))""".formatted(Trash.NO_END);
     /** The columns that {@link #item} reads, after the six that each query provides. */
     private static final String DETAILS = """
             LEFT JOIN LATERAL (
                 SELECT s3_tags::text, s3_checksum::text, %s
-                  FROM apidrive.version JOIN apidrive.content USING (space, content)
+                  FROM directory.version JOIN directory.content USING (space, content)
                  WHERE space = item.space AND entry = item.entry AND version = item.version LIMIT 1) AS details ON true
             """.formatted(FileRows.COLUMNS);
     private static final String CURRENT = """
             SELECT 0 AS number, entry, item.version, s3_id AS id, true AS is_first, item.modified_at AS at, details.*
-              FROM apidrive.entry AS item JOIN apidrive.version USING (space, entry, version) %s
+              FROM directory.entry AS item JOIN directory.version USING (space, entry, version) %s
              WHERE space = ? AND entry = ?""".formatted(DETAILS);
     private static final String HISTORY = """
             WITH place AS (
                 SELECT space, NULL::integer AS number, entry, NULL::uuid AS marker, modified_at AS at
-                  FROM apidrive.entry WHERE space = ? AND entry = ? AND (version IS NOT NULL OR is_explicit)
+                  FROM directory.entry WHERE space = ? AND entry = ? AND (version IS NOT NULL OR is_explicit)
                  UNION ALL
-                SELECT space, number, entry, marker, deleted_at FROM apidrive.deleted_key AS deleted
+                SELECT space, number, entry, marker, deleted_at FROM directory.deleted_key AS deleted
                  WHERE space = ? AND bucket = ? AND key = ? AND %s),
             history AS (
                 SELECT space, number, entry, version, COALESCE(s3_id, marker) AS id, COALESCE(modified_at, at) AS at,
                        row_number() OVER (ORDER BY number DESC NULLS FIRST, version DESC) AS rank
-                  FROM place LEFT JOIN LATERAL (SELECT version, s3_id, modified_at FROM apidrive.version
+                  FROM place LEFT JOIN LATERAL (SELECT version, s3_id, modified_at FROM directory.version
                                                  WHERE space = place.space AND entry = place.entry OFFSET 0) v ON true)
             SELECT number, entry, item.version, id, rank = 1 AS is_first, at, details.*
               FROM (SELECT * FROM history WHERE %s ORDER BY rank LIMIT ?) AS item %s
@@ -65,7 +65,7 @@ record KeyHistory(Connection connection, Bucket bucket, String key, long entry) 
     private static final String AFTER_ID = HISTORY.formatted(IS_KEPT,
             "rank > (SELECT COALESCE(max(rank), 0) FROM history WHERE " + HAS_ID + ")", DETAILS);
     private static final String DELETE_MARKER =
-            "DELETE FROM apidrive.deleted_key WHERE space = ? AND bucket = ? AND key = ? AND number = ?";
+            "DELETE FROM directory.deleted_key WHERE space = ? AND bucket = ? AND key = ? AND number = ?";
 
     /** A version and its rows. {@code deletedKey} is the number of its row in {@code deleted_key}, or 0. */
     record Item(KeyVersion version, int deletedKey, long entry, Optional<FileVersion> stored) {

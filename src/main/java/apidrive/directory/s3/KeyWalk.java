@@ -51,7 +51,7 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
                                  + NULLIF(strpos(substr(path, length(prefix) + 1), delimiter), 0)) END AS common
                          FROM (SELECT entry, version, modified_at, paths[depth] || key AS path,
                                       version IS NOT NULL OR is_explicit AS is_key
-                                 FROM apidrive.entry
+                                 FROM directory.entry
                                 WHERE space = given.space AND parent = folders[depth]
                                   AND key >= substr(lowest, length(paths[depth]) + 1)
                                 ORDER BY key LIMIT 1) AS first OFFSET 0) AS child ON true
@@ -59,12 +59,12 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
             SELECT page.*, current.*
               FROM given, (SELECT name, entry, modified_at, version FROM walk WHERE name IS NOT NULL LIMIT ?) AS page
               LEFT JOIN LATERAL (
-                   SELECT %s FROM apidrive.version JOIN apidrive.content USING (space, content)
+                   SELECT %s FROM directory.version JOIN directory.content USING (space, content)
                     WHERE space = given.space AND entry = page.entry AND version = page.version LIMIT 1) AS current
                 ON true
              ORDER BY name""".formatted(FileRows.COLUMNS);
     private static final String NEXT_DELETED = """
-            SELECT key FROM apidrive.deleted_key AS deleted
+            SELECT key FROM directory.deleted_key AS deleted
              WHERE space = ? AND bucket = ? AND key >= ? AND key < ? AND %s
              ORDER BY key LIMIT 1""".formatted(KeyHistory.IS_KEPT);
 

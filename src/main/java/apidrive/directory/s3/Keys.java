@@ -37,10 +37,10 @@ import apidrive.directory.right.Right;
 public final class Keys {
 
     private static final String SET_ATTRIBUTES = """
-            UPDATE apidrive.version SET s3_id = ?::uuid, s3_tags = ?::jsonb, s3_checksum = ?::jsonb
+            UPDATE directory.version SET s3_id = ?::uuid, s3_tags = ?::jsonb, s3_checksum = ?::jsonb
              WHERE space = ? AND entry = ? AND version = ?""";
     private static final String SET_TAGS =
-            "UPDATE apidrive.version SET s3_tags = ?::jsonb WHERE space = ? AND entry = ? AND version = ?";
+            "UPDATE directory.version SET s3_tags = ?::jsonb WHERE space = ? AND entry = ? AND version = ?";
 
     /**
      * The source of a copy, and the values that replace those of the source.

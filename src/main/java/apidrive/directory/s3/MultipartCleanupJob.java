@@ -16,7 +16,7 @@ public final class MultipartCleanupJob implements Job {
     private static final Duration PAUSE = Duration.ofMillis(5);  // between uploads, so that clients do not wait
 
     private static final String DUE = """
-            SELECT space, name, upload FROM apidrive.multipart_upload JOIN apidrive.space USING (space)
+            SELECT space, name, upload FROM directory.multipart_upload JOIN directory.space USING (space)
              WHERE ends_at <= ? ORDER BY ends_at LIMIT 1 FOR UPDATE OF multipart_upload SKIP LOCKED""";
 
     private record Due(int space, String name, UUID upload) {

@@ -21,33 +21,33 @@ public final class MultipartRows {
     static final Duration LIFETIME = Duration.ofDays(1);
 
     private static final String INSERT = """
-            INSERT INTO apidrive.multipart_upload (space, upload, bucket, key, media_type, headers, metadata, tags,
+            INSERT INTO directory.multipart_upload (space, upload, bucket, key, media_type, headers, metadata, tags,
                                                    checksum_algorithm, is_full_checksum, created_at, ends_at)
             VALUES (?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?::jsonb, ?, ?, ?, ?)""";
     private static final String FIND = """
             SELECT name, bucket, key, media_type, headers::text, metadata::text, tags::text, checksum_algorithm,
                    is_full_checksum, entity_tag, version_id, checksum::text
-              FROM apidrive.multipart_upload JOIN apidrive.space USING (space)
+              FROM directory.multipart_upload JOIN directory.space USING (space)
              WHERE space = ? AND upload = ? AND ends_at > ?""";
     private static final String RENEW =
-            "UPDATE apidrive.multipart_upload SET ends_at = ? WHERE space = ? AND upload = ? AND ends_at > ?";
+            "UPDATE directory.multipart_upload SET ends_at = ? WHERE space = ? AND upload = ? AND ends_at > ?";
     private static final String EXPIRE =
-            "UPDATE apidrive.multipart_upload SET ends_at = ? WHERE space = ? AND bucket = ?";
+            "UPDATE directory.multipart_upload SET ends_at = ? WHERE space = ? AND bucket = ?";
     private static final String SET_RESULT = """
-            UPDATE apidrive.multipart_upload SET entity_tag = ?, version_id = ?, checksum = ?::jsonb
+            UPDATE directory.multipart_upload SET entity_tag = ?, version_id = ?, checksum = ?::jsonb
              WHERE space = ? AND upload = ?""";
     private static final String COUNT =
-            "SELECT count(*) FROM apidrive.multipart_upload WHERE space = ? AND entity_tag IS NULL";
+            "SELECT count(*) FROM directory.multipart_upload WHERE space = ? AND entity_tag IS NULL";
     private static final String UNFINISHED = """
             SELECT upload, name, bucket, key,
-                   (SELECT sum(size) FROM apidrive.part WHERE space = listed.space AND upload = listed.upload),
+                   (SELECT sum(size) FROM directory.part WHERE space = listed.space AND upload = listed.upload),
                    listed.created_at, ends_at
-              FROM apidrive.multipart_upload AS listed JOIN apidrive.space USING (space)
+              FROM directory.multipart_upload AS listed JOIN directory.space USING (space)
              WHERE space = ? AND entity_tag IS NULL AND ends_at > ? ORDER BY listed.created_at""";
     private static final String OF_SPACE = """
-            SELECT space, upload, ends_at FROM apidrive.multipart_upload JOIN apidrive.space USING (space)
+            SELECT space, upload, ends_at FROM directory.multipart_upload JOIN directory.space USING (space)
              WHERE name = ?""";
-    private static final String DELETE = "DELETE FROM apidrive.multipart_upload WHERE space = ? AND upload = ?";
+    private static final String DELETE = "DELETE FROM directory.multipart_upload WHERE space = ? AND upload = ?";
 
     private MultipartRows() {
     }

@@ -25,22 +25,22 @@ import apidrive.object.PartList;
 final class PartRows {
     private static final String SELECT = """
             SELECT number, pin, root, size, aes_key, deflated, encode(md5, 'hex') AS md5, checksum::text, stored_at
-              FROM apidrive.part WHERE space = ? AND %s = ? ORDER BY number""";
+              FROM directory.part WHERE space = ? AND %s = ? ORDER BY number""";
     private static final String OF_UPLOAD = SELECT.formatted("upload");
     private static final String OF_CONTENT = SELECT.formatted("content");
-    private static final String SIZE = "SELECT size FROM apidrive.part WHERE space = ? AND upload = ? AND number = ?";
+    private static final String SIZE = "SELECT size FROM directory.part WHERE space = ? AND upload = ? AND number = ?";
     private static final String INSERT = """
-            INSERT INTO apidrive.part
+            INSERT INTO directory.part
                    (space, upload, number, root, size, aes_key, deflated, md5, checksum, stored_at, pin)
             SELECT ?, ?, ?, ?, ?, ?, ?, decode(?, 'hex'), ?::jsonb, ?, given.pin FROM (SELECT ?::uuid) AS given (pin)
-             WHERE NOT EXISTS (SELECT FROM apidrive.content WHERE content = given.pin)
-               AND NOT EXISTS (SELECT FROM apidrive.part WHERE pin = given.pin)""";
+             WHERE NOT EXISTS (SELECT FROM directory.content WHERE content = given.pin)
+               AND NOT EXISTS (SELECT FROM directory.part WHERE pin = given.pin)""";
     private static final String MOVE =
-            "UPDATE apidrive.part SET upload = NULL, content = ? WHERE space = ? AND pin = ANY (?)";
+            "UPDATE directory.part SET upload = NULL, content = ? WHERE space = ? AND pin = ANY (?)";
     private static final String DELETE_ONE =
-            "DELETE FROM apidrive.part WHERE space = ? AND upload = ? AND number = ? RETURNING pin, size";
+            "DELETE FROM directory.part WHERE space = ? AND upload = ? AND number = ? RETURNING pin, size";
     private static final String DELETE_ALL =
-            "DELETE FROM apidrive.part WHERE space = ? AND upload = ? RETURNING pin, size";
+            "DELETE FROM directory.part WHERE space = ? AND upload = ? RETURNING pin, size";
 
     private PartRows() {
     }

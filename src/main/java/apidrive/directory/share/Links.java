@@ -19,9 +19,9 @@ public final class Links {
             WHERE subject = ? AND top = '/' AND author.is_disabled IS NOT TRUE
               AND (ends_at IS NULL OR ends_at > now()) AND (max_downloads IS NULL OR downloads < max_downloads)""";
     private static final String COUNT = """
-            UPDATE apidrive.share SET downloads = downloads + 1
+            UPDATE directory.share SET downloads = downloads + 1
              WHERE id = ? AND (max_downloads IS NULL OR downloads < max_downloads)""";
-    private static final String UNCOUNT = "UPDATE apidrive.share SET downloads = downloads - 1 WHERE id = ?";
+    private static final String UNCOUNT = "UPDATE directory.share SET downloads = downloads - 1 WHERE id = ?";
 
     /** A valid link, and its secret. */
     public record Open(Share share, Share.Link link, String secret) {

@@ -30,17 +30,18 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
                    may_see, may_read, may_add, may_change, may_delete, ends_at, creator,
                    COALESCE(author.display_name, 'An administrator') AS created_by, share.created_at,
                    secret, password, max_downloads, downloads, share.space, share.entry
-              FROM apidrive.share JOIN apidrive.right USING (space, entry, subject) JOIN apidrive.space USING (space)
-              LEFT JOIN apidrive.account AS author ON author.account = creator
-              LEFT JOIN apidrive.account AS receiver
+              FROM directory.share JOIN directory.right USING (space, entry, subject)
+              JOIN directory.space USING (space)
+              LEFT JOIN directory.account AS author ON author.account = creator
+              LEFT JOIN directory.account AS receiver
                 ON receiver.account = substring(subject FROM '^account (.*)')::uuid
              CROSS JOIN LATERAL (
                   WITH RECURSIVE up (parent, key, path) AS (
                       SELECT share.entry, '' COLLATE "C", '' COLLATE "C"
                        UNION ALL
                       SELECT entry.parent, COALESCE(trash.path, entry.key), up.key || up.path
-                        FROM up JOIN apidrive.entry ON entry.space = share.space AND entry.entry = up.parent
-                        LEFT JOIN apidrive.trash ON trash.space = entry.space AND trash.entry = entry.entry)
+                        FROM up JOIN directory.entry ON entry.space = share.space AND entry.entry = up.parent
+                        LEFT JOIN directory.trash ON trash.space = entry.space AND trash.entry = entry.entry)
                   SELECT key AS top, path FROM up WHERE parent IS NULL) AS place
             """;
 

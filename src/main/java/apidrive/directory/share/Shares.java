@@ -38,41 +38,41 @@ public final class Shares {
 
     /** Locks the account, so that removing it from a group cannot miss the new share. */
     private static final String LOCK_CREATOR = """
-            SELECT is_administrator AND NOT is_disabled FROM apidrive.account WHERE account = ? FOR SHARE""";
-    private static final String OWNER = "SELECT account FROM apidrive.space WHERE name = ? AND account IS NOT NULL";
+            SELECT is_administrator AND NOT is_disabled FROM directory.account WHERE account = ? FOR SHARE""";
+    private static final String OWNER = "SELECT account FROM directory.space WHERE name = ? AND account IS NOT NULL";
     private static final String DELETE_RIGHT = """
-            DELETE FROM apidrive.right WHERE space = ? AND entry = ? AND subject = ?""";
+            DELETE FROM directory.right WHERE space = ? AND entry = ? AND subject = ?""";
     private static final String INSERT = """
             WITH granted AS (
-                INSERT INTO apidrive.right
+                INSERT INTO directory.right
                        (space, entry, subject, is_recursive, may_see, may_read, may_add, may_change, may_delete,
                         ends_at)
                 VALUES (?, ?, ?, true, ?, ?, ?, ?, ?, ?) RETURNING space, entry, subject)
-            INSERT INTO apidrive.share
+            INSERT INTO directory.share
                    (space, entry, subject, id, creator, created_at, secret, password, max_downloads)
             SELECT space, entry, subject, ?, ?::uuid, now(), ?, ?, ?::integer FROM granted""";
     private static final String BY_ID = Share.SELECT + "WHERE id = ?";
     private static final String ALL = Share.SELECT + "WHERE id > ? ORDER BY id LIMIT ?";
     private static final String GIVEN = Share.SELECT + """
             WHERE id > ? AND (creator = ?::uuid OR creator IS NULL AND ? OR share.space = ANY (ARRAY(
-                      SELECT space FROM apidrive.membership JOIN apidrive.space ON account = group_id
+                      SELECT space FROM directory.membership JOIN directory.space ON account = group_id
                        WHERE member = ?::uuid
-                       UNION ALL SELECT space FROM apidrive.space WHERE account = ?::uuid)))
+                       UNION ALL SELECT space FROM directory.space WHERE account = ?::uuid)))
             ORDER BY id LIMIT ?""";
     private static final String RECEIVED = Share.SELECT + """
             WHERE id > ? AND subject = ANY (?) AND top = '/' AND (ends_at IS NULL OR ends_at > now())
             ORDER BY id LIMIT ?""";
     private static final String DELETE = """
-            DELETE FROM apidrive.right AS granted USING apidrive.share
+            DELETE FROM directory.right AS granted USING directory.share
              WHERE (granted.space, granted.entry, granted.subject) = (share.space, share.entry, share.subject)
             """;
     private static final String DELETE_ONE = DELETE + "AND id = ? RETURNING share.space";
     private static final String DELETE_ALL_OF = DELETE + "AND (creator = ? OR share.subject = ?)";
     private static final String DELETE_ANONYMOUS = DELETE + "AND creator = ? AND share.subject !~ '^(account|link) '";
     private static final String DELETE_UNAUTHORIZED = DELETE + """
-            AND creator = ? AND NOT (SELECT is_administrator FROM apidrive.account WHERE account = creator)
-            AND (SELECT account FROM apidrive.space WHERE space.space = share.space)
-                <> ALL (creator || ARRAY(SELECT group_id FROM apidrive.membership WHERE member = creator))""";
+            AND creator = ? AND NOT (SELECT is_administrator FROM directory.account WHERE account = creator)
+            AND (SELECT account FROM directory.space WHERE space.space = share.space)
+                <> ALL (creator || ARRAY(SELECT group_id FROM directory.membership WHERE member = creator))""";
 
     /** What a share allows, and until when. */
     public record Grant(FilePath path, Rights rights, Optional<Instant> endsAt) {

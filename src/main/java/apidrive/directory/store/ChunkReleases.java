@@ -20,18 +20,18 @@ public final class ChunkReleases {
     private static final Duration RETRY = Duration.ofHours(1);
     private static final String DUE = """
             SELECT space, piece_set, pin,
-                   EXISTS (SELECT FROM apidrive.piece JOIN apidrive.store USING (store)
+                   EXISTS (SELECT FROM directory.piece JOIN directory.store USING (store)
                             WHERE (piece.space, piece.piece_set) = (moved.space, moved.piece_set)
                               AND (is_damaged OR failing_since IS NOT NULL)),
-                   EXISTS (SELECT FROM apidrive.piece
+                   EXISTS (SELECT FROM directory.piece
                             WHERE (piece.space, piece.piece_set) = (moved.space, moved.piece_set) AND is_damaged
                             GROUP BY stripe HAVING count(*) > parity_pieces)
-              FROM apidrive.piece_set AS moved WHERE state = 'active' AND release_at <= ?
+              FROM directory.piece_set AS moved WHERE state = 'active' AND release_at <= ?
              ORDER BY release_at LIMIT ? FOR NO KEY UPDATE SKIP LOCKED""";
     private static final String SET_RELEASE =
-            "UPDATE apidrive.piece_set SET release_at = ? WHERE space = ? AND piece_set = ?";
+            "UPDATE directory.piece_set SET release_at = ? WHERE space = ? AND piece_set = ?";
     private static final String RETIRE =
-            "UPDATE apidrive.piece_set SET state = 'retired', due_at = ? WHERE space = ? AND piece_set = ?";
+            "UPDATE directory.piece_set SET state = 'retired', due_at = ? WHERE space = ? AND piece_set = ?";
 
     private record Due(int space, UUID set, UUID pin, boolean lacksPieces, boolean isLost) {
     }

@@ -25,60 +25,60 @@ public final class PieceDeletions {
     /** After this time, a deletion that has begun but not succeeded is tried again. */
     private static final Duration RETRY = Duration.ofMinutes(1);
     private static final String SCHEDULE = """
-            INSERT INTO apidrive.piece_deletion (store, key, due_at) VALUES (?, ?, ?)
+            INSERT INTO directory.piece_deletion (store, key, due_at) VALUES (?, ?, ?)
                 ON CONFLICT (store, key) DO UPDATE SET due_at = excluded.due_at""";
     private static final String CANCEL =
-            "DELETE FROM apidrive.piece_deletion WHERE store = ? AND key = ? AND NOT is_started";
+            "DELETE FROM directory.piece_deletion WHERE store = ? AND key = ? AND NOT is_started";
     private static final String ADD_UNKNOWN = """
             WITH listed AS (
-                SELECT store, key, EXISTS (SELECT FROM apidrive.piece
+                SELECT store, key, EXISTS (SELECT FROM directory.piece
                                             WHERE piece.store = given.store AND piece.key = given.key) AS is_known
                   FROM (SELECT ?::uuid AS store, unnest(?::uuid[]) AS key) AS given),
             added AS (
-                INSERT INTO apidrive.piece_deletion (store, key, due_at)
+                INSERT INTO directory.piece_deletion (store, key, due_at)
                 SELECT store, key, ? FROM listed WHERE NOT is_known ON CONFLICT DO NOTHING)
             SELECT count(*) FROM listed WHERE is_known""";
     private static final String STORES_WITH_DUE = """
-            SELECT store FROM apidrive.store
+            SELECT store FROM directory.store
              WHERE failing_since IS NULL
-               AND (SELECT min(due_at) FROM apidrive.piece_deletion WHERE piece_deletion.store = store.store) <= ?""";
-    private static final String COUNT = "SELECT count(*) FROM apidrive.piece_deletion WHERE store = ?";
+               AND (SELECT min(due_at) FROM directory.piece_deletion WHERE piece_deletion.store = store.store) <= ?""";
+    private static final String COUNT = "SELECT count(*) FROM directory.piece_deletion WHERE store = ?";
     private static final String POSTPONE_RESTORED =
-            "UPDATE apidrive.piece_deletion SET due_at = now() + make_interval(days => ?) WHERE NOT is_started";
+            "UPDATE directory.piece_deletion SET due_at = now() + make_interval(days => ?) WHERE NOT is_started";
     private static final String EXPEDITE =
-            "UPDATE apidrive.piece_deletion SET due_at = ? WHERE store = ? AND due_at > ? AND NOT is_started";
+            "UPDATE directory.piece_deletion SET due_at = ? WHERE store = ? AND due_at > ? AND NOT is_started";
     private static final String START = """
-            UPDATE apidrive.piece_deletion SET is_started = true, due_at = ?
-             WHERE (store, key) IN (SELECT store, key FROM apidrive.piece_deletion WHERE store = ? AND due_at <= ?
+            UPDATE directory.piece_deletion SET is_started = true, due_at = ?
+             WHERE (store, key) IN (SELECT store, key FROM directory.piece_deletion WHERE store = ? AND due_at <= ?
                                      ORDER BY due_at LIMIT 1 FOR UPDATE SKIP LOCKED)
             RETURNING key""";
     /** A listing can take a key for unknown just before the transaction that records its piece commits. */
     private static final String CANCEL_IF_REFERENCED = """
-            DELETE FROM apidrive.piece_deletion AS deletion
+            DELETE FROM directory.piece_deletion AS deletion
              WHERE store = ? AND key = ?
-               AND EXISTS (SELECT FROM apidrive.piece
+               AND EXISTS (SELECT FROM directory.piece
                             WHERE piece.store = deletion.store AND piece.key = deletion.key)""";
-    private static final String FINISH = "DELETE FROM apidrive.piece_deletion WHERE store = ? AND key = ?";
+    private static final String FINISH = "DELETE FROM directory.piece_deletion WHERE store = ? AND key = ?";
     private static final String NEXT_RETIRED = """
-            SELECT %s FROM apidrive.piece_set WHERE state = 'retired' AND due_at <= ?
+            SELECT %s FROM directory.piece_set WHERE state = 'retired' AND due_at <= ?
              ORDER BY due_at LIMIT 1 FOR UPDATE SKIP LOCKED""".formatted(PieceSet.COLUMNS);
     private static final String DELETE_PIECES = """
             WITH deleted AS (
-                DELETE FROM apidrive.piece
+                DELETE FROM directory.piece
                  WHERE (space, piece_set, stripe, number) IN (
-                       SELECT space, piece_set, stripe, number FROM apidrive.piece
+                       SELECT space, piece_set, stripe, number FROM directory.piece
                         WHERE space = ? AND piece_set = ? ORDER BY stripe, number LIMIT ?)
                 RETURNING store, key)
-            INSERT INTO apidrive.piece_deletion (store, key, due_at)
+            INSERT INTO directory.piece_deletion (store, key, due_at)
             SELECT store, key, ? FROM deleted WHERE store IS NOT NULL
                 ON CONFLICT (store, key) DO UPDATE SET due_at = excluded.due_at""";
     private static final String DELETE_SET = """
-            DELETE FROM apidrive.piece_set AS retired WHERE space = ? AND piece_set = ?
-               AND NOT EXISTS (SELECT FROM apidrive.piece
+            DELETE FROM directory.piece_set AS retired WHERE space = ? AND piece_set = ?
+               AND NOT EXISTS (SELECT FROM directory.piece
                                 WHERE piece.space = retired.space AND piece.piece_set = retired.piece_set)""";
     private static final String POSTPONE = """
-            WITH sets AS (UPDATE apidrive.piece_set SET due_at = ? WHERE state = 'retired' AND due_at < ?)
-            UPDATE apidrive.piece_deletion SET due_at = ? WHERE due_at < ?""";
+            WITH sets AS (UPDATE directory.piece_set SET due_at = ? WHERE state = 'retired' AND due_at < ?)
+            UPDATE directory.piece_deletion SET due_at = ? WHERE due_at < ?""";
     private static final int PIECES_PER_TRANSACTION = 1_000;
 
     private final Database database;

@@ -25,11 +25,11 @@ public final class PieceSets {
     /** A writer that stores no stripe for this long has probably crashed, and another may take over. */
     static final Duration CLAIM = Duration.ofMinutes(2);
     private static final String CONTENT = """
-            SELECT space, root FROM apidrive.content WHERE content = ? AND aes_key IS NOT NULL""";
+            SELECT space, root FROM directory.content WHERE content = ? AND aes_key IS NOT NULL""";
     /** Keeps the content from being deleted, and lets only one transaction at a time change its sets. */
     private static final String LOCK_CONTENT =
-            "SELECT FROM apidrive.content WHERE space = ? AND content = ? FOR NO KEY UPDATE";
-    private static final String RETIRE = "UPDATE apidrive.piece_set SET state = 'retired', due_at = ? WHERE ";
+            "SELECT FROM directory.content WHERE space = ? AND content = ? FOR NO KEY UPDATE";
+    private static final String RETIRE = "UPDATE directory.piece_set SET state = 'retired', due_at = ? WHERE ";
     private static final String RETIRE_OTHER_LAYOUT = RETIRE + """
             space = ? AND pin = ? AND state = 'writing'
                AND (? OR NOT is_fixed AND (location, data_pieces, parity_pieces) <> (?, ?, ?))""";
@@ -39,28 +39,29 @@ public final class PieceSets {
     private static final String RETIRE_ABANDONED = RETIRE + "state = 'writing' AND due_at < ?";
     private static final String RETIRE_CONTENTS = RETIRE + "content = ANY (?) AND state <> 'retired'";
     private static final String CLAIM_SET = """
-            INSERT INTO apidrive.piece_set (space, piece_set, content, pin, root, location, data_pieces, parity_pieces,
+            INSERT INTO directory.piece_set (space, piece_set, content, pin, root, location, data_pieces,
+                                             parity_pieces,
                                             is_fixed, state, due_at)
             VALUES (?, gen_random_uuid(), ?, ?, ?, ?, ?, ?, ?, 'writing', ?)
                 ON CONFLICT (space, pin, state) WHERE state <> 'retired'
                 DO UPDATE SET due_at = excluded.due_at WHERE piece_set.due_at <= ?
             RETURNING %s""".formatted(PieceSet.COLUMNS);
     private static final String IS_FIXED =
-            "SELECT FROM apidrive.piece_set WHERE space = ? AND pin = ? AND state = 'active' AND is_fixed";
+            "SELECT FROM directory.piece_set WHERE space = ? AND pin = ? AND state = 'active' AND is_fixed";
     private static final String POSTPONE = """
-            UPDATE apidrive.piece_set SET due_at = ?, error = ?
+            UPDATE directory.piece_set SET due_at = ?, error = ?
              WHERE space = ? AND piece_set = ? AND state = 'writing'""";
     private static final String COMPLETE_STRIPES = """
             SELECT count(*) FROM (
-                SELECT FROM apidrive.piece_set JOIN apidrive.piece USING (space, piece_set)
-                  LEFT JOIN apidrive.store USING (store)
+                SELECT FROM directory.piece_set JOIN directory.piece USING (space, piece_set)
+                  LEFT JOIN directory.store USING (store)
                  WHERE piece_set.space = ? AND piece_set = ? AND state = 'writing' GROUP BY stripe
                 HAVING NOT bool_or(key IS NOT NULL AND (is_damaged OR failing_since IS NOT NULL))) AS complete""";
     private static final String ACTIVATE = """
-            UPDATE apidrive.piece_set SET state = 'active', size = ?, release_at = ?, due_at = NULL, error = NULL
+            UPDATE directory.piece_set SET state = 'active', size = ?, release_at = ?, due_at = NULL, error = NULL
              WHERE space = ? AND piece_set = ? AND state = 'writing'""";
     private static final String ACTIVE = """
-            SELECT %s, size FROM apidrive.piece_set
+            SELECT %s, size FROM directory.piece_set
              WHERE content = ? AND root = ? AND state = 'active' AND release_at IS NULL LIMIT 1"""
             .formatted(PieceSet.COLUMNS);
 

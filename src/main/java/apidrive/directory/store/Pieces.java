@@ -19,43 +19,43 @@ import apidrive.common.wire.Digest;
 public final class Pieces {
     private static final String SELECT = """
             SELECT %s, number, size, sha256, key, is_damaged
-              FROM apidrive.piece LEFT JOIN apidrive.store USING (store)""".formatted(StoreRows.COLUMNS);
+              FROM directory.piece LEFT JOIN directory.store USING (store)""".formatted(StoreRows.COLUMNS);
     private static final String STRIPE =
             SELECT + " WHERE piece.space = ? AND piece_set = ? AND stripe = ? ORDER BY number";
     private static final String UNVERIFIED =
             SELECT + " WHERE store = ? AND verified_at < ? ORDER BY verified_at LIMIT 1";
     private static final String INSERT = """
-            INSERT INTO apidrive.piece (space, piece_set, stripe, number, size, sha256, store, key, is_damaged,
+            INSERT INTO directory.piece (space, piece_set, stripe, number, size, sha256, store, key, is_damaged,
                                         verified_at)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING""";
     private static final String REPLACE = """
-            UPDATE apidrive.piece SET store = ?, key = ?, is_damaged = false, verified_at = ?
+            UPDATE directory.piece SET store = ?, key = ?, is_damaged = false, verified_at = ?
              WHERE space = ? AND piece_set = ? AND stripe = ? AND number = ?""";
     private static final String MARK =
-            "UPDATE apidrive.piece SET is_damaged = ?, verified_at = ? WHERE store = ? AND key = ?";
+            "UPDATE directory.piece SET is_damaged = ?, verified_at = ? WHERE store = ? AND key = ?";
     private static final String SPACES_TO_REPAIR = """
-            SELECT space FROM apidrive.space
-             WHERE EXISTS (SELECT FROM apidrive.piece WHERE piece.space = space.space AND is_damaged)
-                OR EXISTS (SELECT FROM apidrive.piece WHERE store = ANY (?) AND piece.space = space.space)""";
+            SELECT space FROM directory.space
+             WHERE EXISTS (SELECT FROM directory.piece WHERE piece.space = space.space AND is_damaged)
+                OR EXISTS (SELECT FROM directory.piece WHERE store = ANY (?) AND piece.space = space.space)""";
     private static final String TO_REPAIR = """
-            SELECT %s, stripe FROM apidrive.piece_set JOIN (
-                (SELECT space, piece_set, stripe FROM apidrive.piece
+            SELECT %s, stripe FROM directory.piece_set JOIN (
+                (SELECT space, piece_set, stripe FROM directory.piece
                   WHERE is_damaged AND space = ? AND (piece_set, stripe) > (?, ?) ORDER BY 2, 3 LIMIT ?)
                  UNION
                  SELECT stripes.* FROM unnest(?::uuid[]) AS leaving (store), LATERAL (
-                        SELECT space, piece_set, stripe FROM apidrive.piece
+                        SELECT space, piece_set, stripe FROM directory.piece
                          WHERE piece.store = leaving.store AND space = ? AND (piece_set, stripe) > (?, ?)
                          ORDER BY 2, 3 LIMIT ?) AS stripes
                  ORDER BY 2, 3 LIMIT ?) AS found USING (space, piece_set)
              ORDER BY piece_set, stripe""".formatted(PieceSet.COLUMNS);
     private static final String COUNT_INTACT =
-            "SELECT count(*) FROM apidrive.piece WHERE store = ? AND verified_at < ? AND NOT is_damaged";
+            "SELECT count(*) FROM directory.piece WHERE store = ? AND verified_at < ? AND NOT is_damaged";
     private static final String EXPIRE = """
-            UPDATE apidrive.piece SET verified_at = 'epoch'
-             WHERE (store, key) IN (SELECT store, key FROM apidrive.piece
+            UPDATE directory.piece SET verified_at = 'epoch'
+             WHERE (store, key) IN (SELECT store, key FROM directory.piece
                                      WHERE store = ? AND verified_at > 'epoch' AND verified_at <= ? LIMIT ?)""";
     private static final String EXPIRE_ONE =
-            "UPDATE apidrive.piece SET verified_at = 'epoch' WHERE store = ? AND key = ? AND verified_at > 'epoch'";
+            "UPDATE directory.piece SET verified_at = 'epoch' WHERE store = ? AND key = ? AND verified_at > 'epoch'";
     private static final int EXPIRE_BATCH = 10_000;  // rows per transaction
 
     /** Identifies a stripe. */

@@ -21,10 +21,10 @@ import apidrive.directory.right.Caller;
 public final class StoragePolicies {
     private static final String SELECT = """
             SELECT location, data_pieces, parity_pieces, min_bytes, min_age_seconds
-              FROM apidrive.storage_policy WHERE space = ?""";
-    private static final String SPACES = "SELECT space FROM apidrive.storage_policy";
+              FROM directory.storage_policy WHERE space = ?""";
+    private static final String SPACES = "SELECT space FROM directory.storage_policy";
     private static final String SET = """
-            INSERT INTO apidrive.storage_policy
+            INSERT INTO directory.storage_policy
                    (space, location, data_pieces, parity_pieces, min_bytes, min_age_seconds)
             VALUES (?, ?, ?, ?, ?, ?)
                 ON CONFLICT (space) DO UPDATE
@@ -36,14 +36,14 @@ public final class StoragePolicies {
             WITH page AS (
                 (SELECT space, content, content AS pin, root,
                         CASE WHEN multipart_tag IS NULL THEN size ELSE 1 END AS size, stored_at
-                   FROM apidrive.content WHERE space = ? AND content > ? ORDER BY content LIMIT ?)
+                   FROM directory.content WHERE space = ? AND content > ? ORDER BY content LIMIT ?)
                  UNION ALL
-                (SELECT space, content, pin, root, size, stored_at FROM apidrive.part
+                (SELECT space, content, pin, root, size, stored_at FROM directory.part
                   WHERE space = ? AND pin > ? AND content IS NOT NULL ORDER BY pin LIMIT ?)
                  ORDER BY pin LIMIT ?)
             SELECT page.content, page.pin, page.root, page.size, stored_at, is_fixed,
                    location, data_pieces, parity_pieces
-              FROM page LEFT JOIN apidrive.piece_set
+              FROM page LEFT JOIN directory.piece_set
                 ON piece_set.space = page.space AND piece_set.pin = page.pin AND state = 'active'
              ORDER BY page.pin""";
 

@@ -30,33 +30,33 @@ import apidrive.directory.right.Caller;
 public record StorageReport(List<Share> stores, List<Layout> layouts, long chunkBytes, long chunks, long movedBytes,
         long waitingBytes, long degraded, long unreadable, Optional<String> error) {
     private static final String LAYOUTS = """
-            SELECT DISTINCT location, data_pieces, parity_pieces FROM apidrive.piece_set
+            SELECT DISTINCT location, data_pieces, parity_pieces FROM directory.piece_set
              WHERE space = ? AND state = 'active'""";
     private static final String SHARES = """
-            SELECT store, count(*), sum(size) FROM apidrive.piece WHERE space = ? AND store IS NOT NULL
+            SELECT store, count(*), sum(size) FROM directory.piece WHERE space = ? AND store IS NOT NULL
              GROUP BY store""";
     /** The condition for waiting contents is that of {@link StoragePolicy#target}. */
     private static final String BYTES = """
             WITH object AS (
-                SELECT space, content AS pin, size FROM apidrive.content WHERE space = ? AND multipart_tag IS NULL
-                 UNION ALL SELECT space, pin, size FROM apidrive.part WHERE space = ? AND content IS NOT NULL),
+                SELECT space, content AS pin, size FROM directory.content WHERE space = ? AND multipart_tag IS NULL
+                 UNION ALL SELECT space, pin, size FROM directory.part WHERE space = ? AND content IS NOT NULL),
             target AS (
                 SELECT object.*, location, CASE WHEN size < min_bytes THEN 1 ELSE data_pieces END AS data_pieces,
                        parity_pieces
-                  FROM object LEFT JOIN apidrive.storage_policy USING (space))
+                  FROM object LEFT JOIN directory.storage_policy USING (space))
             SELECT sum(target.size) FILTER (WHERE state IS NULL), sum(target.size) FILTER (WHERE state IS NOT NULL),
                    sum(target.size) FILTER (WHERE CASE
                        WHEN state IS NULL THEN (target.location, target.data_pieces) <> ('servers', 1)
                        ELSE NOT is_fixed AND (target.location, target.data_pieces, target.parity_pieces)
                                           <> (moved.location, moved.data_pieces, moved.parity_pieces) END),
                    sum(ceil(target.size::numeric / ?)) FILTER (WHERE state IS NULL)
-              FROM target LEFT JOIN apidrive.piece_set AS moved
+              FROM target LEFT JOIN directory.piece_set AS moved
                 ON moved.space = target.space AND moved.pin = target.pin AND state = 'active'""";
     private static final String STRIPES = """
             SELECT count(*) FILTER (WHERE available >= needed), count(*) FILTER (WHERE available < needed)
               FROM apidrive_view.incomplete_stripes WHERE space_number = ?""";
     private static final String ERROR = """
-            SELECT error FROM apidrive.piece_set WHERE space = ? AND state = 'writing' AND error IS NOT NULL
+            SELECT error FROM directory.piece_set WHERE space = ? AND state = 'writing' AND error IS NOT NULL
              ORDER BY due_at DESC LIMIT 1""";
 
     /** A store, and the number and size of the space's pieces in it. */

@@ -20,10 +20,10 @@ public final class StoreProblemsJob implements Job {
     /** A server without pieces is left out: the network reports that it is down. */
     private static final String FAILING = """
             SELECT store.name, kind, space.name, failing_since, error
-              FROM apidrive.store LEFT JOIN apidrive.space USING (space)
+              FROM directory.store LEFT JOIN directory.space USING (space)
              WHERE failing_since IS NOT NULL
                AND (kind <> 'server' AND NOT is_draining
-                    OR EXISTS (SELECT FROM apidrive.piece WHERE piece.store = store.store))
+                    OR EXISTS (SELECT FROM directory.piece WHERE piece.store = store.store))
              ORDER BY failing_since, store""";
     private static final String STRIPES = """
             SELECT count(*) FILTER (WHERE available >= needed), count(*) FILTER (WHERE available < needed)

@@ -24,9 +24,9 @@ public final class StoreRows {
     static final String COLUMNS =
             "store, kind, settings::text, store.space, name, zone, is_draining, capacity, used, failing_since, error";
     static final int COLUMN_COUNT = 11;
-    private static final String SELECT = "SELECT " + COLUMNS + " FROM apidrive.store";
+    private static final String SELECT = "SELECT " + COLUMNS + " FROM directory.store";
     private static final String OWN_SPACE = """
-            SELECT space FROM apidrive.space
+            SELECT space FROM directory.space
              WHERE name = ? AND account IS NOT NULL AND (? OR 'account ' || account = ANY (?))""";
 
     private StoreRows() {

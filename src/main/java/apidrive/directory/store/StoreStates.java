@@ -11,18 +11,18 @@ import apidrive.common.sql.Database;
 public final class StoreStates {
     private static final int MAX_ERROR_LENGTH = 500;
     private static final String SAVE_SERVER = """
-            INSERT INTO apidrive.store (store, name, kind, zone, is_draining) VALUES (?, ?, 'server', ?, ?)
+            INSERT INTO directory.store (store, name, kind, zone, is_draining) VALUES (?, ?, 'server', ?, ?)
                 ON CONFLICT (store) DO UPDATE
                SET name = excluded.name, zone = excluded.zone, is_draining = excluded.is_draining
              WHERE store.kind = 'server'""";
     private static final String HEALTHY = """
-            UPDATE apidrive.store SET capacity = ?, used = ?, failing_since = NULL, error = NULL WHERE store = ?""";
+            UPDATE directory.store SET capacity = ?, used = ?, failing_since = NULL, error = NULL WHERE store = ?""";
     private static final String FAILING = """
-            UPDATE apidrive.store SET failing_since = least(failing_since, ?), error = left(?, ?) WHERE store = ?""";
+            UPDATE directory.store SET failing_since = least(failing_since, ?), error = left(?, ?) WHERE store = ?""";
     private static final String DELETE_EMPTY = """
-            DELETE FROM apidrive.store WHERE store = ?
-               AND NOT EXISTS (SELECT FROM apidrive.piece WHERE piece.store = store.store)
-               AND (? OR NOT EXISTS (SELECT FROM apidrive.piece_deletion
+            DELETE FROM directory.store WHERE store = ?
+               AND NOT EXISTS (SELECT FROM directory.piece WHERE piece.store = store.store)
+               AND (? OR NOT EXISTS (SELECT FROM directory.piece_deletion
                                       WHERE piece_deletion.store = store.store))""";
 
     private final Database database;

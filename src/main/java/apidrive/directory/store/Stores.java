@@ -31,23 +31,24 @@ public final class Stores implements StoreSecrets {
     private static final int MAX_PER_SPACE = 64;  // each store is checked regularly
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N} ._@+-]{0,63}");
     private static final String INSERT = """
-            INSERT INTO apidrive.store (store, space, name, kind, zone, settings, secrets)
+            INSERT INTO directory.store (store, space, name, kind, zone, settings, secrets)
             VALUES (?, ?, ?, ?, ?, ?::jsonb, ?) ON CONFLICT DO NOTHING""";
     private static final String DRAIN = """
-            UPDATE apidrive.store SET is_draining = true
+            UPDATE directory.store SET is_draining = true
              WHERE store = ? AND space IS NOT DISTINCT FROM ?::integer AND kind <> 'server' RETURNING name""";
     private static final String SIGN_IN_STORES = """
-            SELECT store FROM apidrive.store WHERE space = ? AND allows_sign_in AND NOT is_draining""";
+            SELECT store FROM directory.store WHERE space = ? AND allows_sign_in AND NOT is_draining""";
     private static final String DRAIN_ALL = """
-            UPDATE apidrive.store SET is_draining = true, space = NULL, name = 'store of a deleted space'
-             WHERE space = (SELECT space FROM apidrive.space WHERE name = ?)""";
-    private static final String SIZE = "SELECT count(*), sum(size) FROM apidrive.piece WHERE store = ?";
-    private static final String SECRETS = "SELECT secrets FROM apidrive.store WHERE store = ? AND secrets IS NOT NULL";
-    private static final String SET_SECRETS = "UPDATE apidrive.store SET secrets = ? WHERE store = ?";
+            UPDATE directory.store SET is_draining = true, space = NULL, name = 'store of a deleted space'
+             WHERE space = (SELECT space FROM directory.space WHERE name = ?)""";
+    private static final String SIZE = "SELECT count(*), sum(size) FROM directory.piece WHERE store = ?";
+    private static final String SECRETS =
+            "SELECT secrets FROM directory.store WHERE store = ? AND secrets IS NOT NULL";
+    private static final String SET_SECRETS = "UPDATE directory.store SET secrets = ? WHERE store = ?";
     private static final String REPLACE_SECRETS = """
-            UPDATE apidrive.store SET secrets = ?, failing_since = NULL, error = NULL
+            UPDATE directory.store SET secrets = ?, failing_since = NULL, error = NULL
              WHERE store = ? AND space IS NOT DISTINCT FROM ?::integer RETURNING name""";
-    private static final String SAMPLE = "SELECT key FROM apidrive.piece WHERE store = ? ORDER BY key LIMIT 5";
+    private static final String SAMPLE = "SELECT key FROM directory.piece WHERE store = ? ORDER BY key LIMIT 5";
 
     /** A store to add. {@code zone} may be empty. */
     public record Draft(StoreAddress address, String name, String zone, Map<String, String> secrets) {

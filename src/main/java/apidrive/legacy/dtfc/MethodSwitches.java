@@ -15,9 +15,9 @@ import apidrive.common.sql.Sql;
  */
 public final class MethodSwitches {
     private static final Duration CACHE_TTL = Duration.ofSeconds(1);
-    private static final String SELECT = "SELECT method FROM apidrive.dtfc_switch";
-    private static final String OFF = "INSERT INTO apidrive.dtfc_switch (method) VALUES (?) ON CONFLICT DO NOTHING";
-    private static final String ON = "DELETE FROM apidrive.dtfc_switch WHERE method = ?";
+    private static final String SELECT = "SELECT method FROM directory.dtfc_switch";
+    private static final String OFF = "INSERT INTO directory.dtfc_switch (method) VALUES (?) ON CONFLICT DO NOTHING";
+    private static final String ON = "DELETE FROM directory.dtfc_switch WHERE method = ?";
 
     private record Snapshot(Set<DtfcMethod> off, long readNanos) {
     }

@@ -12,21 +12,22 @@ import apidrive.common.sql.Sql;
  * Records the SHA-512s that dtfc clients cannot read, and the last SHA-512 stored under each file name. Thread-safe.
  */
 public final class Tombstones {
-    private static final String FIND = "SELECT status FROM apidrive.dtfc_tombstone WHERE sha512 = ?";
+    private static final String FIND = "SELECT status FROM directory.dtfc_tombstone WHERE sha512 = ?";
     private static final String SET = """
-            INSERT INTO apidrive.dtfc_tombstone (sha512, status) VALUES (?, ?)
+            INSERT INTO directory.dtfc_tombstone (sha512, status) VALUES (?, ?)
                 ON CONFLICT (sha512) DO UPDATE SET status = excluded.status, marked_at = now()""";
     /** Does not replace a tombstone that an administrator has just set. */
     private static final String SET_IF_ABSENT =
-            "INSERT INTO apidrive.dtfc_tombstone (sha512, status) VALUES (?, ?) ON CONFLICT DO NOTHING";
+            "INSERT INTO directory.dtfc_tombstone (sha512, status) VALUES (?, ?) ON CONFLICT DO NOTHING";
     private static final String FIND_ALL =
-            "SELECT encode(sha512, 'hex') FROM apidrive.dtfc_tombstone WHERE sha512 = ANY (?)";
-    private static final String REMOVE = "DELETE FROM apidrive.dtfc_tombstone WHERE sha512 = ? AND (status = 410) = ?";
+            "SELECT encode(sha512, 'hex') FROM directory.dtfc_tombstone WHERE sha512 = ANY (?)";
+    private static final String REMOVE =
+            "DELETE FROM directory.dtfc_tombstone WHERE sha512 = ? AND (status = 410) = ?";
     private static final String SET_NAME = """
-            INSERT INTO apidrive.dtfc_name (name, sha512) VALUES (?, ?)
+            INSERT INTO directory.dtfc_name (name, sha512) VALUES (?, ?)
             ON CONFLICT (name) DO UPDATE SET sha512 = excluded.sha512""";
-    private static final String DELETE_NAMES = "DELETE FROM apidrive.dtfc_name WHERE sha512 = ?";
-    private static final String FIND_NAME = "SELECT sha512 FROM apidrive.dtfc_name WHERE name = ?";
+    private static final String DELETE_NAMES = "DELETE FROM directory.dtfc_name WHERE sha512 = ?";
+    private static final String FIND_NAME = "SELECT sha512 FROM directory.dtfc_name WHERE name = ?";
 
     private final Database database;
 

@@ -17,9 +17,10 @@ import jakarta.ws.rs.Produces;
 public final class HifadhiResource {
     private static final String SHARES = """
             SELECT id, left(folder.key, -1) || '@' || entry.key, substring(subject FROM '^address (.*)/'), ends_at
-              FROM apidrive.share JOIN apidrive.right USING (space, entry, subject) JOIN apidrive.space USING (space)
-              JOIN apidrive.entry USING (space, entry)
-              JOIN apidrive.entry AS folder ON folder.space = entry.space AND folder.entry = entry.parent
+              FROM directory.share JOIN directory.right USING (space, entry, subject)
+              JOIN directory.space USING (space)
+              JOIN directory.entry USING (space, entry)
+              JOIN directory.entry AS folder ON folder.space = entry.space AND folder.entry = entry.parent
              WHERE name = 'hifadhi' AND subject ~ '^(link|address) ' AND ends_at > now()
              ORDER BY share.created_at DESC LIMIT 200""";
 

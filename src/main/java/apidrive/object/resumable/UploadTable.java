@@ -40,30 +40,30 @@ final class UploadTable {
             "length, received, metadata, expires_at, root, media_type, file_name, copies, ack, tree, tail, "
             + "created_at, pin, uploader";
     private static final String CREATE = """
-            INSERT INTO apidrive.upload (id, length, metadata, media_type, file_name, copies, ack, tree, tail,
+            INSERT INTO directory.upload (id, length, metadata, media_type, file_name, copies, ack, tree, tail,
                 created_at, expires_at, pin, uploader)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
-    private static final String FIND = "SELECT " + COLUMNS + " FROM apidrive.upload WHERE id = ? AND expires_at > ?";
+    private static final String FIND = "SELECT " + COLUMNS + " FROM directory.upload WHERE id = ? AND expires_at > ?";
     private static final String LOCK = FIND + " FOR UPDATE";
-    private static final String CLAIM = "UPDATE apidrive.upload SET writer = ? WHERE id = ?";
-    private static final String IS_CLAIMED = "SELECT 1 FROM apidrive.upload WHERE id = ? AND writer = ?";
+    private static final String CLAIM = "UPDATE directory.upload SET writer = ? WHERE id = ?";
+    private static final String IS_CLAIMED = "SELECT 1 FROM directory.upload WHERE id = ? AND writer = ?";
     private static final String SAVE = """
-            UPDATE apidrive.upload
+            UPDATE directory.upload
                SET length = ?, received = ?, tree = ?, tail = ?, expires_at = ?
              WHERE id = ? AND writer = ?""";
     private static final String FINISH = """
-            UPDATE apidrive.upload
+            UPDATE directory.upload
                SET length = ?, received = ?, tree = '', tail = '', root = ?, expires_at = ?,
                    writer = NULL, pin = NULL
              WHERE id = ? AND writer = ?""";
     private static final String RELEASE =
-            "UPDATE apidrive.upload SET writer = NULL WHERE id = ? AND writer = ?";
-    private static final String DELETE = "DELETE FROM apidrive.upload %s RETURNING pin";
+            "UPDATE directory.upload SET writer = NULL WHERE id = ? AND writer = ?";
+    private static final String DELETE = "DELETE FROM directory.upload %s RETURNING pin";
     private static final String DELETE_ONE = DELETE.formatted("WHERE id = ? AND expires_at > ?");
     private static final String DELETE_OWN = DELETE.formatted("WHERE id = ? AND writer = ?");
     private static final String DELETE_EXPIRED = DELETE.formatted("""
             WHERE id = ANY (ARRAY(
-                SELECT id FROM apidrive.upload WHERE expires_at <= ?
+                SELECT id FROM directory.upload WHERE expires_at <= ?
                 ORDER BY expires_at LIMIT ? FOR UPDATE SKIP LOCKED))""");
 
     /**

@@ -29,10 +29,10 @@ import apidrive.directory.store.Stores;
 public final class CloudAccounts {
     private static final int MAX_NAME_LENGTH = 60;  // leaves room for a number
     private static final String SIGNS_IN = """
-            SELECT store, space.name FROM apidrive.store JOIN apidrive.space USING (space)
+            SELECT store, space.name FROM directory.store JOIN directory.space USING (space)
              WHERE kind = ? AND settings ->> 'Uid' = ? AND allows_sign_in AND NOT is_draining""";
     private static final String ALLOW_SIGN_IN = """
-            UPDATE apidrive.store SET allows_sign_in = true WHERE store = ? AND NOT is_draining""";
+            UPDATE directory.store SET allows_sign_in = true WHERE store = ? AND NOT is_draining""";
 
     private record SignIn(UUID store, String account) {
     }

@@ -51,7 +51,7 @@ class AccountsTest {
 
     @BeforeEach
     void endLockOuts() {
-        node.database().execute("DELETE FROM apidrive.sign_in_failure");
+        node.database().execute("DELETE FROM directory.sign_in_failure");
     }
 
     @Test
@@ -191,7 +191,7 @@ class AccountsTest {
         TestClient intruder = invite(admin, "ray");
         TestClient program = stranger.bearer(credential(intruder, "token"));
         String expired = resetLink("ray");
-        node.database().execute("UPDATE apidrive.credential SET ends_at = now() WHERE name = 'ray'");
+        node.database().execute("UPDATE directory.credential SET ends_at = now() WHERE name = 'ray'");
         assertThat(useLink(expired, PASSWORD)).isEqualTo(401);
         String older = resetLink("ray");
         String newest = resetLink("ray");
@@ -242,7 +242,7 @@ class AccountsTest {
             assertThat(String.join(" ", node.database().texts("SELECT t::text FROM apidrive." + table + " t")))
                     .doesNotContain(PASSWORD, token.substring(token.length() - 43), link.substring(3), "open sesame");
         }
-        assertThat(node.database().texts("SELECT hash FROM apidrive.credential WHERE kind = 'password'"))
+        assertThat(node.database().texts("SELECT hash FROM directory.credential WHERE kind = 'password'"))
                 .isNotEmpty().allMatch(hash -> hash.startsWith("$argon2id$v=19$m=19456,t=2,p=1$"));
     }
 

@@ -149,7 +149,7 @@ class AdminApiTest {
         String rows = "SELECT count(*) FROM apidrive.chunk WHERE id = '"
                 + Chunk.of("bytes that a backup may need".getBytes(StandardCharsets.UTF_8)).id() + "'";
         assertThat(node.database().number(rows)).isOne();
-        assertThat(node.database().number("SELECT count(*) FROM apidrive.pending_release"
+        assertThat(node.database().number("SELECT count(*) FROM directory.pending_release"
                 + " WHERE due_at > now() + interval '1 day'")).isPositive();
 
         assertThat(admin.post("network/release").status()).isEqualTo(204);
@@ -258,10 +258,10 @@ class AdminApiTest {
         long first = rows.get(2).number("Number").getAsLong();
         assertThat(admin.get("audit?limit=1&before=" + first).documents().get(0).number("Number").getAsLong())
                 .isLessThan(first);
-        for (String change : List.of("UPDATE apidrive.audit SET actor = 'forged'", "DELETE FROM apidrive.audit",
-                "TRUNCATE apidrive.audit")) {
+        for (String change : List.of("UPDATE directory.audit SET actor = 'forged'", "DELETE FROM directory.audit",
+                "TRUNCATE directory.audit")) {
             assertThatThrownBy(() -> node.database().execute(change)).hasRootCauseMessage(
-                    "ERROR: the audit table is append-only\n  Where: PL/pgSQL function apidrive.refuse_change() line "
+                    "ERROR: the audit table is append-only\n  Where: PL/pgSQL function directory.refuse_change() line "
                             + "3 at RAISE");
         }
     }

@@ -243,7 +243,7 @@ class AdminPageIT {
 
     @Test
     void a_session_that_ended_leads_back_to_the_sign_in() {
-        node.database().execute("DELETE FROM apidrive.session");
+        node.database().execute("DELETE FROM directory.session");
         browser.driver.executeScript("location.hash = '#jobs'");
         browser.awaitView("sign-in");
         assertThat(browser.find("#sign-in-error").getText()).contains("The session has ended");

@@ -76,7 +76,7 @@ class OverviewPageIT {
             browser.show("overview");
             browser.awaitText("· 2 files ·");
         } finally {
-            node.database().execute("DELETE FROM apidrive.object_pin");
+            node.database().execute("DELETE FROM directory.object_pin");
         }
     }
 

@@ -39,15 +39,15 @@ class SignInTest {
 
     @BeforeEach
     void clearFailures() {
-        node.database().execute("DELETE FROM apidrive.sign_in_failure");
+        node.database().execute("DELETE FROM directory.sign_in_failure");
     }
 
     @Test
     void a_first_start_makes_a_link_and_a_second_does_not() {
-        assertThat(node.database().number("SELECT count(*) FROM apidrive.audit WHERE actor = 'first start'")).isOne();
+        assertThat(node.database().number("SELECT count(*) FROM directory.audit WHERE actor = 'first start'")).isOne();
         try (TestNode second = TestNode.start(node.database(), Map.of())) {
             assertThat(second.database()
-                    .number("SELECT count(*) FROM apidrive.audit WHERE actor = 'first start'")).isOne();
+                    .number("SELECT count(*) FROM directory.audit WHERE actor = 'first start'")).isOne();
         }
     }
 
@@ -123,7 +123,7 @@ class SignInTest {
         assertThat(idle.get(GUARDED).status()).isEqualTo(401);
 
         TestClient old = adminSession(node);
-        node.database().execute("UPDATE apidrive.session SET ends_at = now() - interval '1 minute'");
+        node.database().execute("UPDATE directory.session SET ends_at = now() - interval '1 minute'");
         assertThat(old.get(GUARDED).status()).isEqualTo(401);
     }
 
@@ -183,9 +183,9 @@ class SignInTest {
         String secret = token.substring(token.length() - SECRET_LENGTH);
 
         assertThat(node.database()
-                .number("SELECT count(*) FROM apidrive.credential WHERE position('" + secret + "' IN hash) > 0"))
+                .number("SELECT count(*) FROM directory.credential WHERE position('" + secret + "' IN hash) > 0"))
                 .isZero();
-        assertThat(node.database().number("SELECT count(*) FROM apidrive.credential WHERE hash = '"
+        assertThat(node.database().number("SELECT count(*) FROM directory.credential WHERE hash = '"
                 + Secret.hash(secret) + "'")).isOne();
         assertThat(signIn(caller, token.replace(secret, secret.substring(1) + "x")).status()).isEqualTo(401);
         assertThat(signIn(caller, "").status()).isEqualTo(401);

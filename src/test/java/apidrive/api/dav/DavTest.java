@@ -285,8 +285,8 @@ class DavTest {
     @Test
     void lists_a_large_folder_completely_but_never_a_whole_tree() {
         node.database().execute("""
-                INSERT INTO apidrive.entry (space, parent, key, modified_at)
-                SELECT space, entry, number || '/', now() FROM apidrive.entry, generate_series(1, 1999) AS number
+                INSERT INTO directory.entry (space, parent, key, modified_at)
+                SELECT space, entry, number || '/', now() FROM directory.entry, generate_series(1, 1999) AS number
                  WHERE key = '%s'""".formatted(name));
 
         assertThat(list(ada, folder)).hasSize(2_000).doesNotHaveDuplicates();
@@ -406,7 +406,7 @@ class DavTest {
     @Test
     void an_ended_lock_neither_blocks_others_nor_lets_its_creator_write() {
         TestClient editor = ada.with("If", "(" + lock(ada, file) + ")");
-        node.database().execute("UPDATE apidrive.lock SET ends_at = now()");
+        node.database().execute("UPDATE directory.lock SET ends_at = now()");
 
         assertThat(ada.write(file, "newer")).isEqualTo(204);
         assertThat(editor.write(file, "stale")).isEqualTo(412);

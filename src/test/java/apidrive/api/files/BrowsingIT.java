@@ -79,7 +79,7 @@ class BrowsingIT {
         share(ada, "ada/drop/", "With", "ben", "Rights", List.of("add"));
         share(ada, "ada/ended/", "With", "ben", "EndsAt", Instant.now().plusSeconds(600));
         share(ada, "ada/unlisted/", "Kind", "everybody");
-        first.database().execute("UPDATE apidrive.right SET ends_at = now() WHERE ends_at IS NOT NULL");
+        first.database().execute("UPDATE directory.right SET ends_at = now() WHERE ends_at IS NOT NULL");
         ada.ok("POST", FILES + "ada/old/?trash");
         ben.ok("POST", FILES + "ben/old/?trash");
 
@@ -124,7 +124,7 @@ class BrowsingIT {
     void a_file_that_cannot_be_read_aborts_the_zip() {
         ada.put(FILES + "ada/broken/a", random(300_000));
         ada.put(FILES + "ada/broken/b", random(4_321));
-        first.database().execute("UPDATE apidrive.content SET root = sha256('lost') WHERE size = 4321");
+        first.database().execute("UPDATE directory.content SET root = sha256('lost') WHERE size = 4321");
 
         for (TestNode node : List.of(first, forwarding)) {
             assertThatThrownBy(() -> ada.at(node).read(FILES + "ada/broken/?zip"))
@@ -184,9 +184,9 @@ class BrowsingIT {
         String url = FILES + "ada/large/";
         ada.ok("PUT", url);
         first.database().execute("""
-                INSERT INTO apidrive.entry (space, parent, key, modified_at)
+                INSERT INTO directory.entry (space, parent, key, modified_at)
                 SELECT space, entry, generate_series(1001, 2100) || '/', now()
-                  FROM apidrive.entry WHERE key = 'large/'""");
+                  FROM directory.entry WHERE key = 'large/'""");
 
         assertThat(entries(ada, url + "?limit=10000")).hasSize(1_100);
         assertThat(ada.read(url + "?limit=1050")).contains("\"Next\":\"2050/\"");

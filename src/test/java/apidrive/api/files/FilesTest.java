@@ -136,10 +136,10 @@ class FilesTest {
         }
         assertThat(names("many?versions")).hasSize(10);
         assertThat(node.database().number("""
-                SELECT count(*) FROM apidrive.released_pin LEFT JOIN apidrive.content ON content = pin
+                SELECT count(*) FROM apidrive.released_pin LEFT JOIN directory.content ON content = pin
                  WHERE content IS NULL""")).isPositive();
         assertThat(node.database().number("""
-                SELECT count(*) FROM apidrive.content LEFT JOIN apidrive.version USING (space, content)
+                SELECT count(*) FROM directory.content LEFT JOIN directory.version USING (space, content)
                  WHERE entry IS NULL""")).isZero();
     }
 
@@ -222,14 +222,14 @@ class FilesTest {
     @Test
     void a_copy_shares_the_bytes_and_outlives_the_original() {
         put("copied/a/b", ONE);
-        long contents = node.database().number("SELECT count(*) FROM apidrive.content");
+        long contents = node.database().number("SELECT count(*) FROM directory.content");
         assertThat(call("POST", "copied/?copy=twice/").status()).isEqualTo(200);
         assertThat(call("POST", "copied/a/b?copy=twice/").status()).isEqualTo(200);
-        assertThat(node.database().number("SELECT count(*) FROM apidrive.content")).isEqualTo(contents);
+        assertThat(node.database().number("SELECT count(*) FROM directory.content")).isEqualTo(contents);
 
         assertThat(call("DELETE", "copied/?recursive").status()).isEqualTo(204);
         Awaitility.await().until(() -> node.database()
-                .number("SELECT count(*) FROM apidrive.trash WHERE path = 'copied/'") == 0);
+                .number("SELECT count(*) FROM directory.trash WHERE path = 'copied/'") == 0);
         assertThat(web.get(path("twice/a/b")).bytes()).isEqualTo(ONE);
         assertThat(web.get(path("twice/b")).bytes()).isEqualTo(ONE);
         assertThat(call("POST", "twice/b?copy=twice/a/b").status()).as("without overwrite").isEqualTo(409);
@@ -252,7 +252,7 @@ class FilesTest {
         call("POST", "trashed/a?trash");
         assertThat(call("DELETE", "?trash=" + trashed("trashed/a")).status()).isEqualTo(204);
         Awaitility.await().until(() -> node.database()
-                .number("SELECT count(*) FROM apidrive.trash WHERE path = 'trashed/a'") == 0);
+                .number("SELECT count(*) FROM directory.trash WHERE path = 'trashed/a'") == 0);
     }
 
     @Test

@@ -53,17 +53,17 @@ class KilledFilesIT {
             }
             Counts counts = new Counts(folder.resolve("data"));
             assertThat(counts.number("""
-                    SELECT count(*) FROM apidrive.content LEFT JOIN apidrive.version USING (space, content)
+                    SELECT count(*) FROM directory.content LEFT JOIN directory.version USING (space, content)
                      WHERE version IS NULL""")).as("contents without a file").isZero();
             Awaitility.await().untilAsserted(() -> assertThat(counts.number("""
-                    SELECT count(*) FROM (SELECT pin FROM apidrive.pin EXCEPT SELECT content FROM apidrive.content
-                                          EXCEPT SELECT pin FROM apidrive.pending_release
-                                          EXCEPT SELECT pin FROM apidrive.unknown_pin) AS forgotten"""))
+                    SELECT count(*) FROM (SELECT pin FROM apidrive.pin EXCEPT SELECT content FROM directory.content
+                                          EXCEPT SELECT pin FROM directory.pending_release
+                                          EXCEPT SELECT pin FROM directory.unknown_pin) AS forgotten"""))
                     .as("pins without a file that the node will never release").isZero());
-            assertThat(counts.number("SELECT count(*) FROM apidrive.unknown_pin"))
+            assertThat(counts.number("SELECT count(*) FROM directory.unknown_pin"))
                     .as("pins of uploads that were cut off").isLessThanOrEqualTo(CLIENTS + 2);
             assertThat(counts.number("""
-                    SELECT count(*) FROM apidrive.pending_release JOIN apidrive.content ON content = pin"""))
+                    SELECT count(*) FROM directory.pending_release JOIN directory.content ON content = pin"""))
                     .as("pins of files that the node will release").isZero();
         }
     }
@@ -106,7 +106,7 @@ class KilledFilesIT {
                 half.getOutputStream().write(("PUT " + FILES + "half HTTP/1.1\r\nHost: localhost\r\n"
                         + "Content-Length: 400000\r\n\r\n" + "x".repeat(200_000)).getBytes(UTF_8));
                 blocker.setAutoCommit(false);
-                Sql.run(blocker, "LOCK TABLE apidrive.change");  // each transaction writes to it before its commit
+                Sql.run(blocker, "LOCK TABLE directory.change");  // each transaction writes to it before its commit
                 clients.submit(() -> send(url, "PUT", "writing", content("writing")));
                 clients.submit(() -> send(url, "DELETE", "deleting", null));
                 Awaitility.await().until(() -> counts.number(PINS) == pins + 2

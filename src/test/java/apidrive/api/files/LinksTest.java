@@ -102,7 +102,7 @@ class LinksTest {
         Document deleted = share(ada, "ada/ending/");
         String kept = createLink(ada, "ada/ending/");
 
-        node.database().execute("UPDATE apidrive.right SET ends_at = now() WHERE ends_at IS NOT NULL");
+        node.database().execute("UPDATE directory.right SET ends_at = now() WHERE ends_at IS NOT NULL");
         ada.ok("DELETE", "/api/drive/shares/" + deleted.text("Id").orElseThrow());
 
         assertThat(Stream.of(ended, URI.create(deleted.text("Url").orElseThrow()).getPath()).map(stranger::read))

@@ -80,7 +80,7 @@ class PrivateFilesTest {
                             .isEqualTo(Arrays.copyOfRange(data, from, Math.min(size, from + 10))));
         }
         assertThat(node.database().texts("""
-                SELECT pin::text FROM apidrive.pin JOIN apidrive.content ON pin = content WHERE size = 3145733"""))
+                SELECT pin::text FROM apidrive.pin JOIN directory.content ON pin = content WHERE size = 3145733"""))
                 .hasSizeBetween(2, 8);
         assertThat(ada.json("PUT", "/api/drive/account/spaces/zoe", "Copies", 1).status()).isEqualTo(404);
         assertThat(zoe.ok("GET", "/api/drive/account/spaces/zoe").get("IsCompressed")).contains(true);
@@ -150,7 +150,7 @@ class PrivateFilesTest {
         assertThat(counted("quinn")).isEqualTo(6_000);
         Awaitility.await().alias("the chunks of refused uploads are deleted").until(() -> node.database().number("""
                 SELECT count(*) FROM apidrive.pin WHERE pin NOT IN (
-                    SELECT content FROM apidrive.content UNION SELECT pin FROM apidrive.object_pin)""") == 0);
+                    SELECT content FROM directory.content UNION SELECT pin FROM directory.object_pin)""") == 0);
     }
 
     @Test
@@ -166,12 +166,12 @@ class PrivateFilesTest {
         assertThat(counted("uma")).isEqualTo(800);
 
         uma.ok("DELETE", FILES + "uma/a");
-        node.database().execute("UPDATE apidrive.trash SET ends_at = now() WHERE path = 'old/'");
+        node.database().execute("UPDATE directory.trash SET ends_at = now() WHERE path = 'old/'");
         Awaitility.await().until(() -> counted("uma") == 10);
     }
 
     private static long counted(String space) {
-        return node.database().number("SELECT used FROM apidrive.space WHERE name = '" + space + "'");
+        return node.database().number("SELECT used FROM directory.space WHERE name = '" + space + "'");
     }
 
     private static boolean isStoredPlain(byte[] data) {

@@ -104,7 +104,7 @@ class UploadTest {
         patch(upload, 0, data);
         String root = head(upload).header("Object-Location").replaceFirst(".*/", "");
 
-        assertThat(node.database().number("SELECT count(*) FROM apidrive.object_pin WHERE root = '" + root
+        assertThat(node.database().number("SELECT count(*) FROM directory.object_pin WHERE root = '" + root
                 + "' AND ends_at BETWEEN now() + interval '47 hours' AND now() + interval '49 hours'")).isOne();
         assertThat(create(1, "Upload-Metadata", "lifetime " + Base64.getEncoder()
                 .encodeToString("for ever".getBytes(StandardCharsets.UTF_8))).status()).isEqualTo(400);
@@ -259,9 +259,9 @@ class UploadTest {
         byte[] data = TestFiles.random(400_000);
         String upload = create(data.length).header("Location");
         patch(upload, 0, Arrays.copyOf(data, 100_000));
-        node.database().execute("CREATE TABLE before AS SELECT * FROM apidrive.upload WHERE received = 100000");
+        node.database().execute("CREATE TABLE before AS SELECT * FROM directory.upload WHERE received = 100000");
         patch(upload, 100_000, Arrays.copyOfRange(data, 100_000, 300_000));
-        node.database().execute("UPDATE apidrive.upload u SET received = b.received, tree = b.tree, tail = b.tail "
+        node.database().execute("UPDATE directory.upload u SET received = b.received, tree = b.tree, tail = b.tail "
                 + "FROM before b WHERE u.id = b.id");
 
         assertThat(head(upload).header("Upload-Offset")).isEqualTo("100000");
@@ -418,7 +418,8 @@ class UploadTest {
         String id = create(10).header("Location").substring(PATH.length() + 1);
 
         for (String trace : List.of(id, HexFormat.of().formatHex(id.getBytes(StandardCharsets.US_ASCII)))) {
-            assertThat(node.database().number("SELECT count(*) FROM apidrive.upload WHERE upload::text LIKE '%" + trace
+            assertThat(node.database().number(
+                    "SELECT count(*) FROM directory.upload WHERE upload::text LIKE '%" + trace
                     + "%'")).isZero();
         }
     }
@@ -437,7 +438,7 @@ class UploadTest {
     }
 
     private static long writers() {
-        return node.database().number("SELECT count(*) FROM apidrive.upload WHERE writer IS NOT NULL");
+        return node.database().number("SELECT count(*) FROM directory.upload WHERE writer IS NOT NULL");
     }
 
     private static Socket startPatch(String upload, int offset, int length, String more) throws Exception {

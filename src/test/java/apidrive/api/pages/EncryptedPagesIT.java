@@ -110,7 +110,7 @@ class EncryptedPagesIT extends PageFixture {
                 computer.file(PASSWORD), "--login-password-file", computer.file(TestAccounts.PASSWORD)));
 
         String damaged = FILES + "mara/" + "A".repeat(59) + node.database().texts("""
-                SELECT '.' || left(encode(key_id, 'hex'), 8) || '.e1/' FROM apidrive.space WHERE name = 'mara'""")
+                SELECT '.' || left(encode(key_id, 'hex'), 8) || '.e1/' FROM directory.space WHERE name = 'mara'""")
                 .get(0);
         mara.ok("PUT", damaged);
         mara.ok("POST", damaged + "?trash");
@@ -163,7 +163,7 @@ class EncryptedPagesIT extends PageFixture {
         nina.ok(nina.encryption(PASSWORD, "accept", "drive:@family/", leaPrint));
         assertThat(nina.ok("ls", "drive:@family/")).contains("Holidays/");
 
-        node.database().execute("UPDATE apidrive.space SET key_id = NULL WHERE name = 'family'");
+        node.database().execute("UPDATE directory.space SET key_id = NULL WHERE name = 'family'");
         browser.driver.navigate().refresh();
         browser.awaitText("The encryption here has changed");
         browser.screenshot("encryption-changed");

@@ -95,7 +95,7 @@ class StoragePageIT {
         browser.type("Name", "Office", Keys.TAB, node.uri("/dav/root/").toString(), Keys.TAB, "root", Keys.TAB,
                 password, Keys.ENTER);
         browser.await("a failing store", () -> {  // the first health check may clear the error again
-            node.database().execute("UPDATE apidrive.store SET failing_since = now(), error = 'refused' "
+            node.database().execute("UPDATE directory.store SET failing_since = now(), error = 'refused' "
                     + "WHERE name = 'Office' AND error IS NULL");
             return browser.text().contains("Sign in again");
         });

@@ -131,7 +131,7 @@ class UploadPageIT {
         browser.press("Cancel");
         browser.await("that the upload is ended",
                 () -> network.node(0).database()
-                .number("SELECT count(*) FROM apidrive.upload WHERE file_name = 'paused.bin'") == 0);
+                .number("SELECT count(*) FROM directory.upload WHERE file_name = 'paused.bin'") == 0);
         assertThat(unfinished()).isZero();
     }
 

@@ -147,7 +147,8 @@ class MultipartTest {
     @Test
     void the_completion_stores_only_one_chunk() {
         assertThat(s3.node().database().number(
-                "SELECT count(*) FROM apidrive.pin JOIN apidrive.content ON pin = content WHERE multipart_tag ~ '-2'"))
+                "SELECT count(*) FROM apidrive.pin JOIN directory.content ON pin = content "
+                + "WHERE multipart_tag ~ '-2'"))
                 .isEqualTo(1);
     }
 
@@ -304,7 +305,7 @@ class MultipartTest {
         TestDatabase database = s3.node().database();
         try (Connection blocker = database.superuser().getConnection()) {
             blocker.setAutoCommit(false);
-            Sql.run(blocker, "LOCK apidrive.part");
+            Sql.run(blocker, "LOCK directory.part");
             FutureTask<CompleteMultipartUploadResponse> good = inThread(() -> upload.complete(part));
             FutureTask<?> bad = inThread(() -> damaged.complete(request -> request.checksumCRC32("AAAAAA=="), part));
             Awaitility.await().pollInterval(Duration.ofMillis(500))

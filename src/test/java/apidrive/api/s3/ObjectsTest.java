@@ -257,7 +257,7 @@ class ObjectsTest {
         put("d/", "one");
         delete("d/", null);
         long number = fixture.node().database().number("""
-                SELECT entry FROM apidrive.trash WHERE path = '%s/d/' AND ends_at > now() + interval '100 years'"""
+                SELECT entry FROM directory.trash WHERE path = '%s/d/' AND ends_at > now() + interval '100 years'"""
                 .formatted(bucket));
 
         assertThat(alice.status("POST", FILES + "alice/?restore=" + number)).isEqualTo(200);
@@ -368,7 +368,7 @@ class ObjectsTest {
     }
 
     private static long contents() {
-        return fixture.node().database().number("SELECT count(*) FROM apidrive.content");
+        return fixture.node().database().number("SELECT count(*) FROM directory.content");
     }
 
     private static int status(Runnable request) {

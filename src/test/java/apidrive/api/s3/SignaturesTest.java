@@ -207,7 +207,8 @@ class SignaturesTest {
     void a_key_is_stored_encrypted_and_ends_when_it_is_deleted() {
         try (TestS3 bob = TestS3.on(node, "bob")) {
             List<String> rows = new Database(node.database().runner()).autocommit(connection ->
-                    Sql.rows(connection, "SELECT credential::text FROM apidrive.credential", row -> row.getString(1)));
+                    Sql.rows(connection, "SELECT credential::text FROM directory.credential",
+                            row -> row.getString(1)));
 
             assertThat(rows).noneMatch(row -> row.contains(bob.key().secretAccessKey()));
             assertThat(bob.client().listBuckets().buckets()).isEmpty();

@@ -151,7 +151,7 @@ class StorageIT {
         String id = admin.ok("POST", STORAGE + "clouds", bucket.request("IsShared", true, "Name", "common"))
                 .text("Id").orElseThrow();
         await(() -> {  // the first health check may clear the error again
-            node.database().execute("UPDATE apidrive.store SET failing_since = now(), error = 'inside' "
+            node.database().execute("UPDATE directory.store SET failing_since = now(), error = 'inside' "
                     + "WHERE name = 'common'");
             assertThat(ada.read(STORAGE + "spaces/ada")).contains("common", "failing")
                     .doesNotContain("inside", bucket.name());

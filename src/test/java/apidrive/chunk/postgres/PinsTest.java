@@ -299,7 +299,7 @@ class PinsTest {
     @Test
     void releases_an_unknown_pin_after_30_days() {
         tenant.execute(
-        "INSERT INTO apidrive.object_pin (pin, root, uploader, stored_at) VALUES ('%s', '%s', '', now())"
+        "INSERT INTO directory.object_pin (pin, root, uploader, stored_at) VALUES ('%s', '%s', '', now())"
                 .formatted(OTHER, A.id()));
         Set<UUID> both = Set.of(ONE, OTHER);
         assertThat(releases.released(both, NOON, NOON)).isEmpty();
@@ -319,7 +319,7 @@ class PinsTest {
         releases.schedule(List.of(ONE), NOON);
         releases.releaseDue(NOON, PAGE);
 
-        assertThat(tenant.number("SELECT count(*) FROM apidrive.unknown_pin")).isZero();
+        assertThat(tenant.number("SELECT count(*) FROM directory.unknown_pin")).isZero();
     }
 
     @Test

@@ -86,7 +86,7 @@ class LoginIT {
 
     @Test
     void login_saves_only_a_token_and_logout_revokes_it() throws IOException {
-        String sessions = "SELECT count(*) FROM apidrive.session";
+        String sessions = "SELECT count(*) FROM directory.session";
         long before = node.database().number(sessions);
         Object[] login = {"login", node.uri("/"), "--user", "ada", "--password-file", password};
         String printed = ok("laptop", login);
@@ -198,7 +198,7 @@ class LoginIT {
         admin.json("PUT", "spaces/small", "Quota", 2);
         assertThat(failure("ada", "cp", file("short"), "drive:@small/")).contains("507");
         assertThat(failure("ada at peer", "cp", film, "drive:@small/")).contains("507");
-        String uploads = "SELECT count(*) FROM apidrive.upload WHERE length = " + LARGE;
+        String uploads = "SELECT count(*) FROM directory.upload WHERE length = " + LARGE;
         assertThat(peer.requests("/api/drive/upload")).isZero();
 
         ok("ada at peer", "cp", film, "drive:/");

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Migration of the schema, and the privileges of the node's role. */
@@ -31,7 +32,7 @@ class SchemaTest {
         assertThat(database.texts("""
                 SELECT format('%s %s', pg_class.oid::regclass, attname)
                   FROM pg_class JOIN pg_attribute ON attrelid = pg_class.oid AND attnum > 0 AND NOT attisdropped
-                 WHERE relnamespace::regnamespace::text LIKE 'apidrive%' AND relkind IN ('r', 'p', 'v')
+                 WHERE relnamespace::regnamespace::text ~ '^(apidrive|directory)' AND relkind IN ('r', 'p', 'v')
                    AND NOT relispartition
                    AND (col_description(attrelid, attnum) IS NULL
                         OR obj_description(attrelid, 'pg_class') IS NULL)"""))
@@ -83,15 +84,26 @@ class SchemaTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"heal, attempts", "block_list, version", "object, file_name", "object_pin, ends_at",
-            "upload, expires_at", "pin, chunk", "released_pin, is_sent", "pending_release, due_at",
-            "unknown_pin, since", "unreachable_owner, since", "deferred_delete, expiry_partition",
-        "dtfc_tombstone, status", "dtfc_name, sha512"})
+    @CsvSource({"apidrive.heal, attempts", "apidrive.block_list, version", "apidrive.object, file_name",
+        "apidrive.pin, chunk", "apidrive.unreachable_owner, since", "apidrive.deferred_delete, expiry_partition",
+        "directory.object_pin, ends_at", "directory.upload, expires_at", "directory.pending_release, due_at",
+        "directory.unknown_pin, since", "directory.dtfc_tombstone, status", "directory.dtfc_name, sha512"})
     void the_runner_can_read_and_write_its_tables(String table, String column) {
-        run("SELECT * FROM apidrive." + table);
-        run("INSERT INTO apidrive." + table + " OVERRIDING SYSTEM VALUE SELECT * FROM apidrive." + table);
-        run("UPDATE apidrive." + table + " SET " + column + " = " + column);
-        run("DELETE FROM apidrive." + table);
+        run("SELECT * FROM " + table);
+        run("INSERT INTO " + table + " OVERRIDING SYSTEM VALUE SELECT * FROM " + table);
+        run("UPDATE " + table + " SET " + column + " = " + column);
+        run("DELETE FROM " + table);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Schema.class)
+    void each_schema_stands_alone_in_a_database(Schema schema) {
+        useEmpty();
+
+        schema.migrate(database.owner(), database.runner());
+
+        assertThat(database.number("SELECT count(*) FROM pg_namespace WHERE nspname IN ('apidrive', 'directory')"))
+                .isOne();
     }
 
     @ParameterizedTest
@@ -136,7 +148,7 @@ class SchemaTest {
                   FROM apidrive.flyway_schema_history""");
         long before = database.number("SELECT count(*) FROM apidrive.flyway_schema_history");
 
-        assertThatThrownBy(() -> Schema.migrate(database.owner(), database.runner()))
+        assertThatThrownBy(() -> Schema.NODE.migrate(database.owner(), database.runner()))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContainingAll("newer than this build", "999", "from the future", "nothing was changed");
         assertThat(database.number("SELECT count(*) FROM apidrive.flyway_schema_history")).isEqualTo(before);
@@ -146,7 +158,7 @@ class SchemaTest {
     void refuses_a_migration_edited_after_it_ran() {
         database.execute("UPDATE apidrive.flyway_schema_history SET checksum = 1 WHERE version = '001'");
 
-        assertThatThrownBy(() -> Schema.migrate(database.owner(), database.runner()))
+        assertThatThrownBy(() -> Schema.NODE.migrate(database.owner(), database.runner()))
                 .isInstanceOf(IllegalStateException.class).hasMessageContaining("checksum");
     }
 
@@ -158,7 +170,7 @@ class SchemaTest {
         List<Future<?>> migrations = java.util.stream.IntStream.range(0, 4).<Future<?>>mapToObj(
                 node -> nodes.submit(() -> {
                     start.await();
-                    Schema.migrate(database.owner(), database.runner());
+                    Schema.NODE.migrate(database.owner(), database.runner());
                     return null;
                 })).toList();
         start.countDown();
@@ -174,7 +186,7 @@ class SchemaTest {
 
     @Test
     void on_a_migrated_database_the_runner_alone_is_enough() {
-        Schema.migrate(database.runner(), database.runner());
+        Schema.NODE.migrate(database.runner(), database.runner());
         run("SELECT count(*) FROM apidrive.chunk");
     }
 
@@ -182,7 +194,7 @@ class SchemaTest {
     void explains_that_the_runner_cannot_migrate_an_empty_database() {
         useEmpty();
 
-        assertThatThrownBy(() -> Schema.migrate(database.runner(), database.runner()))
+        assertThatThrownBy(() -> Schema.NODE.migrate(database.runner(), database.runner()))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContainingAll("APIDRIVE_JDBC_OWNER", "may create tables")
                 .hasNoCause();  // refused before Flyway, which would try for nine seconds

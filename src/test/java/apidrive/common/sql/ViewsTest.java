@@ -159,25 +159,25 @@ class ViewsTest {
     @Test
     void show_files_with_their_paths_and_count_those_of_each_space() throws SQLException {
         node.database().execute("""
-                INSERT INTO apidrive.entry (space, entry, parent, key, version, modified_at)
+                INSERT INTO directory.entry (space, entry, parent, key, version, modified_at)
                 SELECT space, row.entry, coalesce(row.parent, top.entry), row.key, row.version, now()
                   FROM (VALUES (100, NULL, 'a/', NULL), (101, 100, 'b', 2), (102, NULL, 'c', 1))
                            AS row (entry, parent, key, version),
-                       apidrive.entry AS top
-                 WHERE top.key = '/' AND top.space = (SELECT space FROM apidrive.space WHERE name = 'public');
-                INSERT INTO apidrive.entry (space, entry, parent, key, version, modified_at)
+                       directory.entry AS top
+                 WHERE top.key = '/' AND top.space = (SELECT space FROM directory.space WHERE name = 'public');
+                INSERT INTO directory.entry (space, entry, parent, key, version, modified_at)
                 SELECT space, 103, trash.entry, '103', 1, now()
-                  FROM apidrive.entry JOIN apidrive.entry AS trash USING (space)
+                  FROM directory.entry JOIN directory.entry AS trash USING (space)
                   WHERE entry.entry = 100 AND trash.key = 'trash/';
-                INSERT INTO apidrive.trash (space, entry, path, deleted_at, ends_at)
-                SELECT space, entry, 'd', now(), now() + '1 day' FROM apidrive.entry WHERE entry = 103;
-                INSERT INTO apidrive.content (space, content, root, size, sha1, sha256, sha512, stored_at)
+                INSERT INTO directory.trash (space, entry, path, deleted_at, ends_at)
+                SELECT space, entry, 'd', now(), now() + '1 day' FROM directory.entry WHERE entry = 103;
+                INSERT INTO directory.content (space, content, root, size, sha1, sha256, sha512, stored_at)
                 SELECT space, md5(size::text)::uuid, sha256(''), size, substr(sha256(''), 1, 20),
                        sha256(''), sha512(''), now()
-                  FROM apidrive.entry, (VALUES (3), (7)) AS given (size) WHERE entry = 100;
-                INSERT INTO apidrive.version (space, entry, version, content, media_type, metadata, modified_at)
+                  FROM directory.entry, (VALUES (3), (7)) AS given (size) WHERE entry = 100;
+                INSERT INTO directory.version (space, entry, version, content, media_type, metadata, modified_at)
                 SELECT space, given.entry, given.version, md5(size::text)::uuid, 'text/plain', '{}', now()
-                  FROM apidrive.entry,
+                  FROM directory.entry,
                        (VALUES (101, 1, 3), (101, 2, 7), (102, 1, 7), (103, 1, 7)) AS given (entry, version, size)
                  WHERE entry.entry = 100""");
         try {
@@ -189,9 +189,9 @@ class ViewsTest {
                     + "ORDER BY name")).containsExactly("dtfc 0 0 0", "public 2 10 1", "sos 0 0 0");
         } finally {
             node.database().execute("""
-                    DELETE FROM apidrive.entry WHERE entry IN (101, 102, 103);
-                    DELETE FROM apidrive.entry WHERE entry = 100;
-                    DELETE FROM apidrive.content""");
+                    DELETE FROM directory.entry WHERE entry IN (101, 102, 103);
+                    DELETE FROM directory.entry WHERE entry = 100;
+                    DELETE FROM directory.content""");
         }
     }
 
@@ -215,7 +215,7 @@ class ViewsTest {
     @Test
     void a_reader_can_only_select_from_the_views() {
         for (String statement : List.of("SELECT * FROM apidrive.chunk", "SELECT key FROM apidrive.node",
-                "SELECT * FROM apidrive.credential", "DELETE FROM apidrive_view.audit",
+                "SELECT * FROM directory.credential", "DELETE FROM apidrive_view.audit",
                 "UPDATE apidrive_view.chunks SET size = 0", "INSERT INTO apidrive_view.slots VALUES (1)")) {
             assertThatThrownBy(() -> rows(statement)).as(statement).isInstanceOf(SQLException.class)
                     .hasMessageMatching("(?s).*(permission denied|cannot insert into view).*");

@@ -61,7 +61,7 @@ class MultipartsTest {
     void createBucket() {
         UUID account = UUID.randomUUID();
         database.execute("""
-                INSERT INTO apidrive.account (account, name, display_name, is_group, is_administrator)
+                INSERT INTO directory.account (account, name, display_name, is_group, is_administrator)
                 VALUES ('%s', 'ada', 'Ada', false, false)""".formatted(account));
         runner.inTransaction(connection -> {
             Spaces.create(connection, "ada", account);
@@ -129,7 +129,7 @@ class MultipartsTest {
 
             race(() -> complete(upload, part), () -> complete(upload, part), () -> rival.accept(upload));
 
-            long files = database.number("SELECT count(*) FROM apidrive.version");
+            long files = database.number("SELECT count(*) FROM directory.version");
             assertThat(files).isEqualTo(released().contains(part.pin()) ? 0 : 1);
             assertThat(used()).isEqualTo(10 * files);
             cleanup.step(TOMORROW);
@@ -262,13 +262,13 @@ class MultipartsTest {
 
     /** Returns the counter of the quota, after comparing it with the sum of all rows. */
     private long used() {
-        long used = database.number("SELECT used FROM apidrive.space WHERE name = 'ada'");
+        long used = database.number("SELECT used FROM directory.space WHERE name = 'ada'");
         assertThat(spaces.usage("ada").used()).isEqualTo(used);
         return used;
     }
 
     private List<UUID> released() {
-        return database.texts("SELECT pin::text FROM apidrive.pending_release").stream().map(UUID::fromString)
+        return database.texts("SELECT pin::text FROM directory.pending_release").stream().map(UUID::fromString)
                 .toList();
     }
 }

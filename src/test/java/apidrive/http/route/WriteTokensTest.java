@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** One setting requires a token for every write in every protocol. */
 class WriteTokensTest {
-    private static final String ENTRIES = "SELECT count(*) FROM apidrive.entry";
+    private static final String ENTRIES = "SELECT count(*) FROM directory.entry";
     private static final byte[] DATA = random(3_000);
     private static final String CHUNK = "/api/drive/chunk/" + Chunk.of(DATA).id();
     private static final String UNKNOWN_TOKEN = "apidrive_" + "0".repeat(32) + "_" + "a".repeat(43);
@@ -160,12 +160,12 @@ class WriteTokensTest {
     @Test
     void stores_only_the_hash_of_a_token() {
         String secret = writer.substring(42);
-        assertThat(node.database().number("SELECT count(*) FROM apidrive.credential"
+        assertThat(node.database().number("SELECT count(*) FROM directory.credential"
                 + " WHERE NOT administers AND hash = '" + Secret.hash(secret) + "'")).isPositive();
         assertThat(node.database()
-                .number("SELECT count(*) FROM apidrive.credential t WHERE t::text LIKE '%" + secret + "%'")).isZero();
+                .number("SELECT count(*) FROM directory.credential t WHERE t::text LIKE '%" + secret + "%'")).isZero();
         assertThat(node.database()
-                .number("SELECT count(*) FROM apidrive.audit a WHERE a::text LIKE '%" + secret + "%'")).isZero();
+                .number("SELECT count(*) FROM directory.audit a WHERE a::text LIKE '%" + secret + "%'")).isZero();
     }
 
     @Test

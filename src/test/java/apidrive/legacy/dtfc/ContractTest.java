@@ -180,10 +180,10 @@ class ContractTest {
         assertThat(got.header("Content-Disposition")).isEqualTo("attachment; filename=\"last-one.md\"");
         assertThat(type(got)).isEqualTo("text/x-markdown; charset=utf-8");
         assertThat(node.database()
-                .number("SELECT count(*) FROM apidrive.version JOIN apidrive.entry USING (space, entry)"
+                .number("SELECT count(*) FROM directory.version JOIN directory.entry USING (space, entry)"
                 + " WHERE key = '" + hash + "'")).as("versions").isOne();
         web.delete("/" + hash);
-        assertThat(node.database().number("SELECT count(*) FROM apidrive.dtfc_name WHERE sha512 = '\\x" + hash + "'"))
+        assertThat(node.database().number("SELECT count(*) FROM directory.dtfc_name WHERE sha512 = '\\x" + hash + "'"))
                 .as("file names").isZero();
     }
 

@@ -185,7 +185,7 @@ class DtfcLimitsTest {
             String hash = put(web, "/wanted.bin", wanted);
             byte[] others = random(150_001);
             byte[] root = forgedRoot(web, others, hash);
-            node.database().execute("UPDATE apidrive.content SET root = '\\x" + Chunk.of(root).digest() + "',"
+            node.database().execute("UPDATE directory.content SET root = '\\x" + Chunk.of(root).digest() + "',"
                     + " size = 150001, sha1 = decode(repeat('00', 20), 'hex'), sha256 = decode(repeat('00', 32), "
                     + "'hex')");
 
@@ -202,7 +202,7 @@ class DtfcLimitsTest {
             TestClient web = TestClient.of(node);
             String hash = put(web, "/wanted.bin", random(1_000));
             storeObject(web, random(2_000));
-            node.database().execute("UPDATE apidrive.content SET root = '\\x" + Chunk.of(random(2_000)).digest()
+            node.database().execute("UPDATE directory.content SET root = '\\x" + Chunk.of(random(2_000)).digest()
                     + "'");
             assertThat(web.get("/" + hash).status()).isEqualTo(404);
         }

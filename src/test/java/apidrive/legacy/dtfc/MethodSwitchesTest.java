@@ -75,7 +75,7 @@ class MethodSwitchesTest {
         admin.delete("dtfc/tombstones/" + hash);
         List<String> subjects = List.of("put off", "put on", hash + " 403", hash);
         for (String subject : subjects) {
-            assertThat(node.database().number("SELECT count(*) FROM apidrive.audit WHERE subject = '" + subject
+            assertThat(node.database().number("SELECT count(*) FROM directory.audit WHERE subject = '" + subject
                     + "' AND outcome = 'done'"))
                     .as(subject).isPositive();
         }

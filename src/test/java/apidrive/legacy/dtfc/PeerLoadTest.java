@@ -122,7 +122,7 @@ class PeerLoadTest {
             Reply refused = web.get("/" + hash);
             assertThat(refused.status()).isEqualTo(404);
             assertThat(refused.text()).isEqualTo("404 Not Found.\n");
-            assertThat(node.database().number("SELECT count(*) FROM apidrive.content")).isZero();
+            assertThat(node.database().number("SELECT count(*) FROM directory.content")).isZero();
             other.store(data, "honest.txt");
             Reply got = web.get("/" + hash);
             assertThat(got.bytes()).isEqualTo(data);

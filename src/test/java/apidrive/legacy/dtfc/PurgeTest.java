@@ -67,7 +67,7 @@ class PurgeTest {
         assertThat(rest.number("Untracked")).as("deleted files are not reported again").hasValue(1);
         assertThat(readable(hashes)).containsExactly(hashes.get(0), hashes.get(3));
         assertThat(node.database()
-                .number("SELECT count(*) FROM apidrive.audit WHERE action = 'purge-dtfc' AND outcome = 'done'"))
+                .number("SELECT count(*) FROM directory.audit WHERE action = 'purge-dtfc' AND outcome = 'done'"))
                 .isEqualTo(2);
     }
 

@@ -70,7 +70,7 @@ class InstanceTest {
                 .isEqualTo("400 Invalid Mode (Options) -> private | public ");
 
         eventually(() -> assertThat(instance.node().database().number("""
-                SELECT count(*) FROM apidrive.pin WHERE pin NOT IN (SELECT content FROM apidrive.content)"""))
+                SELECT count(*) FROM apidrive.pin WHERE pin NOT IN (SELECT content FROM directory.content)"""))
                 .isZero());
     }
 
@@ -195,9 +195,9 @@ class InstanceTest {
     @Test
     void refuses_a_store_over_the_quota_and_deletes_a_file() {
         instance.store("x", "filename=d");
-        instance.node().database().execute("UPDATE apidrive.space SET quota = 9, used = 9 WHERE name = 'hifadhi'");
+        instance.node().database().execute("UPDATE directory.space SET quota = 9, used = 9 WHERE name = 'hifadhi'");
         String refused = instance.store("x", "filename=e");
-        instance.node().database().execute("UPDATE apidrive.space SET quota = NULL, used = NULL");
+        instance.node().database().execute("UPDATE directory.space SET quota = NULL, used = NULL");
 
         assertThat(refused).isEqualTo("409 Insufficent Storage");
         assertThat(instance.post("delete", "query_string=Kalahari@d")).isEqualTo("200 Kalahari@d");
@@ -261,7 +261,7 @@ class InstanceTest {
         instance.runJob("hifadhi-cleanup");
 
         eventually(() -> assertThat(instance.node().database()
-                .number("SELECT count(*) FROM apidrive.right WHERE ends_at < now()")).isZero());
+                .number("SELECT count(*) FROM directory.right WHERE ends_at < now()")).isZero());
         assertThat(instance.get("stream/" + valid)).isEqualTo("200 x");
     }
 

@@ -60,7 +60,7 @@ class ShardIT {
         for (TestInstance instance : List.of(kalahari, sahara)) {
             instance.cached().forEach(copy -> instance.post("delete_cache", "query_string=" + copy));
             instance.node().database()
-                    .execute("DELETE FROM apidrive.hifadhi_instance WHERE name NOT IN ('Kalahari', 'Sahara')");
+                    .execute("DELETE FROM directory.hifadhi_instance WHERE name NOT IN ('Kalahari', 'Sahara')");
         }
     }
 

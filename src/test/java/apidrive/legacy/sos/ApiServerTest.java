@@ -181,7 +181,7 @@ class ApiServerTest {
         try (TestNode node = TestNode.start()) {
             TestClient there = TestClient.of(node);
             there.post("/blob/kept", random(5));
-            node.database().execute("ALTER TABLE apidrive.entry RENAME TO elsewhere");
+            node.database().execute("ALTER TABLE directory.entry RENAME TO elsewhere");
             assertThat(there.get("/blob/kept").status()).isGreaterThanOrEqualTo(500);
             assertThat(there.head("/fetch/kept").status()).isGreaterThanOrEqualTo(500);
             assertThat(there.get("/blobs").status()).isGreaterThanOrEqualTo(500);

@@ -78,7 +78,7 @@ class DeletionTest {
         web.post("/blob/audited", data);
         admin.delete("sos/audited");
         assertThat(node.database()
-                .number("SELECT count(*) FROM apidrive.audit WHERE action = 'delete-blob' AND subject = 'audited'"
+                .number("SELECT count(*) FROM directory.audit WHERE action = 'delete-blob' AND subject = 'audited'"
                 + " AND outcome = 'done'")).isOne();
         assertThat(web.delete("/api/admin/sos/audited").status()).isEqualTo(401);
     }

@@ -140,14 +140,14 @@ class OriginalClientsIT {
             TestClient web = TestClient.of(node);
             web.post("/blob/id000000", random(100));
             node.database().execute("""
-                    WITH first AS (SELECT * FROM apidrive.entry
-                                     JOIN apidrive.version USING (space, entry, version, modified_at)
+                    WITH first AS (SELECT * FROM directory.entry
+                                     JOIN directory.version USING (space, entry, version, modified_at)
                                     WHERE key = 'id000000'),
-                         added AS (INSERT INTO apidrive.entry (space, parent, key, version, modified_at)
+                         added AS (INSERT INTO directory.entry (space, parent, key, version, modified_at)
                                    SELECT space, parent, 'id' || lpad(i::text, 6, '0'), version, modified_at
                                      FROM first, generate_series(1, 99999) AS i
                                    RETURNING entry)
-                    INSERT INTO apidrive.version (space, entry, version, content, media_type, metadata, modified_at)
+                    INSERT INTO directory.version (space, entry, version, content, media_type, metadata, modified_at)
                     SELECT space, added.entry, version, content, media_type, metadata, modified_at
                       FROM first, added""");
             String list = web.get("/blobs").text();

@@ -46,7 +46,7 @@ class UploadTableTest {
 
         assertThat(uploads.deleteExpired(NOON.plusSeconds(3), 3)).isEqualTo(3);
         assertThat(uploads.deleteExpired(NOON.plusSeconds(3), 3)).isOne();
-        assertThat(database.texts("SELECT pin::text FROM apidrive.pending_release ORDER BY pin"))
+        assertThat(database.texts("SELECT pin::text FROM directory.pending_release ORDER BY pin"))
                 .containsExactly(new UUID(0, 0).toString(), new UUID(1, 1).toString(), new UUID(2, 2).toString(),
                         new UUID(3, 3).toString());
         assertThat(uploads.find(digest(4), NOON.plusSeconds(3))).isNotNull();
@@ -60,8 +60,8 @@ class UploadTableTest {
         uploads.finish(claim, claim.row().upload(), object(1, LABEL), NOON);
 
         uploads.delete(digest(4), NOON);
-        assertThat(database.texts("SELECT pin::text FROM apidrive.object_pin")).containsExactly(pin.toString());
-        assertThat(database.number("SELECT count(*) FROM apidrive.pending_release")).isZero();
+        assertThat(database.texts("SELECT pin::text FROM directory.object_pin")).containsExactly(pin.toString());
+        assertThat(database.number("SELECT count(*) FROM directory.pending_release")).isZero();
     }
 
     @Test
@@ -88,7 +88,7 @@ class UploadTableTest {
         assertThat(problem(() -> uploads.requireCurrent(first))).isEqualTo(Problem.UPLOAD_LOCKED);
         assertThat(problem(() -> uploads.finish(first, further, object(1, LABEL), NOON)))
                 .isEqualTo(Problem.UPLOAD_LOCKED);
-        assertThat(database.number("SELECT count(*) FROM apidrive.object_pin")).as("objects").isZero();
+        assertThat(database.number("SELECT count(*) FROM directory.object_pin")).as("objects").isZero();
         uploads.release(first);
         uploads.requireCurrent(second);
         uploads.save(second, further, new ObjectChunker.State(new byte[] {1}, new byte[] {2, 3}));

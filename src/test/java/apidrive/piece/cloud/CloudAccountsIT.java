@@ -132,7 +132,7 @@ class CloudAccountsIT {
     @Test
     void an_address_that_sends_five_wrong_codes_is_locked_out() {
         Return back = begin(visitor, DROPBOX, "");
-        String forgetFailures = "DELETE FROM apidrive.sign_in_failure";
+        String forgetFailures = "DELETE FROM directory.sign_in_failure";
         node.database().execute(forgetFailures);
         try {
             assertThat(Stream.generate(() -> back.browser().status("GET", back.path() + "junk")).limit(6))
@@ -196,7 +196,7 @@ class CloudAccountsIT {
         connect(boss, DROPBOX, "&shared=true");
         connect(boss, DROPBOX, "&space=" + name);
         assertThat(signIn(visitor, DROPBOX)).isEmpty();
-        node.database().execute("DELETE FROM apidrive.store WHERE space IS NULL AND kind = 'dropbox'");
+        node.database().execute("DELETE FROM directory.store WHERE space IS NULL AND kind = 'dropbox'");
 
         connect(person, DROPBOX, "");
         connect(boss, DROPBOX, "");
@@ -264,7 +264,7 @@ class CloudAccountsIT {
                     .status("GET", file))).containsOnly(200);
             assertThat(account.refreshes).hasValue(round);
         }
-        assertThat(node.database().texts("SELECT s::text FROM apidrive.store s") + person.read(statusPath()))
+        assertThat(node.database().texts("SELECT s::text FROM directory.store s") + person.read(statusPath()))
                 .doesNotContain(BOX.tokens());
     }
 
@@ -410,7 +410,7 @@ class CloudAccountsIT {
     }
 
     private static List<String> storeNames(String space) {
-        return node.database().texts("SELECT store.name FROM apidrive.store JOIN apidrive.space USING (space) "
+        return node.database().texts("SELECT store.name FROM directory.store JOIN directory.space USING (space) "
                 + "WHERE space.name = '" + space + "' ORDER BY 1");
     }
 

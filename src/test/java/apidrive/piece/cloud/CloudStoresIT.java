@@ -133,7 +133,7 @@ class CloudStoresIT {
     void adds_a_bucket_with_encrypted_credentials_and_leaves_no_test_piece() {
         UUID id = bucket.addTo(ada, "ada", "first");
 
-        assertThat(node.database().texts("SELECT s::text FROM apidrive.store s WHERE store = '" + id + "'"))
+        assertThat(node.database().texts("SELECT s::text FROM directory.store s WHERE store = '" + id + "'"))
                 .singleElement().asString().contains(bucket.name()).doesNotContain(secret(bucket));
         assertThat(bucket.objects()).noneMatch(key -> key.contains(id.toString()));
         assertThat(ada.json("POST", CLOUDS, bucket.request("Space", "ada", "Name", "first")).status()).isEqualTo(409);
@@ -145,7 +145,7 @@ class CloudStoresIT {
                 "nas", "Url", node.uri("/dav/" + bucket.account() + "/").toString(), "User", "any", "Password",
                 secret(bucket));
 
-        assertThat(node.database().texts("SELECT store::text FROM apidrive.store WHERE space IS NULL"))
+        assertThat(node.database().texts("SELECT store::text FROM directory.store WHERE space IS NULL"))
                 .contains(store.text("Id").orElseThrow());
     }
 
@@ -181,7 +181,7 @@ class CloudStoresIT {
 
         assertThat(answer.text()).contains(detail).doesNotContain("me:pw");
         assertThat(answer.status()).isEqualTo(status);
-        assertThat(node.database().number("SELECT count(*) FROM apidrive.store WHERE name = 'broken'")).isZero();
+        assertThat(node.database().number("SELECT count(*) FROM directory.store WHERE name = 'broken'")).isZero();
     }
 
     @Test
@@ -189,7 +189,7 @@ class CloudStoresIT {
         try (TestBucket own = new TestBucket(node)) {
             UUID id = own.addTo(ada, "ada", "rotated");
             String path = CLOUDS + "/" + id + "/credentials";
-            String secrets = "SELECT secrets FROM apidrive.store WHERE store = '" + id + "'";
+            String secrets = "SELECT secrets FROM directory.store WHERE store = '" + id + "'";
             List<String> before = node.database().texts(secrets);
             String key = own.s3().key().accessKeyId();
             setQuota(own, 1);
@@ -242,7 +242,7 @@ class CloudStoresIT {
                         bucket.url(), bucket.name(), bucket.s3().key().accessKeyId(), secret(bucket)),
                 DocumentedCommands.blocks("clouds.md").get(0));
 
-        assertThat(node.database().texts("SELECT name FROM apidrive.store")).contains("My bucket");
+        assertThat(node.database().texts("SELECT name FROM directory.store")).contains("My bucket");
     }
 
     private static String secret(TestBucket of) {

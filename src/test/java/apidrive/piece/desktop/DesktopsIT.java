@@ -150,8 +150,8 @@ class DesktopsIT {
         String guid = out.replaceFirst("(?s).*\"Guid\":\"([^\"]{36})\".*", "$1");
 
         assertThat(guid).hasSize(36);
-        assertThat(node.database().texts("SELECT s::text FROM apidrive.store s UNION ALL "
-                + "SELECT a::text FROM apidrive.audit a")).anyMatch(row -> row.contains("old laptop"))
+        assertThat(node.database().texts("SELECT s::text FROM directory.store s UNION ALL "
+                + "SELECT a::text FROM directory.audit a")).anyMatch(row -> row.contains("old laptop"))
                 .noneMatch(row -> row.contains(guid) || row.contains(guid.replace("-", "")));
     }
 
@@ -222,7 +222,7 @@ class DesktopsIT {
         }
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(disk.resolve("member.json"))))
                 .isEqualTo("rw-------");
-        assertThat(node.database().texts("SELECT zone FROM apidrive.store WHERE name LIKE '% disk'"))
+        assertThat(node.database().texts("SELECT zone FROM directory.store WHERE name LIKE '% disk'"))
                 .containsExactly("home");
         assertThat(Cli.run("member", "-s", "tcp://127.0.0.1:" + PLAIN_PORT, "-z", "1GB", "-p", disk).err())
                 .contains("connects only to ssl://");
@@ -269,7 +269,7 @@ class DesktopsIT {
 
     /** Waits until the member has reported its capacity. */
     private static void awaitWorking(String name) {
-        Awaitility.await().until(() -> node.database().number("SELECT count(*) FROM apidrive.store "
+        Awaitility.await().until(() -> node.database().number("SELECT count(*) FROM directory.store "
                 + "WHERE capacity > 0 AND failing_since IS NULL AND name = '" + name + "'") == 1);
     }
 
@@ -281,7 +281,7 @@ class DesktopsIT {
 
     private static void awaitReadFromMembers(String space, TestClient owner) {
         Awaitility.await().until(() -> node.database().number(
-                "SELECT count(*) FROM apidrive.piece_set JOIN apidrive.space USING (space) WHERE state = 'active' "
+                "SELECT count(*) FROM directory.piece_set JOIN directory.space USING (space) WHERE state = 'active' "
                 + "AND name = '" + space + "'") == 1);
         assertThat(owner.get(FILES + space + "/file").bytes()).isEqualTo(CONTENT);
     }

@@ -74,7 +74,7 @@ class CloudstrypeAccountsTest {
 
     @BeforeEach
     void endLockOuts() {
-        node.database().texts("DELETE FROM apidrive.sign_in_failure RETURNING failures");
+        node.database().texts("DELETE FROM directory.sign_in_failure RETURNING failures");
     }
 
     @Test
@@ -282,7 +282,7 @@ class CloudstrypeAccountsTest {
         createUser(admin, "fay");
         try (Connection change = node.database().owner().getConnection()) {
             change.setAutoCommit(false);
-            Sql.run(change, "UPDATE apidrive.account SET email = 'fay@other.example' WHERE name = 'fay'");
+            Sql.run(change, "UPDATE directory.account SET email = 'fay@other.example' WHERE name = 'fay'");
             expect(stranger, 200, RESET, "email", "fay@example.org");
             Awaitility.await().until(() -> Sql.first(change,
                     "SELECT FROM pg_locks WHERE pg_backend_pid() = ANY (pg_blocking_pids(pid))", row -> true),

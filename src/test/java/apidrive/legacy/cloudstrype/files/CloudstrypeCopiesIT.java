@@ -69,7 +69,7 @@ class CloudstrypeCopiesIT {
     private static void awaitCopies(TestNetwork network, Map<String, Integer> copiesById) {
         copiesById.forEach((id, copies) -> {
             String pin = network.node(0).database().texts("""
-                    SELECT content FROM apidrive.entry JOIN apidrive.version USING (space, entry)
+                    SELECT content FROM directory.entry JOIN directory.version USING (space, entry)
                      WHERE key = '%s'""".formatted(id)).get(0);
             String query = "SELECT chunk FROM apidrive.pin WHERE pin = '" + pin + "'";
             Awaitility.await().pollDelay(Duration.ZERO).untilAsserted(() -> {

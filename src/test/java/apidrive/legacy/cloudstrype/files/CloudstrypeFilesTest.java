@@ -312,7 +312,7 @@ class CloudstrypeFilesTest {
         TestClient admin = administrator(node).under("/api/v1/me/");
         assertThat(post(admin, "/api/admin/fsck", "{'Part': 'files'}").all("Findings")).isEmpty();
 
-        node.database().number("UPDATE apidrive.content SET root = sha256(root) WHERE sha1 = '\\x" + sha1
+        node.database().number("UPDATE directory.content SET root = sha256(root) WHERE sha1 = '\\x" + sha1
                 + "' RETURNING 1");
 
         assertThat(post(admin, "/api/admin/fsck", "{'Part': 'files'}").one("Findings.Detail")).contains("checked");
@@ -345,8 +345,8 @@ class CloudstrypeFilesTest {
     void refuses_a_list_that_is_too_long_instead_of_shortening_it() {
         post(bob, "dirs/by-path:/many:", "").is(200);
         node.database().texts("""
-                INSERT INTO apidrive.entry (space, parent, key, modified_at)
-                SELECT space, entry, n || '/', now() FROM apidrive.entry, generate_series(1, 20000) AS n
+                INSERT INTO directory.entry (space, parent, key, modified_at)
+                SELECT space, entry, n || '/', now() FROM directory.entry, generate_series(1, 20000) AS n
                  WHERE key = 'many/' RETURNING key""");
         assertThat(bob.get("dirs/by-path:/many:").all("dirs")).hasSize(20_000);
 

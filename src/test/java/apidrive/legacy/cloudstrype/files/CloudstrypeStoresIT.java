@@ -48,7 +48,7 @@ class CloudstrypeStoresIT {
         ada = USERS.get("ada");
         bucket.addTo(ada, "ada", "ada-bucket");
         // A member prints that it is connected before the node has recorded this.
-        await(() -> assertThat(node.database().texts("SELECT name FROM apidrive.store WHERE kind = 'member' "
+        await(() -> assertThat(node.database().texts("SELECT name FROM directory.store WHERE kind = 'member' "
                 + "AND (capacity IS NULL OR failing_since IS NOT NULL)")).isEmpty());
     }
 

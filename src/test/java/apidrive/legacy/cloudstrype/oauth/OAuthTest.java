@@ -99,7 +99,8 @@ class OAuthTest {
         assertThat(expect(stranger, 401, TOKEN, "client_id", clientId)).containsEntry("error", "invalid_client");
         assertThat(expect(app, 400, TOKEN, "grant_type", "password")).containsEntry("error", "unsupported_grant_type");
         String late = consent();
-        directory.database().texts("UPDATE apidrive.credential SET ends_at = ends_at - interval '1 min' RETURNING id");
+        directory.database().texts(
+                "UPDATE directory.credential SET ends_at = ends_at - interval '1 min' RETURNING id");
         redeem(400, late);
         String foreign = consent();
         registerApplication();

@@ -70,3 +70,17 @@ COMMENT ON COLUMN apidrive.peer.slots IS 'Number of slots of the node';
 COMMENT ON COLUMN apidrive.peer.weight IS 'Share of the network''s chunks, relative to the weights of other nodes';
 COMMENT ON COLUMN apidrive.peer.preferred IS 'Whether clients should ask this node first';
 COMMENT ON COLUMN apidrive.peer.version IS 'Version of API Drive that the node runs';
+
+-- A node compares the directory with this row before it uses it, and so notices an empty, foreign or restored database.
+CREATE TABLE apidrive.known_directory (
+    only_one  boolean NOT NULL PRIMARY KEY DEFAULT true CHECK (only_one),
+    id        uuid    NOT NULL,
+    epoch     bigint  NOT NULL,
+    heartbeat bigint  NOT NULL
+);
+
+COMMENT ON TABLE apidrive.known_directory IS 'At most one row: the directory of the drive that this node belongs to';
+COMMENT ON COLUMN apidrive.known_directory.only_one IS 'Always true, so that the table has at most one row';
+COMMENT ON COLUMN apidrive.known_directory.id IS 'Id of the directory';
+COMMENT ON COLUMN apidrive.known_directory.epoch IS 'Highest epoch that this node has seen';
+COMMENT ON COLUMN apidrive.known_directory.heartbeat IS 'Last heartbeat of this node that the directory confirmed in that epoch';

@@ -1,6 +1,6 @@
 -- Views for people and programs. They run with the rights of their owner, so a reader needs only USAGE on this schema
 -- and SELECT on the views.
-CREATE SCHEMA apidrive_view;
+CREATE SCHEMA IF NOT EXISTS apidrive_view;
 
 COMMENT ON SCHEMA apidrive_view IS 'A stable interface: views keep their columns, and new columns are appended';
 
@@ -103,19 +103,6 @@ COMMENT ON COLUMN apidrive_view.consumers.chunks IS 'Chunks that the client stor
 COMMENT ON COLUMN apidrive_view.consumers.has_own_limit IS 'Whether an administrator set a limit for this address';
 COMMENT ON COLUMN apidrive_view.consumers.own_limit IS
     'That limit, in chunks per period; null: none was set, or no limit applies';
-
-CREATE VIEW apidrive_view.audit AS
-SELECT number, at, actor, client, action, subject, outcome FROM apidrive.audit;
-
-COMMENT ON VIEW apidrive_view.audit IS 'One row per sign-in, change of an account, or action of an administrator';
-COMMENT ON COLUMN apidrive_view.audit.number IS 'Position in the order of the actions';
-COMMENT ON COLUMN apidrive_view.audit.at IS 'When the action was done';
-COMMENT ON COLUMN apidrive_view.audit.actor IS 'Name of the account or token';
-COMMENT ON COLUMN apidrive_view.audit.client IS
-    'Address of the client; for IPv6 its /64 network; null: the command line';
-COMMENT ON COLUMN apidrive_view.audit.action IS 'What was done';
-COMMENT ON COLUMN apidrive_view.audit.subject IS 'What it was done to';
-COMMENT ON COLUMN apidrive_view.audit.outcome IS 'Result of the action';
 
 CREATE VIEW apidrive_view.peers AS
 SELECT id, url, zone, group_name, CASE WHEN declared = 'left' THEN 'left'
@@ -250,42 +237,5 @@ COMMENT ON COLUMN apidrive_view.unreachable_owners.since IS 'When it first faile
 COMMENT ON COLUMN apidrive_view.unreachable_owners.url IS 'URL of the node; null: it has left the network';
 COMMENT ON COLUMN apidrive_view.unreachable_owners.chunks IS 'Number of chunks that it has pinned here';
 
-CREATE VIEW apidrive_view.files AS
-WITH RECURSIVE folder AS (
-    SELECT space, entry, '' COLLATE "C" AS path FROM apidrive.entry WHERE parent IS NULL AND key = '/'
-     UNION ALL
-    SELECT entry.space, entry.entry, folder.path || entry.key
-      FROM folder JOIN apidrive.entry ON entry.space = folder.space AND entry.parent = folder.entry
-     WHERE version IS NULL)
-SELECT space.name AS space, folder.path || entry.key AS path, content.size,
-       (SELECT count(*) FROM apidrive.version AS kept
-         WHERE kept.space = entry.space AND kept.entry = entry.entry) AS versions,
-       version.media_type, entry.modified_at
-  FROM folder
-  JOIN apidrive.space ON space.space = folder.space
-  JOIN apidrive.entry ON entry.space = folder.space AND entry.parent = folder.entry
-  JOIN apidrive.version ON version.space = entry.space AND version.entry = entry.entry
-                       AND version.version = entry.version
-  JOIN apidrive.content ON content.space = version.space AND content.content = version.content;
-
-COMMENT ON VIEW apidrive_view.files IS 'One row per file, without those in the trash';
-COMMENT ON COLUMN apidrive_view.files.space IS 'Name of the space that contains the file';
-COMMENT ON COLUMN apidrive_view.files.path IS 'Path below the space';
-COMMENT ON COLUMN apidrive_view.files.size IS 'Size of the current version in bytes';
-COMMENT ON COLUMN apidrive_view.files.versions IS 'Number of versions, the current one included';
-COMMENT ON COLUMN apidrive_view.files.media_type IS 'Media type that the client gave for the current version';
-COMMENT ON COLUMN apidrive_view.files.modified_at IS 'When the current version was written';
-
-CREATE VIEW apidrive_view.spaces AS
-SELECT name, (SELECT count(*) FROM apidrive_view.files WHERE files.space = name) AS files,
-       (SELECT COALESCE(sum(size), 0)::bigint FROM apidrive.content WHERE content.space = space.space) AS bytes,
-       (SELECT count(*) FROM apidrive.trash WHERE trash.space = space.space AND ends_at > now()) AS in_trash
-  FROM apidrive.space;
-
-COMMENT ON VIEW apidrive_view.spaces IS 'One row per space';
-COMMENT ON COLUMN apidrive_view.spaces.name IS 'First part of the path of each file in the space';
-COMMENT ON COLUMN apidrive_view.spaces.files IS 'Number of files, without those in the trash';
-COMMENT ON COLUMN apidrive_view.spaces.bytes IS
-    'Bytes of all versions, those in the trash included; copies of a file count once';
-COMMENT ON COLUMN apidrive_view.spaces.in_trash IS
-    'Number of files and folders that were moved to the trash; the files in such a folder do not count';
+COMMENT ON COLUMN apidrive_view.slots.used IS 'Slots in use: one for each chunk, and up to 16 for each piece';
+COMMENT ON COLUMN apidrive_view.slots.bytes IS 'Bytes of these chunks and pieces';

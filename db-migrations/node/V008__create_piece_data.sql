@@ -1,4 +1,4 @@
--- The pieces that this node stores. They are in the node's own database; apidrive.piece, in the directory, says what
+-- The pieces that this node stores. They are in the node's own database; directory.piece, in the directory, says what
 -- they are part of.
 
 -- A piece is stored in the TOAST table, whose rows autovacuum counts separately.
@@ -22,6 +22,3 @@ COMMENT ON COLUMN apidrive.piece_data.slots IS 'Slots that the piece uses: one f
 COMMENT ON COLUMN apidrive.piece_data.data IS 'The bytes of the piece';
 
 COMMENT ON COLUMN apidrive.slot_shard.used IS 'Part of the slots of all chunks and pieces';
-COMMENT ON COLUMN apidrive.slot_shard.bytes IS 'Part of the bytes of all chunks and pieces';
-COMMENT ON COLUMN apidrive_view.slots.used IS 'Slots in use: one for each chunk, and up to 16 for each piece';
-COMMENT ON COLUMN apidrive_view.slots.bytes IS 'Bytes of these chunks and pieces';

@@ -1,0 +1,33 @@
+-- Grants the role of the nodes the privileges that it needs, and no others. Flyway runs this file again when the name
+-- of the role changes.
+GRANT USAGE ON SCHEMA directory TO "${runner}";
+GRANT SELECT ON directory.flyway_schema_history TO "${runner}";
+GRANT SELECT, INSERT, UPDATE ON directory.identity TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON directory.heartbeat TO "${runner}";
+GRANT SELECT, UPDATE ON directory.job_lock TO "${runner}";
+
+GRANT SELECT, INSERT, UPDATE, DELETE ON directory.account, directory.membership, directory.application,
+      directory.credential, directory.session, directory.sign_in_failure, directory.account_key TO "${runner}";
+GRANT SELECT, INSERT ON directory.audit TO "${runner}";
+
+GRANT SELECT, INSERT, UPDATE, DELETE ON directory.space, directory.space_key, directory.entry, directory.version,
+      directory.content, directory.right, directory.share, directory.trash, directory.tag, directory.entry_tag TO
+      "${runner}";
+GRANT SELECT, INSERT, DELETE ON directory.change, directory.deleted_key TO "${runner}";
+GRANT USAGE ON SEQUENCE directory.entry_entry_seq TO "${runner}";
+
+GRANT SELECT, INSERT, UPDATE, DELETE ON directory.pending_release, directory.unknown_pin TO "${runner}";
+
+GRANT SELECT, INSERT, UPDATE, DELETE ON directory.object_pin, directory.upload TO "${runner}";
+
+GRANT SELECT, INSERT, DELETE ON directory.dtfc_switch TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON directory.dtfc_tombstone, directory.dtfc_name, directory.hifadhi_instance TO
+      "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON directory.multipart_upload, directory.part, directory.lock,
+      directory.dead_properties TO "${runner}";
+
+GRANT SELECT, INSERT, UPDATE, DELETE ON directory.store, directory.storage_policy, directory.piece_set,
+      directory.piece, directory.piece_deletion TO "${runner}";
+
+GRANT USAGE ON SCHEMA apidrive_view TO "${runner}";
+GRANT SELECT ON ALL TABLES IN SCHEMA apidrive_view TO "${runner}";

@@ -1,0 +1,62 @@
+-- The directory itself, the nodes that use it, and the lock of its jobs. No statement on this schema touches the tables
+-- of a node, so the directory can be in a database of its own.
+
+CREATE TABLE directory.identity (
+    only_one      boolean     NOT NULL PRIMARY KEY DEFAULT true CHECK (only_one),
+    id            uuid        NOT NULL,
+    encrypted_key text        NOT NULL,
+    epoch         bigint      NOT NULL DEFAULT 1 CHECK (epoch > 0),
+    is_behind     boolean     NOT NULL DEFAULT false,
+    created_at    timestamptz NOT NULL DEFAULT now()
+);
+
+COMMENT ON TABLE directory.identity IS 'One row, written by the node that creates the drive: the identity of the directory';
+COMMENT ON COLUMN directory.identity.only_one IS 'Always true, so that the table has at most one row';
+COMMENT ON COLUMN directory.identity.id IS 'Id of the directory: a hash of its public key';
+COMMENT ON COLUMN directory.identity.encrypted_key IS
+    'Ed25519 key that signs releases, encrypted with the master key; a node that cannot decrypt it has another master key';
+COMMENT ON COLUMN directory.identity.epoch IS 'Raised when the directory is restored or adopted; nodes refuse older epochs';
+COMMENT ON COLUMN directory.identity.is_behind IS
+    'Whether a node remembers a later state; then no node uses the directory until an operator adopts it';
+COMMENT ON COLUMN directory.identity.created_at IS 'When the drive was created';
+
+-- Each node counts in a row of its own. With one counter for all, a new node could raise the counter of a restored
+-- backup above the value that the other nodes remember.
+CREATE TABLE directory.heartbeat (
+    node   uuid   NOT NULL PRIMARY KEY,
+    number bigint NOT NULL
+);
+
+COMMENT ON TABLE directory.heartbeat IS 'One row per full node that has used the directory in this epoch';
+COMMENT ON COLUMN directory.heartbeat.node IS 'Id of the node';
+COMMENT ON COLUMN directory.heartbeat.number IS
+    'Raised every second while nodes share the directory; the node remembers it, and so notices a restored backup';
+
+-- The number is a key, so that a job's row lock (FOR KEY SHARE) delays a takeover, but not a renewal.
+CREATE TABLE directory.job_lock (
+    only_one boolean     NOT NULL PRIMARY KEY DEFAULT true CHECK (only_one),
+    number   bigint      NOT NULL UNIQUE DEFAULT 0,
+    node     uuid,
+    ends_at  timestamptz NOT NULL DEFAULT 'epoch'
+);
+
+INSERT INTO directory.job_lock DEFAULT VALUES;
+
+COMMENT ON TABLE directory.job_lock IS 'One row: the node that runs the jobs of the directory';
+COMMENT ON COLUMN directory.job_lock.only_one IS 'Always true, so that the table has at most one row';
+COMMENT ON COLUMN directory.job_lock.number IS 'Raised at each takeover; a job commits only with the current number';
+COMMENT ON COLUMN directory.job_lock.node IS 'Id of the node that took the lock last; null: none yet';
+COMMENT ON COLUMN directory.job_lock.ends_at IS 'When another node may take the lock, unless its holder renews it';
+
+COMMENT ON TABLE directory.flyway_schema_history IS 'One row per migration of this schema; written by Flyway';
+COMMENT ON COLUMN directory.flyway_schema_history.installed_rank IS 'Position in the order in which migrations ran';
+COMMENT ON COLUMN directory.flyway_schema_history.version IS
+    'Version of the migration; null: a repeatable migration';
+COMMENT ON COLUMN directory.flyway_schema_history.description IS 'Name of the migration';
+COMMENT ON COLUMN directory.flyway_schema_history.type IS 'Kind of the migration';
+COMMENT ON COLUMN directory.flyway_schema_history.script IS 'File of the migration';
+COMMENT ON COLUMN directory.flyway_schema_history.checksum IS 'CRC-32 of the migration''s text';
+COMMENT ON COLUMN directory.flyway_schema_history.installed_by IS 'Role that ran the migration';
+COMMENT ON COLUMN directory.flyway_schema_history.installed_on IS 'When the migration ran';
+COMMENT ON COLUMN directory.flyway_schema_history.execution_time IS 'Milliseconds that the migration took';
+COMMENT ON COLUMN directory.flyway_schema_history.success IS 'Whether the migration succeeded';

@@ -1,0 +1,192 @@
+package apidrive.directory.connection;
+
+import java.security.SecureRandom;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+
+import apidrive.cluster.membership.KnownDirectory;
+import apidrive.cluster.membership.KnownDirectory.Position;
+import apidrive.cluster.membership.member.NodeKey;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Schema;
+import apidrive.common.sql.Sql;
+import apidrive.common.sql.SqlFailure;
+import apidrive.common.wire.NodeId;
+import apidrive.directory.secret.MasterKey;
+
+/**
+ * Compares the directory with what this node remembers of it, and commits the node's heartbeat. The first check
+ * migrates the schema, and creates the directory of a new drive. For one thread.
+ */
+public final class DirectoryCheck {
+    private static final String READ = """
+            SELECT id, epoch, COALESCE((SELECT number FROM directory.heartbeat WHERE node = ?), 0), encrypted_key,
+                   is_behind, (SELECT max(version::integer) FROM directory.flyway_schema_history WHERE success),
+                   EXISTS (SELECT FROM directory.heartbeat WHERE node <> ?), pg_postmaster_start_time()
+              FROM directory.identity""";
+    private static final String CREATE =
+            "INSERT INTO directory.identity (id, encrypted_key) VALUES (?, ?) ON CONFLICT DO NOTHING";
+    private static final String MARK_BEHIND = "UPDATE directory.identity SET is_behind = true WHERE epoch = ?";
+    /** A heartbeat that waits for a standby keeps its row lock. Without a limit, each later one would queue there. */
+    private static final String LOCK_TIMEOUT = "SET LOCAL lock_timeout = '2s'";
+    private static final String HEARTBEAT = """
+            INSERT INTO directory.heartbeat AS old (node, number) VALUES (?, 1)
+                ON CONFLICT (node) DO UPDATE SET number = old.number + 1 RETURNING number""";
+
+    /**
+     * A directory that this node may use.
+     *
+     * @param server   when its PostgreSQL server started, which tells the servers of a cluster apart
+     * @param isShared whether other nodes use it too, or may do so
+     */
+    record Passed(DirectoryIdentity identity, Instant server, boolean isShared) {
+    }
+
+    /** The directory must not be used. */
+    static final class Refused extends RuntimeException {
+        private final DirectoryState state;
+
+        private Refused(DirectoryState state, String detail) {
+            super(detail, null, false, false);
+            this.state = state;
+        }
+
+        DirectoryState state() {
+            return state;
+        }
+    }
+
+    private record Row(Position position, String encryptedKey, boolean isBehind, int version, boolean hasOtherNodes,
+            Instant server) {
+        static Row of(ResultSet row) throws SQLException {
+            return new Row(new Position(row.getObject(1, UUID.class), row.getLong(2), row.getLong(3)),
+                    row.getString(4), row.getBoolean(5), row.getInt(6), row.getBoolean(7), Instants.instant(row, 8));
+        }
+    }
+
+    private final DirectorySource source;
+    private final Database database;
+    private final NodeId self;
+    private final KnownDirectory known;
+    private final MasterKey masterKey;
+    private final BooleanSupplier mayCreate;
+    private int version;  // of the schema; 0 until it is migrated
+
+    /** {@code mayCreate} says whether this node may start a new drive; it is asked only if the node knows none. */
+    public DirectoryCheck(DirectorySource source, NodeId self, KnownDirectory known, MasterKey masterKey,
+            BooleanSupplier mayCreate) {
+        this.source = source;
+        this.database = new Database(source.heartbeat().orElse(source.pool()));
+        this.self = self;
+        this.known = known;
+        this.masterKey = masterKey;
+        this.mayCreate = mayCreate;
+    }
+
+    /** Throws {@link Refused}, or {@link SqlFailure} if a database does not answer. */
+    Passed run() {
+        if (version == 0) {
+            migrate();
+        }
+        Row row = read().orElseGet(this::create);
+        requireKnown(row);
+        requireVersion(row.version());
+        NodeKey key = masterKey.decrypt(row.encryptedKey()).map(HexFormat.of()::parseHex).map(NodeKey::ofEncoded)
+                .orElseThrow(() -> new Refused(DirectoryState.WRONG_KEY, "the directory's key cannot be decrypted"));
+        requireCurrent(row);
+        boolean isShared = source.isRemote() || row.hasOtherNodes();
+        Position position = row.position();
+        long heartbeat = isShared || position.heartbeat() == 0 ? heartbeat(row) : position.heartbeat();
+        known.advance(new Position(position.directory(), position.epoch(), heartbeat));
+        return new Passed(new DirectoryIdentity(key, position.epoch()), row.server(), isShared);
+    }
+
+    private void migrate() {
+        if (!Schema.DIRECTORY.existsIn(database)) {
+            requireNewDrive();
+        }
+        try {
+            version = source.migration().getAsInt();
+        } catch (IllegalStateException e) {
+            throw new Refused(SqlFailure.isUnavailable(e) ? DirectoryState.UNREACHABLE : DirectoryState.UNKNOWN_SCHEMA,
+                    e.getMessage());
+        }
+    }
+
+    private Optional<Row> read() {
+        try {
+            return database.first(READ, Row::of, self.uuid(), self.uuid());
+        } catch (SqlFailure failure) {
+            if (!failure.is(SqlFailure.UNDEFINED_TABLE)) {
+                throw failure;
+            }
+            version = 0;
+            throw new Refused(DirectoryState.EMPTY, failure.getMessage());
+        }
+    }
+
+    /** If several nodes create the directory at once, all of them use the row of the first. */
+    private Row create() {
+        requireNewDrive();
+        NodeKey key = NodeKey.generate(new SecureRandom());
+        database.update(CREATE, key.id().uuid(), masterKey.encrypt(HexFormat.of().formatHex(key.encoded())));
+        return read().orElseThrow();
+    }
+
+    private void requireNewDrive() {
+        if (known.position().isPresent()) {
+            throw new Refused(DirectoryState.EMPTY, "expected the directory " + known.position().get().directory());
+        }
+        if (!mayCreate.getAsBoolean()) {
+            throw new Refused(DirectoryState.EMPTY, "this node joins an existing drive");
+        }
+    }
+
+    private void requireKnown(Row row) {
+        UUID found = row.position().directory();
+        known.position().map(Position::directory).filter(expected -> !expected.equals(found)).ifPresent(expected -> {
+            throw new Refused(DirectoryState.FOREIGN, "expected the directory " + expected + ", found " + found);
+        });
+    }
+
+    private void requireVersion(int found) {
+        if (found != version) {
+            String detail = "expected migration " + version + ", found " + found;
+            version = found < version ? 0 : version;  // a restored backup of an earlier build is migrated
+            throw new Refused(DirectoryState.UNKNOWN_SCHEMA, detail);
+        }
+    }
+
+    /** Marks a directory that is behind, so that nodes which remember less refuse it too. */
+    private void requireCurrent(Row row) {
+        if (row.isBehind()) {
+            throw new Refused(DirectoryState.BEHIND, "a node remembers a later state than " + row.position());
+        }
+        known.position().filter(row.position()::isBefore).ifPresent(later -> {
+            database.run(connection -> {
+                Sql.run(connection, LOCK_TIMEOUT);
+                Sql.run(connection, MARK_BEHIND, row.position().epoch());
+            });
+            throw new Refused(DirectoryState.BEHIND, "expected at least " + later + ", found " + row.position());
+        });
+    }
+
+    /** Commits a heartbeat, provided that the server and epoch are still those of {@code checked}. */
+    private long heartbeat(Row checked) {
+        return database.inTransaction(connection -> {
+            Sql.run(connection, LOCK_TIMEOUT);
+            long number = Sql.first(connection, HEARTBEAT, row -> row.getLong(1), self.uuid()).orElseThrow();
+            Sql.first(connection, READ, Row::of, self.uuid(), self.uuid())
+                    .filter(row -> row.server().equals(checked.server())
+                            && row.position().epoch() == checked.position().epoch())
+                    .orElseThrow(() -> new Refused(DirectoryState.UNREACHABLE, "the server changed during the check"));
+            return number;
+        });
+    }
+}

@@ -1,0 +1,168 @@
+package apidrive.directory.connection;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+import apidrive.common.job.Threads;
+import apidrive.common.sql.Database;
+import apidrive.directory.connection.DirectoryCheck.Passed;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A full node's way to the directory. It runs a {@link DirectoryCheck} every second, and lends connections only while
+ * the directory passes. Otherwise {@link #database} and {@link #identity} throw DIRECTORY_UNAVAILABLE. Thread-safe.
+ *
+ * <p>A directory that nodes share may fail over. So a node uses a server only for {@link #LEASE} from the start of its
+ * last confirmed heartbeat there, and then aborts its connections: a primary that is cut off serves no old rights.
+ */
+public final class DirectoryConnection implements AutoCloseable {
+    /** How long a confirmed heartbeat lets a node use the server, on the monotonic clock. */
+    public static final Duration LEASE = Duration.ofSeconds(4);
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryConnection.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final Duration LEASE_POLL = Duration.ofMillis(200);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(5);  // for a failover; clients give up after 30 s
+    private static final Duration LONG_OUTAGE = Duration.ofMinutes(1);  // longer than a failover: waiting is no use
+    private static final Duration MIGRATION_RETRY = Duration.ofSeconds(10);
+
+    /** The result of the last check that decided something, and when that check began. */
+    private record Verdict(DirectoryState state, Optional<Passed> passed, long nanos) {
+    }
+
+    private final DirectorySource source;
+    private final DirectoryCheck check;
+    private final ServerConnections connections;
+    private final Database database = Database.of(this::open);
+    private final ScheduledExecutorService timer =
+            Executors.newScheduledThreadPool(2, Threads.named("apidrive-directory"));
+    private volatile Verdict verdict = new Verdict(DirectoryState.UNREACHABLE, Optional.empty(), System.nanoTime());
+    private volatile boolean hasFailed;  // whether the last check got no answer
+    private DirectoryState logged = DirectoryState.UP;
+
+    public DirectoryConnection(DirectorySource source, DirectoryCheck check) {
+        this.source = source;
+        this.check = check;
+        this.connections = new ServerConnections(source.pool());
+    }
+
+    /** Returns after the first check, whatever its result: a node serves chunks without the directory. */
+    public void start() {
+        checkAndRepeat();
+        timer.scheduleWithFixedDelay(this::endExpiredLease, 0, LEASE_POLL.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** The database. During a failover, a call waits up to five seconds for the new primary. */
+    public Database database() {
+        return database;
+    }
+
+    /** Returns the identity as of the last check. Waits like {@link #database}. */
+    public DirectoryIdentity identity() {
+        return awaitPassed().identity();
+    }
+
+    /** Returns the state as of the last check, at once. */
+    public DirectoryState state() {
+        Verdict last = verdict;
+        boolean isStale = isLeased(last) ? hasExpired(last) : hasFailed;
+        return isStale ? DirectoryState.UNREACHABLE : last.state();
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+
+    private Connection open() throws SQLException {
+        Passed passed = awaitPassed();
+        return isLeased(passed) ? connections.open(passed.server()) : source.pool().getConnection();
+    }
+
+    private Passed awaitPassed() {
+        Verdict last = verdict;
+        return last.passed().isPresent() && !hasExpired(last) ? last.passed().get() : awaitNextVerdict();
+    }
+
+    private synchronized Passed awaitNextVerdict() {
+        long deadline = System.nanoTime() + MAX_WAIT.toNanos();
+        while (verdict.passed().isEmpty() || hasExpired(verdict)) {
+            DirectoryState state = verdict.passed().isPresent() ? DirectoryState.UNREACHABLE : verdict.state();
+            long left = Math.min(deadline, verdict.nanos() + LONG_OUTAGE.toNanos()) - System.nanoTime();
+            if (state != DirectoryState.UNREACHABLE || left <= 0) {
+                throw state.refusal();
+            }
+            try {
+                TimeUnit.NANOSECONDS.timedWait(this, left);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw state.refusal();
+            }
+        }
+        return verdict.passed().get();
+    }
+
+    private void checkAndRepeat() {
+        long begin = System.nanoTime();
+        Duration pause = INTERVAL;
+        try {
+            accept(new Verdict(DirectoryState.UP, Optional.of(check.run()), begin));
+            log(DirectoryState.UP, "");
+        } catch (DirectoryCheck.Refused refused) {
+            accept(new Verdict(refused.state(), Optional.empty(), begin));
+            log(refused.state(), refused.getMessage());
+            pause = refused.state() == DirectoryState.UNKNOWN_SCHEMA ? MIGRATION_RETRY : INTERVAL;
+        } catch (RuntimeException | Error e) {
+            hasFailed = true;
+            log(DirectoryState.UNREACHABLE, e.getMessage());
+        }
+        if (!timer.isShutdown()) {
+            timer.schedule(this::checkAndRepeat, begin + pause.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private synchronized void accept(Verdict next) {
+        if (!next.passed().map(Passed::server).equals(verdict.passed().map(Passed::server))) {
+            connections.abortAll();
+        }
+        verdict = next;
+        hasFailed = false;
+        notifyAll();
+    }
+
+    private synchronized void endExpiredLease() {
+        if (hasExpired(verdict)) {
+            connections.abortAll();
+        }
+    }
+
+    private boolean hasExpired(Verdict last) {
+        return isLeased(last) && System.nanoTime() - last.nanos() > LEASE.toNanos();
+    }
+
+    private boolean isLeased(Verdict last) {
+        return last.passed().isPresent() && isLeased(last.passed().get());
+    }
+
+    /** A directory in the node's own database fails with that database, and its pool also serves the chunks. */
+    private boolean isLeased(Passed passed) {
+        return passed.isShared() && source.heartbeat().isPresent();
+    }
+
+    private void log(DirectoryState state, String cause) {
+        if (state == logged || timer.isShutdown()) {
+            return;
+        }
+        logged = state;
+        if (state == DirectoryState.UP) {
+            LOG.info("the directory can be used again");
+        } else {
+            LOG.error("{} {} state={} cause={}", state.reason(), state.advice(), state.text(), cause);
+        }
+    }
+}

@@ -1,0 +1,11 @@
+/**
+ * How a full node uses the directory, which belongs to no node: it has an id, a key and an epoch of its own.
+ *
+ * <p>{@link DirectoryCheck} compares the directory with what the node remembers, and commits a heartbeat.
+ * {@link DirectoryConnection} runs that check every second, and lends connections only while it passes.
+ * {@link JobLock} lets one node at a time run the directory's jobs.
+ *
+ * <p>All jobs share one lock. A lock for each would spread nothing, because the first node to start would take them
+ * all. PostgreSQL's advisory locks were rejected: a frozen node keeps its session, and PgBouncer shares sessions.
+ */
+package apidrive.directory.connection;
