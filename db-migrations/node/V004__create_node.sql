@@ -51,7 +51,8 @@ CREATE TABLE apidrive.peer (
     slots        bigint      NOT NULL,
     weight       bigint      NOT NULL,
     preferred    boolean     NOT NULL,
-    version      text        NOT NULL
+    version      text        NOT NULL,
+    directory    uuid
 );
 
 COMMENT ON TABLE apidrive.peer IS 'One row per node of the network, this node included';
@@ -70,6 +71,7 @@ COMMENT ON COLUMN apidrive.peer.slots IS 'Number of slots of the node';
 COMMENT ON COLUMN apidrive.peer.weight IS 'Share of the network''s chunks, relative to the weights of other nodes';
 COMMENT ON COLUMN apidrive.peer.preferred IS 'Whether clients should ask this node first';
 COMMENT ON COLUMN apidrive.peer.version IS 'Version of API Drive that the node runs';
+COMMENT ON COLUMN apidrive.peer.directory IS 'Id of the directory that the node serves; null for a storage node';
 
 -- A node compares the directory with this row before it uses it, and so notices an empty, foreign or restored database.
 CREATE TABLE apidrive.known_directory (

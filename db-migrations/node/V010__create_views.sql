@@ -108,7 +108,8 @@ CREATE VIEW apidrive_view.peers AS
 SELECT id, url, zone, group_name, CASE WHEN declared = 'left' THEN 'left'
                                        WHEN observed IN ('suspect', 'dead') THEN observed
                                        ELSE declared END AS state,
-       since, slots, weight, preferred, version, sequence, id = (SELECT node.id FROM apidrive.node) AS is_this_node
+       since, slots, weight, preferred, version, sequence, id = (SELECT node.id FROM apidrive.node) AS is_this_node,
+       CASE WHEN directory IS NULL THEN 'storage' ELSE 'full' END AS role
   FROM apidrive.peer;
 
 COMMENT ON VIEW apidrive_view.peers IS 'One row per node of the network, as this node saw it some seconds ago';
@@ -126,6 +127,7 @@ COMMENT ON COLUMN apidrive_view.peers.preferred IS 'Whether clients should ask t
 COMMENT ON COLUMN apidrive_view.peers.version IS 'Version of API Drive that the node runs';
 COMMENT ON COLUMN apidrive_view.peers.sequence IS 'Number of the last announcement of the node';
 COMMENT ON COLUMN apidrive_view.peers.is_this_node IS 'Whether the row is the node of this database';
+COMMENT ON COLUMN apidrive_view.peers.role IS 'full: the node answers every request; storage: it only keeps chunks';
 
 CREATE VIEW apidrive_view.blocks AS
 SELECT chunk, apidrive.real_time(changed_at) AS since, has_bytes FROM apidrive.block_list WHERE is_blocked;

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 @Command(name = "servers", description = "Lists the servers of a network as one of them sees it.",
         mixinStandardHelpOptions = true)
 final class ServersCommand extends Subcommand {
-    private static final String ROW = "%-44s %-12s %-12s %-10s %14s %6s %8s  %s%n";
+    private static final String ROW = "%-44s %-12s %-12s %-10s %-8s %14s %6s %8s  %s%n";
     private static final int MAX_PAGES = 10_000;
 
     @Mixin
@@ -53,7 +53,7 @@ final class ServersCommand extends Subcommand {
         if (isJson) {
             out.print('[');
         } else {
-            out.printf(ROW, "URL", "ZONE", "GROUP", "STATE", "FREE SLOTS", "LOAD", "SEEN", "VERSION");
+            out.printf(ROW, "URL", "ZONE", "GROUP", "STATE", "ROLE", "FREE SLOTS", "LOAD", "SEEN", "VERSION");
         }
         Optional<URI> next = Optional.of(ServerPage.first(server,
                 parameter("zone", zone) + parameter("state", state) + parameter("near", near)));
@@ -77,7 +77,7 @@ final class ServersCommand extends Subcommand {
         Document slots = server.get("Slots", Document.class).orElseGet(Document::new);
         String lastSeen = server.number("LastSeen").isPresent() ? server.number("LastSeen").getAsLong() + " s" : "-";
         out.printf(ROW, Table.value(server, "Url"), Table.value(server, "Zone"), Table.value(server, "Group"),
-                Table.value(server, "State"),
+                Table.value(server, "State"), Table.value(server, "Role"),
                 Table.value(slots, "Free"), Table.value(server, "Load"), lastSeen, Table.value(server, "Version"));
     }
 

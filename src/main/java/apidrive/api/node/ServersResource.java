@@ -155,7 +155,7 @@ public final class ServersResource {
         Long heard = isSelf ? Long.valueOf(0) : member.heard().map(Duration::toSeconds).orElse(null);
         return new Document().with("Id", member.id().toString()).with("Url", member.profile().url().toString())
                 .with("Zone", member.profile().zone()).with("Group", member.profile().group())
-                .with("State", ServerState.of(member).text())
+                .with("State", ServerState.of(member).text()).with("Role", member.profile().role())
                 .with("Slots", new Document().with("Total", total).with("Used", used)
                         .with("Free", used == null ? null : Math.max(0, total - used)))
                 .with("Load", loadReport.map(now -> Math.round(now.load() * 1_000) / 1_000.0).orElse(null))

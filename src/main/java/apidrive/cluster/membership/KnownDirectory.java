@@ -7,6 +7,7 @@ import java.util.UUID;
 
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
+import apidrive.common.wire.NodeId;
 
 /**
  * What this node remembers of the directory of its drive, in its own database. As a job, it saves the last heartbeat,
@@ -47,6 +48,11 @@ public final class KnownDirectory implements Job {
     /** Returns the latest point that this node has seen; empty if it has never belonged to a drive. */
     public Optional<Position> position() {
         return last;
+    }
+
+    /** Returns the id of the directory; empty if this node has never belonged to a drive. */
+    public Optional<NodeId> id() {
+        return last.map(position -> new NodeId(position.directory()));
     }
 
     /**

@@ -57,6 +57,7 @@ public final class Membership implements AutoCloseable {
     private final PeerTable store;
     private final PeerClient client;
     private final PeerAddress addresses;
+    private final Supplier<Optional<NodeId>> directory;
     private final Supplier<LoadReport> loadMeter;
     private final RejectionCounts rejections = new RejectionCounts();
     private final MemberTable table;
@@ -80,14 +81,17 @@ public final class Membership implements AutoCloseable {
      *
      * @param own this node's row from {@code store}
      * @param profile the profile to announce; its state is replaced with the one in {@code own}
+     * @param directory returns the directory that this node serves, which it may learn later; must be fast
      * @param loadMeter measures this node's load; called periodically and may be slow
      */
     public Membership(NodeConfig.Network network, PeerTable store, PeerTable.Own own, Profile profile,
-            PeerAddress addresses, PeerClient client, Supplier<LoadReport> loadMeter) {
+            Supplier<Optional<NodeId>> directory, PeerAddress addresses, PeerClient client,
+            Supplier<LoadReport> loadMeter) {
         this.network = network;
         this.store = store;
         this.client = client;
         this.addresses = addresses;
+        this.directory = directory;
         this.loadMeter = loadMeter;
         this.declared = own.declared();
         this.settings = settings(network.gossipPeriod());
@@ -111,8 +115,9 @@ public final class Membership implements AutoCloseable {
                     .ifPresent(accepted -> duplicates.add(accepted.profile().url()));
             return admitted;
         };
-        LocalMember self = new LocalMember(own.key(), network.name(), profile.withState(own.declared()),
-                own.sequence(), table, announcement -> sequence.accumulateAndGet(announcement.sequence(), Math::max));
+        Profile current = profile.withState(own.declared()).withDirectory(directory.get());
+        LocalMember self = new LocalMember(own.key(), network.name(), current, own.sequence(), table,
+                announcement -> sequence.accumulateAndGet(announcement.sequence(), Math::max));
         this.swim = new Swim(settings, self, table, policy, rejections, new SplittableRandom(), () -> loadReport,
                 System.nanoTime());
         this.exchange = new MemberExchange(swim, table, policy, rejections);
@@ -123,6 +128,7 @@ public final class Membership implements AutoCloseable {
 
     /** Starts gossiping. If peers may not call this node's URL, it stays alone. */
     public void start() {
+        announceDirectory();
         if (network.allowPrivatePeers() && network.key().isEmpty()) {
             LOG.warn("APIDRIVE_ALLOW_PRIVATE_PEERS is set: any caller that announces a server can make this node "
                     + "call loopback and private addresses");
@@ -307,12 +313,21 @@ public final class Membership implements AutoCloseable {
         }
     }
 
-    private void announce(AnnouncedState state) {
+    private synchronized void announce(AnnouncedState state) {
         declared = state;
         swim.announce(self().profile().withState(state));
     }
 
+    /** Announces the directory if this node has learnt it since the last announcement. */
+    private synchronized void announceDirectory() {
+        Optional<NodeId> served = directory.get();
+        if (served.isPresent()) {
+            swim.announce(self().profile().withDirectory(served));
+        }
+    }
+
     private void refresh() {
+        announceDirectory();
         loadReport = loadMeter.get();
         AnnouncedState state = store.declared();
         if (state != declared) {

@@ -47,13 +47,13 @@ public final class PeerTable {
     private static final String SAVE = """
             INSERT INTO apidrive.peer AS old
                    (id, network, announcement, sequence, observed, since, url, zone, group_name,
-                    declared, slots, weight, preferred, version)
-            VALUES (?, ?, ?, ?, ?, now() - ? * interval '1 microsecond', ?, ?, ?, ?, ?, ?, ?, ?)
+                    declared, slots, weight, preferred, version, directory)
+            VALUES (?, ?, ?, ?, ?, now() - ? * interval '1 microsecond', ?, ?, ?, ?, ?, ?, ?, ?, ?)
             ON CONFLICT (id) DO UPDATE
                SET announcement = excluded.announcement, sequence = excluded.sequence, observed = excluded.observed,
                    since = excluded.since, url = excluded.url, zone = excluded.zone, group_name = excluded.group_name,
                    declared = excluded.declared, slots = excluded.slots, weight = excluded.weight,
-                   preferred = excluded.preferred, version = excluded.version
+                   preferred = excluded.preferred, version = excluded.version, directory = excluded.directory
              WHERE excluded.sequence >= old.sequence""";
     private static final String FORGET = "DELETE FROM apidrive.peer WHERE id = ANY (?)";
 
@@ -166,7 +166,7 @@ public final class PeerTable {
                 member.observed().name().toLowerCase(Locale.ROOT),
                 TimeUnit.MILLISECONDS.toMicros(member.since().toMillis()), profile.url().toString(), profile.zone(),
                 profile.group(), text(profile.declared()), profile.slots(), profile.weight(), profile.preferred(),
-                profile.version()};
+                profile.version(), profile.directory().map(NodeId::uuid).orElse(null)};
     }
 
     private static String text(AnnouncedState declared) {

@@ -21,6 +21,8 @@ public final class SmallNetwork implements ClusterView {
 
     public final Set<NodeId> unreachable = new TreeSet<>();
     public final Map<NodeId, Double> loads = new HashMap<>();
+    /** The directory that each node announces. */
+    public final Map<NodeId, NodeId> directories = new HashMap<>();
     public int size = 5;
     public boolean isClosed = true;
     public boolean isReplaced;
@@ -69,6 +71,17 @@ public final class SmallNetwork implements ClusterView {
     @Override
     public Collection<NodeId> unreachable() {
         return ranking().stream().filter(node -> !isReachable(node)).toList();
+    }
+
+    @Override
+    public Optional<NodeId> directoryOf(NodeId node) {
+        return Optional.ofNullable(directories.get(node));
+    }
+
+    @Override
+    public List<NodeId> servingPin(UUID pin) {
+        return directories.keySet().stream().filter(node -> !node.equals(self) && isReachable(node))
+                .filter(node -> directories.get(node).high() == pin.getMostSignificantBits()).sorted().toList();
     }
 
     @Override

@@ -1,6 +1,11 @@
 package apidrive.cluster.replication;
 
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
 import apidrive.cluster.replication.replica.ClusterView;
+import apidrive.common.wire.NodeId;
 
 /** A simulated node's view of its peers. */
 interface View extends ClusterView {
@@ -9,4 +14,15 @@ interface View extends ClusterView {
 
     /** Updates the view now, as far as possible. Called when the faults end. */
     void refresh();
+
+    /** Simulated nodes announce no directory. */
+    @Override
+    default Optional<NodeId> directoryOf(NodeId node) {
+        return Optional.empty();
+    }
+
+    @Override
+    default List<NodeId> servingPin(UUID pin) {
+        return List.of();
+    }
 }

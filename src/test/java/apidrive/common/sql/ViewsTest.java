@@ -58,7 +58,8 @@ class ViewsTest {
             entry("incomplete_stripes", "space text, content uuid, piece_set uuid, stripe int4, needed int4, "
                     + "available int4, wanted int4, space_number int4"),
             entry("peers", "id uuid, url text, zone text, group_name text, state text, since timestamptz, "
-                    + "slots int8, weight int8, preferred bool, version text, sequence int8, is_this_node bool"));
+                    + "slots int8, weight int8, preferred bool, version text, sequence int8, is_this_node bool, "
+                    + "role text"));
     private static TestNode node;
 
     @BeforeAll

@@ -2,7 +2,9 @@ package apidrive.cluster.replication.replica;
 
 import java.net.URI;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 import apidrive.common.placement.Placement;
 import apidrive.common.wire.NodeId;
@@ -23,6 +25,21 @@ public interface ClusterView {
 
     /** Returns the other nodes that do not answer but may come back, in no order. */
     Collection<NodeId> unreachable();
+
+    /** Returns the directory that a node announces, also for this node; empty for a storage node or an unknown one. */
+    Optional<NodeId> directoryOf(NodeId node);
+
+    /**
+     * Returns the other reachable nodes that announce the directory whose id begins with the same 8 bytes as the pin,
+     * in the order of their ids. In an open network a node can announce any directory, so check its signatures.
+     */
+    List<NodeId> servingPin(UUID pin);
+
+    /** Returns the other reachable nodes that announce this directory, in the order of their ids. */
+    default List<NodeId> serving(NodeId directory) {
+        return servingPin(directory.uuid()).stream()
+                .filter(node -> directoryOf(node).equals(Optional.of(directory))).toList();
+    }
 
     /** Returns the number of nodes that store chunks, including this one and those that do not answer; at least 1. */
     int size();

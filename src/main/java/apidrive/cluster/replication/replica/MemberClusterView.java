@@ -4,11 +4,13 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -27,10 +29,10 @@ import apidrive.common.wire.NodeId;
 public final class MemberClusterView implements ClusterView {
     /** Values computed from one revision of the table, plus a cache of URL lookups. */
     private record View(long version, long revision, long createdNanos, Placement placement, Set<NodeId> reachable,
-            Set<NodeId> unreachable, int size, Map<NodeId, Optional<URI>> urls) {
+            Set<NodeId> unreachable, Map<Long, List<NodeId>> byDirectory, int size, Map<NodeId, Optional<URI>> urls) {
         private View(long version, long revision, Placement placement, Set<NodeId> reachable, Set<NodeId> unreachable,
-                int size) {
-            this(version, revision, System.nanoTime(), placement, reachable, unreachable, size,
+                Map<Long, List<NodeId>> byDirectory, int size) {
+            this(version, revision, System.nanoTime(), placement, reachable, unreachable, byDirectory, size,
                     new ConcurrentHashMap<>());
         }
 
@@ -57,7 +59,7 @@ public final class MemberClusterView implements ClusterView {
     private final boolean isClosed;
     private final Supplier<AnnouncedState> declared;
     private final BooleanSupplier isReplaced;
-    private volatile View view = new View(-1, -1, Placement.of(0, List.of()), Set.of(), Set.of(), 1);
+    private volatile View view = new View(-1, -1, Placement.of(0, List.of()), Set.of(), Set.of(), Map.of(), 1);
 
     /** {@code declared} returns this node's own state. */
     public MemberClusterView(NodeId self, MemberTable members, int partitionBits, boolean isClosed,
@@ -93,6 +95,16 @@ public final class MemberClusterView implements ClusterView {
     @Override
     public Collection<NodeId> unreachable() {
         return view().unreachable();
+    }
+
+    @Override
+    public Optional<NodeId> directoryOf(NodeId node) {
+        return members.find(node).flatMap(member -> member.profile().directory());
+    }
+
+    @Override
+    public List<NodeId> servingPin(UUID pin) {
+        return view().byDirectory().getOrDefault(pin.getMostSignificantBits(), List.of());
     }
 
     @Override
@@ -162,6 +174,7 @@ public final class MemberClusterView implements ClusterView {
         List<Placement.Server> servers = new ArrayList<>();
         Set<NodeId> reachable = new HashSet<>();
         Set<NodeId> unreachable = new HashSet<>();
+        Map<Long, List<NodeId>> byDirectory = new HashMap<>();
         int counted = 0;
         List<Member> page = members.page(NodeId.LOWEST, MemberTable.MAX_PAGE);
         while (!page.isEmpty()) {
@@ -171,6 +184,8 @@ public final class MemberClusterView implements ClusterView {
                 }
                 if (member.reachable() && !member.id().equals(self)) {
                     reachable.add(member.id());
+                    member.profile().directory().ifPresent(directory -> byDirectory
+                            .computeIfAbsent(directory.high(), first -> new ArrayList<>(1)).add(member.id()));
                 }
                 if (member.observed() == ObservedState.DEAD && member.profile().declared() != AnnouncedState.LEFT) {
                     unreachable.add(member.id());
@@ -179,9 +194,10 @@ public final class MemberClusterView implements ClusterView {
             }
             page = members.page(page.get(page.size() - 1).id(), MemberTable.MAX_PAGE);
         }
+        byDirectory.replaceAll((directory, nodes) -> List.copyOf(nodes));
         view = new View(version, revision,
                 view.version() == version ? view.placement() : Placement.of(partitionBits, servers),
-                Set.copyOf(reachable), Set.copyOf(unreachable), Math.max(1, counted));
+                Set.copyOf(reachable), Set.copyOf(unreachable), byDirectory, Math.max(1, counted));
         return view;
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.URI;
 import java.util.Arrays;
+import java.util.Optional;
 
 import apidrive.cluster.membership.SimKeys;
 import apidrive.common.problem.Problem;
@@ -27,6 +28,17 @@ class AnnouncementTest {
         assertThat(read.id()).isEqualTo(KEY.id());
         assertThat(read.sequence()).isEqualTo(7);
         assertThat(read.profile()).isEqualTo(PROFILE);
+    }
+
+    @Test
+    void names_the_directory_of_a_full_node() {
+        Profile full = PROFILE.withDirectory(Optional.of(SimKeys.get(1).id()));
+
+        Profile read = Announcement.of(Announcement.sign(KEY, "net", full, 7).toBytes()).profile();
+
+        assertThat(read).isEqualTo(full);
+        assertThat(read.role()).isEqualTo("full");
+        assertThat(PROFILE.role()).isEqualTo("storage");
     }
 
     @Test
@@ -97,7 +109,8 @@ class AnnouncementTest {
     @Test
     void the_largest_profile_fits() {
         Profile largest = new Profile(URI.create("http://a.example/" + "x".repeat(239)), "ü".repeat(32),
-                "ü".repeat(32), Long.MAX_VALUE, Long.MAX_VALUE, true, AnnouncedState.LEFT, "v".repeat(32));
+                "ü".repeat(32), Long.MAX_VALUE, Long.MAX_VALUE, true, AnnouncedState.LEFT, "v".repeat(32),
+                Optional.of(KEY.id()));
 
         assertThat(Announcement.of(Announcement.sign(KEY, "net", largest, Long.MAX_VALUE).toBytes()).profile())
                 .isEqualTo(largest);
