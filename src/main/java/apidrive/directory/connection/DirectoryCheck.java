@@ -45,7 +45,7 @@ public final class DirectoryCheck {
      * @param server   when its PostgreSQL server started, which tells the servers of a cluster apart
      * @param isShared whether other nodes use it too, or may do so
      */
-    record Passed(DirectoryIdentity identity, Instant server, boolean isShared) {
+    record Passed(DirectoryIdentity identity, Instant server, boolean isShared, DirectoryCopies copies) {
     }
 
     /** The directory must not be used. */
@@ -100,11 +100,12 @@ public final class DirectoryCheck {
         NodeKey key = masterKey.decrypt(row.encryptedKey()).map(HexFormat.of()::parseHex).map(NodeKey::ofEncoded)
                 .orElseThrow(() -> new Refused(DirectoryState.WRONG_KEY, "the directory's key cannot be decrypted"));
         requireCurrent(row);
+        DirectoryCopies copies = DirectoryCopies.read(database);
         boolean isShared = source.isRemote() || row.hasOtherNodes();
         Position position = row.position();
         long heartbeat = isShared || position.heartbeat() == 0 ? heartbeat(row) : position.heartbeat();
         known.advance(new Position(position.directory(), position.epoch(), heartbeat));
-        return new Passed(new DirectoryIdentity(key, position.epoch()), row.server(), isShared);
+        return new Passed(new DirectoryIdentity(key, position.epoch()), row.server(), isShared, copies);
     }
 
     private void migrate() {

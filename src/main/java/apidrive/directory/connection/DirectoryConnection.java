@@ -74,6 +74,11 @@ public final class DirectoryConnection implements AutoCloseable {
         return isStale ? DirectoryState.UNREACHABLE : last.state();
     }
 
+    /** Returns the copies as of the last check, at once; empty unless the state is UP. */
+    public Optional<DirectoryCopies> copies() {
+        return verdict.passed().filter(passed -> state() == DirectoryState.UP).map(Passed::copies);
+    }
+
     @Override
     public void close() {
         timer.shutdownNow();
