@@ -5,6 +5,7 @@ GRANT SELECT ON directory.flyway_schema_history TO "${runner}";
 GRANT SELECT, INSERT, UPDATE ON directory.identity TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.heartbeat TO "${runner}";
 GRANT SELECT, UPDATE ON directory.job_lock TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON directory.dump_status, directory.revived_pin TO "${runner}";
 
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.account, directory.membership, directory.application,
       directory.credential, directory.session, directory.sign_in_failure, directory.account_key TO "${runner}";

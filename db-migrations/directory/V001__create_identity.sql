@@ -48,6 +48,40 @@ COMMENT ON COLUMN directory.job_lock.number IS 'Raised at each takeover; a job c
 COMMENT ON COLUMN directory.job_lock.node IS 'Id of the node that took the lock last; null: none yet';
 COMMENT ON COLUMN directory.job_lock.ends_at IS 'When another node may take the lock, unless its holder renews it';
 
+CREATE TABLE directory.dump_status (
+    only_one    boolean     NOT NULL PRIMARY KEY DEFAULT true CHECK (only_one),
+    number      bigint      NOT NULL DEFAULT 0,
+    fingerprint text        NOT NULL DEFAULT '',
+    dumped_at   timestamptz,
+    copies      integer     NOT NULL DEFAULT 0,
+    changed_at  timestamptz
+);
+
+COMMENT ON TABLE directory.dump_status IS 'At most one row: the last dump of the directory in this epoch';
+COMMENT ON COLUMN directory.dump_status.only_one IS 'Always true, so that the table has at most one row';
+COMMENT ON COLUMN directory.dump_status.number IS 'Raised before each dump; orders the dumps without a clock';
+COMMENT ON COLUMN directory.dump_status.fingerprint IS 'Hash of the rows in the last dump; tells whether they changed';
+COMMENT ON COLUMN directory.dump_status.dumped_at IS 'When the last dump began; null: there is none yet';
+COMMENT ON COLUMN directory.dump_status.copies IS 'Number of nodes that are known to have the last dump';
+COMMENT ON COLUMN directory.dump_status.changed_at IS
+    'When a change was first noticed that is in no dump; null: the last dump has all changes';
+
+-- A directory that goes back in time may have files whose pins the nodes have released since.
+CREATE TABLE directory.revived_pin (
+    pin     uuid        NOT NULL PRIMARY KEY,
+    is_lost boolean     NOT NULL DEFAULT false,
+    due_at  timestamptz NOT NULL DEFAULT 'epoch'
+);
+
+-- Finds the pins that are to be checked next.
+CREATE INDEX revived_pin_by_time ON directory.revived_pin (due_at);
+
+COMMENT ON TABLE directory.revived_pin IS
+    'One row per pin of a restored or adopted directory that is not yet known to have all its copies';
+COMMENT ON COLUMN directory.revived_pin.pin IS 'Pin of a content, a part or an object';
+COMMENT ON COLUMN directory.revived_pin.is_lost IS 'Whether the last check found a chunk on no node';
+COMMENT ON COLUMN directory.revived_pin.due_at IS 'When the pin is checked next';
+
 COMMENT ON TABLE directory.flyway_schema_history IS 'One row per migration of this schema; written by Flyway';
 COMMENT ON COLUMN directory.flyway_schema_history.installed_rank IS 'Position in the order in which migrations ran';
 COMMENT ON COLUMN directory.flyway_schema_history.version IS

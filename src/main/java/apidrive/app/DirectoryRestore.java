@@ -10,8 +10,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
@@ -31,11 +29,11 @@ import apidrive.common.config.SharedKey;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Schema;
-import apidrive.common.sql.SqlFailure;
 import apidrive.directory.account.Identity;
+import apidrive.directory.dump.Adoption;
 import apidrive.directory.dump.Dump;
 import apidrive.directory.dump.DumpList;
-import apidrive.directory.dump.EncryptedFile;
+import apidrive.directory.secret.MasterKey;
 import apidrive.http.auth.Forwarded;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.slf4j.Logger;
@@ -82,7 +80,7 @@ public final class DirectoryRestore {
                 Path file = Files.createTempFile("apidrive-directory-", ".dump");
                 try {
                     download(dump, file, key);
-                    restore(database, file, key);
+                    restore(database, file, config);
                     long files = runner.first(FILES, row -> row.getLong(1)).orElseThrow();
                     return "Restored " + files + " files as they were at " + dump.stored().at() + ".";
                 } catch (IOException e) {
@@ -138,21 +136,11 @@ public final class DirectoryRestore {
         }
     }
 
-    private static void restore(NodeDatabase database, Path file, byte[] key) throws IOException {
-        try (InputStream in = EncryptedFile.read(file, key)) {
-            database.asOwner(owner -> new Database(owner).inTransaction(connection -> read(connection, in)));
-        } catch (SqlFailure e) {
-            throw new IllegalStateException("The dump could not be restored: " + e.getMessage(), e);
-        }
-    }
-
-    private static Void read(Connection connection, InputStream in) throws SQLException {
-        try {
-            Dump.read(connection, in);
-            return null;
-        } catch (IOException e) {
-            throw new SQLException(e);
-        }
+    private static void restore(NodeDatabase database, Path file, NodeConfig config) {
+        database.asOwner(owner -> new Database(owner).inTransaction(connection -> {
+            new Dump(file, new MasterKey(config.network().key().orElseThrow().bytes())).load(connection);
+            return Adoption.adopt(connection, 0, config.directory().restoreWindow(), "the newest dump");
+        }));
     }
 
     private static PeerClient client(NodeConfig config) {

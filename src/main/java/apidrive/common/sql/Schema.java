@@ -11,6 +11,7 @@ import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationInfoService;
 import org.flywaydb.core.api.MigrationState;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,18 +56,7 @@ public enum Schema {
      * @return the number of the last migration
      */
     public int migrate(DataSource owner, DataSource runner) {
-        FLYWAY.setLevel(Level.WARNING);
-        if (!new Database(owner).first(MAY_MIGRATE, row -> row.getBoolean(1), schema).orElseThrow()) {
-            throw new IllegalStateException(refusal + "The role may not create a schema in this database.");
-        }
-        Flyway flyway = Flyway.configure(Schema.class.getClassLoader())
-                .dataSource(owner)
-                .locations("classpath:db-migrations/" + name().toLowerCase(Locale.ROOT))
-                .schemas(schema)
-                .defaultSchema(schema)
-                .placeholders(Map.of("runner", roleOf(runner)))
-                .lockRetryCount(-1)  // no limit: another node's migration may take hours
-                .load();
+        Flyway flyway = configure(owner).placeholders(Map.of("runner", roleOf(runner))).load();
         try {
             MigrationInfoService info = flyway.info();  // each call reads all migrations
             refuseNewer(info);
@@ -83,6 +73,32 @@ public enum Schema {
         } catch (FlywayException e) {
             throw new IllegalStateException(refusal + e.getMessage(), e);
         }
+    }
+
+    /**
+     * Runs the migrations up to {@code version}, for loading the dump of an earlier build, and grants no privileges.
+     * Does nothing if the schema is that far already. Throws like {@link #migrate}.
+     */
+    public void migrateTo(DataSource owner, int version) {
+        try {
+            configure(owner).target(version + "?")  // "?": a later build's version is no error here
+                    .repeatableSqlMigrationPrefix("none").validateOnMigrate(false).load().migrate();
+        } catch (FlywayException e) {
+            throw new IllegalStateException(refusal + e.getMessage(), e);
+        }
+    }
+
+    private FluentConfiguration configure(DataSource owner) {
+        FLYWAY.setLevel(Level.WARNING);
+        if (!new Database(owner).first(MAY_MIGRATE, row -> row.getBoolean(1), schema).orElseThrow()) {
+            throw new IllegalStateException(refusal + "The role may not create a schema in this database.");
+        }
+        return Flyway.configure(Schema.class.getClassLoader())
+                .dataSource(owner)
+                .locations("classpath:db-migrations/" + name().toLowerCase(Locale.ROOT))
+                .schemas(schema)
+                .defaultSchema(schema)
+                .lockRetryCount(-1);  // no limit: another node's migration may take hours
     }
 
     private static void refuseNewer(MigrationInfoService info) {

@@ -1,121 +1,151 @@
 package apidrive.directory.dump;
 
+import static apidrive.directory.dump.DirectoryTables.qualified;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.util.stream.Collectors.joining;
+
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.UUID;
+import java.util.stream.Stream;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
+import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
-import apidrive.directory.store.PieceDeletions;
+import apidrive.directory.secret.MasterKey;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
 
 /**
- * Writes the directory of a node, and the identity of the node, to a ZIP file, and reads them back. Each entry is a
- * table in the text format of COPY. The identity is needed to release the pins of the files.
+ * A file with all lasting tables of the directory, and nothing of a node. It is an {@link EncryptedFile} around a ZIP
+ * archive: first the schema's version, then each table in the text format of COPY. The methods throw
+ * {@link UncheckedIOException} if the file is damaged or was written with another master key.
  */
 public final class Dump {
-    private static final List<String> TABLES = List.of("identity", "account", "membership", "application",
-            "credential", "space", "account_key", "space_key",
-            "entry", "content", "version", "right", "share", "trash", "deleted_key", "change", "object_pin",
-            "dtfc_tombstone", "dtfc_name", "pending_release", "tag", "entry_tag", "hifadhi_instance",
-            "dead_properties", "multipart_upload", "part", "store", "storage_policy", "piece_set", "piece",
-            "piece_deletion");
-    private static final String NODE = "node";
-    private static final String VERSION = "flyway";
-    private static final String COPY_NODE = "COPY (SELECT id, key, epoch, sequence FROM apidrive.node) TO STDOUT";
-    private static final String COPY_VERSION =
-            "COPY (SELECT max(version) FROM directory.flyway_schema_history WHERE success) TO STDOUT";
-    /** All tables are dumped from one snapshot. */
+    private static final String VERSION_ENTRY = "schema-version";
+    private static final int MAX_VERSION_BYTES = 9;
     private static final String SNAPSHOT = "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY";
     /** Copying a large table can exceed the usual statement timeout. */
     private static final String NO_LIMIT = "SET LOCAL statement_timeout = 0";
-    /**
-     * Raises the epoch and sequence above any that the lost node may have sent, so that peers prefer the new node's
-     * announcements.
-     */
-    private static final String SET_NODE = """
-            UPDATE apidrive.node SET id = ?::uuid, key = ?::bytea,
-                epoch = ?::integer + 1, sequence = ?::bigint + 1000000""";
-    /** Clients may still know the ids of entries that were created after the dump. New entries must not get them. */
-    private static final long SKIPPED_ENTRIES = 1_000_000_000;
-    private static final String SET_SEQUENCE = """
-            SELECT setval(pg_get_serial_sequence('directory.%1$s', '%2$s'),
-                          (SELECT COALESCE(max(%2$s), 0) + ? FROM directory.%1$s))""";
+    private static final String VERSION =
+            "SELECT max(version::integer) FROM directory.flyway_schema_history WHERE success";
+    private static final String SUMMARY = """
+            SELECT id, epoch, now(), (SELECT count(*) FROM directory.entry WHERE version IS NOT NULL)
+              FROM directory.identity""";
+    private static final String UNPROTECT_AUDIT = "ALTER TABLE directory.audit DISABLE TRIGGER audit_is_append_only";
+    private static final String PROTECT_AUDIT = "ALTER TABLE directory.audit ENABLE TRIGGER audit_is_append_only";
+    private static final String MARK_BEHIND = "UPDATE directory.identity SET is_behind = true";
 
-    private Dump() {
+    /**
+     * What a dump contains.
+     *
+     * @param at    when the transaction of the dump began
+     * @param files the number of files, including those in the trash
+     */
+    public record Summary(UUID directory, long epoch, Instant at, long files) {
     }
 
-    /** Writes a snapshot of the tables. The connection must be at the start of a transaction. */
-    static void write(Connection connection, OutputStream out) throws SQLException, IOException {
+    private final Path file;
+    private final MasterKey masterKey;
+
+    public Dump(Path file, MasterKey masterKey) {
+        this.file = file;
+        this.masterKey = masterKey;
+    }
+
+    /** Makes a transaction that has just begun a snapshot without a statement timeout. */
+    public static void beginSnapshot(Connection connection) throws SQLException {
         Sql.run(connection, SNAPSHOT);
         Sql.run(connection, NO_LIMIT);
-        CopyManager copyManager = connection.unwrap(PGConnection.class).getCopyAPI();
+    }
+
+    /** Writes the file from scratch. The connection must be in a {@linkplain #beginSnapshot snapshot}. */
+    public Summary write(Connection connection) throws SQLException {
+        // A concurrent restore truncates the tables, which an older snapshot then sees as empty. It must wait for
+        // the lock that this statement takes, or else the statement finds no row.
+        Summary summary = Sql.first(connection, SUMMARY, row -> new Summary(row.getObject(1, UUID.class),
+                row.getLong(2), Instants.instant(row, 3), row.getLong(4)))
+                .orElseThrow(() -> new IllegalStateException("The database has no directory."));
+        try {
+            EncryptedFile.write(file, masterKey, out -> writeArchive(connection, out));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return summary;
+    }
+
+    /** Returns the number of the last migration that the dumped directory had. */
+    public int schemaVersion() {
+        try (ZipInputStream zip = new ZipInputStream(EncryptedFile.read(file, masterKey))) {
+            return readVersion(zip);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Replaces all rows of the directory with those of the dump. No node uses them until {@link Adoption#adopt}. The
+     * connection must use the owner role and be in a transaction, which is safe to retry. Throws IllegalStateException
+     * unless the schema has the dump's {@linkplain #schemaVersion version}.
+     */
+    public void load(Connection connection) throws SQLException {
+        try (ZipInputStream zip = new ZipInputStream(EncryptedFile.read(file, masterKey))) {
+            requireVersion(connection, readVersion(zip));
+            List<String> tables = DirectoryTables.dumped(connection);
+            Sql.run(connection, NO_LIMIT);
+            Sql.run(connection, UNPROTECT_AUDIT);
+            Sql.run(connection, Stream.concat(tables.stream(), DirectoryTables.shortLived(connection).stream())
+                    .map(DirectoryTables::qualified).collect(joining(", ", "TRUNCATE ", "")));
+            Sql.run(connection, PROTECT_AUDIT);
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                copy(connection).copyIn("COPY " + qualified(entry.getName()) + " FROM STDIN", zip);
+            }
+            Sql.run(connection, MARK_BEHIND);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void writeArchive(Connection connection, OutputStream out) throws SQLException, IOException {
         ZipOutputStream zip = new ZipOutputStream(out);
-        write(copyManager, COPY_VERSION, VERSION, zip);
-        write(copyManager, COPY_NODE, NODE, zip);
-        for (String table : TABLES) {
-            write(copyManager, "COPY directory." + table + " TO STDOUT", table, zip);
+        zip.setLevel(Deflater.BEST_SPEED);  // most bytes are hashes and keys
+        zip.putNextEntry(new ZipEntry(VERSION_ENTRY));
+        zip.write(Integer.toString(version(connection)).getBytes(US_ASCII));
+        for (String table : DirectoryTables.dumped(connection)) {
+            zip.putNextEntry(new ZipEntry(table));
+            copy(connection).copyOut("COPY " + qualified(table) + " TO STDOUT", zip);
         }
         zip.finish();
     }
 
-    private static void write(CopyManager copyManager, String copy, String name, ZipOutputStream zip)
-            throws SQLException, IOException {
-        zip.putNextEntry(new ZipEntry(name));
-        copyManager.copyOut(copy, zip);
-        zip.closeEntry();
+    private static int readVersion(ZipInputStream zip) throws IOException {
+        zip.getNextEntry();
+        return Integer.parseInt(new String(zip.readNBytes(MAX_VERSION_BYTES), US_ASCII));
     }
 
-    /**
-     * Replaces the tables with those of a dump, and gives this node the identity of the node that wrote the dump. The
-     * connection must use the owner role and be in a transaction. Throws IllegalStateException if the dump has a
-     * different schema version.
-     */
-    public static void read(Connection connection, InputStream in) throws SQLException, IOException {
-        Sql.run(connection, NO_LIMIT);
-        Sql.run(connection, "TRUNCATE directory.session, directory.lock, "
-                + TABLES.stream().map("directory."::concat).collect(Collectors.joining(", ")));
-        CopyManager copyManager = connection.unwrap(PGConnection.class).getCopyAPI();
-        ZipInputStream zip = new ZipInputStream(in);
-        for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-            switch (entry.getName()) {
-                case VERSION -> requireVersion(connection, text(zip));
-                case NODE -> Sql.run(connection, SET_NODE, (Object[]) text(zip).replace("\\\\", "\\").split("\t"));
-                default -> copyManager.copyIn("COPY directory." + table(entry.getName()) + " FROM STDIN", zip);
-            }
-        }
-        PieceDeletions.postponeRestored(connection);
-        Sql.rows(connection, SET_SEQUENCE.formatted("space", "space"), row -> row.getLong(1), 1);
-        Sql.rows(connection, SET_SEQUENCE.formatted("entry", "entry"), row -> row.getLong(1), SKIPPED_ENTRIES);
-        Sql.rows(connection, SET_SEQUENCE.formatted("change", "number"), row -> row.getLong(1), 1);
-    }
-
-    private static String table(String name) {
-        if (!TABLES.contains(name)) {
-            throw new IllegalStateException("The dump has a table that this build does not know. Use the build that "
-                    + "wrote it.");
-        }
-        return name;
-    }
-
-    private static void requireVersion(Connection connection, String version) throws SQLException {
-        String own = Sql.first(connection, "SELECT max(version) FROM directory.flyway_schema_history WHERE success",
-                row -> row.getString(1)).orElseThrow();
-        if (!own.equals(version)) {
-            throw new IllegalStateException("The dump has schema version " + version + ", but this build has " + own
-                    + ". Use the build that wrote it, and update afterwards.");
+    private static void requireVersion(Connection connection, int dumped) throws SQLException {
+        int present = version(connection);
+        if (dumped != present) {
+            throw new IllegalStateException("The dump has schema version " + dumped + ", but the database has "
+                    + present + (dumped > present ? ". Use the build that wrote the dump, or a later one."
+                    : ". Restore it into an empty database, or run DROP SCHEMA directory CASCADE first."));
         }
     }
 
-    private static String text(InputStream in) throws IOException {
-        return new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
+    private static int version(Connection connection) throws SQLException {
+        return Sql.first(connection, VERSION, row -> row.getInt(1)).orElseThrow();
+    }
+
+    private static CopyManager copy(Connection connection) throws SQLException {
+        return connection.unwrap(PGConnection.class).getCopyAPI();
     }
 }

@@ -21,6 +21,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.tree.Label;
 import apidrive.directory.Listing;
 import apidrive.directory.account.Accounts;
+import apidrive.directory.secret.MasterKey;
 import apidrive.object.ObjectPins;
 import apidrive.object.write.ObjectWriter;
 import apidrive.object.write.UploadPreconditions;
@@ -106,11 +107,8 @@ public final class DumpJob implements Job {
 
     /** Writes the file from scratch, so the transaction is safe to retry. */
     private Void write(Connection connection, Path file) throws SQLException {
-        try {
-            EncryptedFile.write(file, networkKey, out -> Dump.write(connection, out));
-            return null;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Dump.beginSnapshot(connection);
+        new Dump(file, new MasterKey(networkKey)).write(connection);
+        return null;
     }
 }

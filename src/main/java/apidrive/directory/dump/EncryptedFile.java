@@ -1,10 +1,15 @@
 package apidrive.directory.dump;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -19,12 +24,15 @@ import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 import apidrive.common.wire.BulkInput;
+import apidrive.directory.secret.MasterKey;
+import apidrive.directory.secret.Secret;
 
 /**
- * A file that only nodes of a closed network can read: 16 random bytes, the content encrypted with AES-256-CTR (NIST
- * SP 800-38A), and the HMAC-SHA256 of both (RFC 2104). Both keys are derived from the network's key.
+ * A file that only the master key opens. It begins with a random key of its own, encrypted with the master key. Then
+ * follow 16 random bytes, the content encrypted with AES-256-CTR (NIST SP 800-38A), and the HMAC-SHA256 of these two
+ * (RFC 2104). The keys of both algorithms are derived from the file's key.
  */
-public final class EncryptedFile {
+final class EncryptedFile {
     private static final String HMAC = "HmacSHA256";
     private static final String CIPHER = "AES/CTR/NoPadding";
     private static final int IV_BYTES = 16;
@@ -40,11 +48,13 @@ public final class EncryptedFile {
     private EncryptedFile() {
     }
 
-    static void write(Path file, byte[] networkKey, Writer content) throws IOException, SQLException {
+    static void write(Path file, MasterKey masterKey, Writer content) throws IOException, SQLException {
+        String fileKey = Secret.random();
         byte[] iv = new byte[IV_BYTES];
         new SecureRandom().nextBytes(iv);
-        Mac mac = mac(key(networkKey, "authentication"));
-        try (OutputStream out = Files.newOutputStream(file)) {
+        Mac mac = mac(key(fileKey, "authentication"));
+        try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
+            out.writeUTF(masterKey.encrypt(fileKey));
             OutputStream authenticated = new FilterOutputStream(out) {
                 @Override
                 public void write(int one) throws IOException {
@@ -64,34 +74,42 @@ public final class EncryptedFile {
             };
             authenticated.write(iv);
             try (OutputStream encrypted = new CipherOutputStream(authenticated,
-                    cipher(Cipher.ENCRYPT_MODE, networkKey, iv))) {
+                    cipher(Cipher.ENCRYPT_MODE, fileKey, iv))) {
                 content.write(encrypted);
             }
             out.write(mac.doFinal());
         }
     }
 
-    /** Opens the content. Throws IOException unless a node with this key wrote the file. */
-    public static InputStream read(Path file, byte[] networkKey) throws IOException {
-        long content = Files.size(file) - IV_BYTES - MAC_BYTES;
-        Mac mac = mac(key(networkKey, "authentication"));
-        try (InputStream in = Files.newInputStream(file)) {
+    /** Opens the content. Throws IOException if the file is damaged or was written with another master key. */
+    static InputStream read(Path file, MasterKey masterKey) throws IOException {
+        String fileKey;
+        long header;
+        long content;
+        try (DataInputStream in = new DataInputStream(Files.newInputStream(file))) {
+            String encryptedKey = in.readUTF();
+            fileKey = masterKey.decrypt(encryptedKey)
+                    .orElseThrow(() -> new IOException("the dump was written with another master key"));
+            header = Short.BYTES + encryptedKey.length();
+            content = Files.size(file) - header - IV_BYTES - MAC_BYTES;
+            Mac mac = mac(key(fileKey, "authentication"));
             for (long left = content + IV_BYTES; left > 0;) {
                 byte[] bytes = in.readNBytes((int) Math.min(BUFFER, left));
                 mac.update(bytes);
                 left -= bytes.length;
             }
             if (content < 0 || !MessageDigest.isEqual(mac.doFinal(), in.readAllBytes())) {
-                throw new IOException("no node with this network key wrote the file");
+                throw new IOException("the dump is damaged");
             }
         }
-        InputStream in = Files.newInputStream(file);
+        InputStream in = new BufferedInputStream(Files.newInputStream(file), BUFFER);
+        in.skipNBytes(header);
         byte[] iv = in.readNBytes(IV_BYTES);
-        return new CipherInputStream(new Limited(in, content), cipher(Cipher.DECRYPT_MODE, networkKey, iv));
+        return new CipherInputStream(new Limited(in, content), cipher(Cipher.DECRYPT_MODE, fileKey, iv));
     }
 
-    private static byte[] key(byte[] networkKey, String purpose) {
-        return mac(networkKey).doFinal(("apidrive directory dump " + purpose).getBytes(StandardCharsets.US_ASCII));
+    private static byte[] key(String fileKey, String purpose) {
+        return mac(fileKey.getBytes(US_ASCII)).doFinal(purpose.getBytes(US_ASCII));
     }
 
     private static Mac mac(byte[] key) {
@@ -104,10 +122,10 @@ public final class EncryptedFile {
         }
     }
 
-    private static Cipher cipher(int mode, byte[] networkKey, byte[] iv) {
+    private static Cipher cipher(int mode, String fileKey, byte[] iv) {
         try {
             Cipher cipher = Cipher.getInstance(CIPHER);
-            cipher.init(mode, new SecretKeySpec(key(networkKey, "encryption"), "AES"), new IvParameterSpec(iv));
+            cipher.init(mode, new SecretKeySpec(key(fileKey, "encryption"), "AES"), new IvParameterSpec(iv));
             return cipher;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("Java lacks " + CIPHER, e);

@@ -2,33 +2,38 @@ package apidrive.directory.dump;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.zip.ZipInputStream;
 
+import apidrive.directory.secret.MasterKey;
 import apidrive.testing.TestDatabase;
 
-/** Reads a dump of the directory as an administrator can, who has the key of the network. */
+/** Reads a dump of the directory as an administrator can, who has the master key. */
 public final class PlainDump {
     private PlainDump() {
     }
 
     /** Returns the text of all tables in a new dump. */
     public static String of(TestDatabase database) throws SQLException, IOException {
-        ByteArrayOutputStream dump = new ByteArrayOutputStream();
+        Path file = Files.createTempFile("apidrive-test-", ".dump");
+        MasterKey key = new MasterKey(new byte[32]);
         try (Connection connection = database.owner().getConnection()) {
             connection.setAutoCommit(false);
-            Dump.write(connection, dump);
+            Dump.beginSnapshot(connection);
+            new Dump(file, key).write(connection);
             connection.rollback();
         }
         StringBuilder text = new StringBuilder();
-        ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(dump.toByteArray()));
-        while (zip.getNextEntry() != null) {
-            text.append(new String(zip.readAllBytes(), UTF_8));
+        try (ZipInputStream zip = new ZipInputStream(EncryptedFile.read(file, key))) {
+            while (zip.getNextEntry() != null) {
+                text.append(new String(zip.readAllBytes(), UTF_8));
+            }
         }
+        Files.delete(file);
         return text.toString();
     }
 }
