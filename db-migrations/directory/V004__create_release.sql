@@ -25,3 +25,16 @@ COMMENT ON TABLE directory.unknown_pin IS
     'One row per pin that a node asked about and this node does not know; it is released after 30 days';
 COMMENT ON COLUMN directory.unknown_pin.pin IS 'Id of the pin';
 COMMENT ON COLUMN directory.unknown_pin.since IS 'Running time at which a node first asked about the pin';
+
+CREATE TABLE directory.deletion_pause (
+    pause   uuid        NOT NULL PRIMARY KEY,
+    reason  text        NOT NULL CHECK (reason IN ('restore', 'backup')),
+    ends_at timestamptz NOT NULL
+);
+
+COMMENT ON TABLE directory.deletion_pause IS
+    'One row per pause of deletions: until the last one ends, no pin is released and no piece is deleted';
+COMMENT ON COLUMN directory.deletion_pause.pause IS 'Id of the pause';
+COMMENT ON COLUMN directory.deletion_pause.reason IS
+    'restore: the directory was restored or adopted, and an administrator may end the pause; backup: one is running';
+COMMENT ON COLUMN directory.deletion_pause.ends_at IS 'When the pause ends; a running backup keeps postponing this';

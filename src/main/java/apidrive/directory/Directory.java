@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.chunk.postgres.PostgresReleases;
+import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.release.PinId;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.NodeId;
@@ -69,7 +69,7 @@ public final class Directory {
 
     /** Releases a pin that no file needs. */
     public void release(UUID pin) {
-        new PostgresReleases(database).schedule(List.of(pin), clock.instant());
+        PendingReleases.schedule(database, List.of(pin), clock.instant());
     }
 
     /**

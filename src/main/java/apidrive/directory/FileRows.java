@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.chunk.postgres.PostgresReleases;
+import apidrive.cluster.release.PendingReleases;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
@@ -202,7 +202,7 @@ public final class FileRows {
             // checks again.
             Sql.each(connection, DELETE_CONTENT, row -> released.put(content(row), row.getLong(2)), space, all);
         }
-        PostgresReleases.schedule(connection, released.keySet(), releaseAt);
+        PendingReleases.schedule(connection, released.keySet(), releaseAt);
         PieceSets.retire(connection, released.keySet(), releaseAt);
         return released.values().stream().mapToLong(Long::longValue).sum();
     }

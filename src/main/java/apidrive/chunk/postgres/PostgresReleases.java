@@ -37,6 +37,7 @@ public final class PostgresReleases implements Releases {
     private static final String RELEASE_DUE = """
             WITH due AS (
                 SELECT pin FROM directory.pending_release WHERE due_at <= ?
+                   AND NOT EXISTS (SELECT FROM directory.deletion_pause WHERE ends_at > now())
                 ORDER BY due_at LIMIT ? FOR UPDATE SKIP LOCKED),
             moved AS (DELETE FROM directory.pending_release AS pending USING due WHERE pending.pin = due.pin),
             known AS (DELETE FROM directory.unknown_pin USING due WHERE unknown_pin.pin = due.pin)

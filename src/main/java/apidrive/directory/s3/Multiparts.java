@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.chunk.postgres.PostgresReleases;
+import apidrive.cluster.release.PendingReleases;
 import apidrive.common.sql.Database;
 import apidrive.directory.Action;
 import apidrive.directory.Bucket;
@@ -129,7 +129,7 @@ public final class Multiparts {
             Connection connection = change.connection();
             Multipart upload = lock(change, key.space(), chosen.upload().id());
             if (!PartRows.pins(PartRows.ofUpload(connection, upload)).containsAll(PartRows.pins(chosen.parts()))) {
-                PostgresReleases.schedule(connection, List.of(list.content()), change.now());
+                PendingReleases.schedule(connection, List.of(list.content()), change.now());
                 return upload.result();
             }
             change.addContent(upload.space(), list);

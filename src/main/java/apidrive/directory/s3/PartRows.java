@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-import apidrive.chunk.postgres.PostgresReleases;
+import apidrive.cluster.release.PendingReleases;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Digest;
@@ -94,7 +94,7 @@ final class PartRows {
             throws SQLException {
         Map<UUID, Long> sizes = new HashMap<>();
         Sql.each(connection, sql, row -> sizes.put(row.getObject(1, UUID.class), row.getLong(2)), values);
-        PostgresReleases.schedule(connection, sizes.keySet(), releaseAt);
+        PendingReleases.schedule(connection, sizes.keySet(), releaseAt);
         return sizes.values().stream().mapToLong(Long::longValue).sum();
     }
 

@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 
-import apidrive.chunk.postgres.PostgresReleases;
+import apidrive.cluster.release.PendingReleases;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 
@@ -68,7 +68,7 @@ public final class ChunkReleases {
                 } else {
                     Sql.run(connection, SET_RELEASE, null, due.space(), due.set());
                     // downloads that began on the chunks get time to end
-                    PostgresReleases.schedule(connection, List.of(due.pin()), now.plus(minRetention()));
+                    PendingReleases.schedule(connection, List.of(due.pin()), now.plus(minRetention()));
                 }
             }
             return sets.size();

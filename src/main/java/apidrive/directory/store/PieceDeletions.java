@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.cluster.release.DeletionPause;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 
@@ -51,7 +52,8 @@ public final class PieceDeletions {
             UPDATE directory.piece_deletion SET is_started = true, due_at = ?
              WHERE (store, key) IN (SELECT store, key FROM directory.piece_deletion WHERE store = ? AND due_at <= ?
                                      ORDER BY due_at LIMIT 1 FOR UPDATE SKIP LOCKED)
-            RETURNING key""";
+               AND %s
+            RETURNING key""".formatted(DeletionPause.IS_OVER);
     /** A listing can take a key for unknown just before the transaction that records its piece commits. */
     private static final String CANCEL_IF_REFERENCED = """
             DELETE FROM directory.piece_deletion AS deletion
@@ -132,7 +134,7 @@ public final class PieceDeletions {
         database.update(EXPEDITE, dueBy, store, dueBy);
     }
 
-    /** Returns a key that is due; the caller may now delete it. Empty if there is none. */
+    /** Returns a key that is due; the caller may now delete it. Empty if there is none, or during a pause. */
     public Optional<UUID> start(UUID store, Instant now) {
         return database.inTransactionByIndex(connection -> {
             Optional<UUID> key = Sql.first(connection, START, PieceDeletions::id, now.plus(RETRY), store, now);

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.chunk.postgres.PostgresReleases;
+import apidrive.cluster.release.PendingReleases;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Digest;
@@ -142,7 +142,7 @@ public final class PieceSets {
             boolean hasChunks = Sql.first(connection, RETIRE_ACTIVE, row -> row.getBoolean(1), windowEnd,
                     object.space(), object.pin()).orElse(true);
             if (restoreWindow.isZero()) {
-                PostgresReleases.schedule(connection, List.of(object.pin()), now);
+                PendingReleases.schedule(connection, List.of(object.pin()), now);
             }
             Instant releaseAt = hasChunks && !restoreWindow.isZero() ? windowEnd : null;
             return Sql.run(connection, ACTIVATE, size, releaseAt, set.space(), set.id()) == 1;
