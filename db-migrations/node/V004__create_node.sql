@@ -8,6 +8,7 @@ CREATE TABLE apidrive.node (
     key        bytea       CHECK (octet_length(key) = 64),
     epoch      integer     NOT NULL DEFAULT 0,
     sequence   bigint      NOT NULL DEFAULT 0 CHECK (sequence >= 0),
+    role       text        CHECK (role IN ('full', 'storage')),
     declared   text        NOT NULL DEFAULT 'active' CHECK (declared IN ('active', 'read-only', 'draining', 'left')),
     directory  uuid
 );
@@ -24,6 +25,8 @@ COMMENT ON COLUMN apidrive.node.key IS 'Secret: Ed25519 seed and public key; nul
 COMMENT ON COLUMN apidrive.node.epoch IS
     'Number of restores from a directory dump; if two databases have the same key, the higher epoch wins';
 COMMENT ON COLUMN apidrive.node.sequence IS 'Number of the last announcement of this node';
+COMMENT ON COLUMN apidrive.node.role IS
+    'full: the node has the master key, and does not start without it; storage: it has not; null until it first starts';
 COMMENT ON COLUMN apidrive.node.declared IS 'What an administrator set: active, read-only, draining or left';
 COMMENT ON COLUMN apidrive.node.directory IS
     'Id of the node that has the files and folders, as last known; null: this node, or not known yet';

@@ -41,7 +41,7 @@ services:
     secrets: [owner, runner]
     ports: ["127.0.0.1:8080:8080"]   # this machine only; put ops/nginx in front
     volumes:
-      - node:/var/lib/apidrive
+      - node:/var/lib/apidrive   # the keys: the database cannot be used without them
     read_only: true
     tmpfs: ["/tmp"]
     cap_drop: [ALL]

@@ -3,6 +3,7 @@
   API Drive in Tomcat 10.1 or newer with its database from JNDI. Copy to conf/Catalina/localhost/ROOT.xml beside
   webapps/ROOT.war (or to apidrive.xml beside apidrive.war, for the path /apidrive), put the passwords in, and let only
   Tomcat's user read it. The driver comes with the WAR. Tested by ops/test/tomcat.
+  The node also needs a folder for its keys, APIDRIVE_DATA: see systemd.conf.
 
   jdbc/apidrive        the node's connections; maxTotal must be at least APIDRIVE_POOL (default 12)
   jdbc/apidrive-owner  migrates the tables at startup; leave it out if a DBA runs the migrations

@@ -4,12 +4,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,6 +19,7 @@ import java.util.stream.Collectors;
 
 import apidrive.common.wire.Format;
 import apidrive.common.wire.NodeId;
+import apidrive.directory.secret.Secret;
 
 /** A network of real processes in three zones. Each node has its own folder, database and {@link PeerProxy}. */
 final class Cluster implements AutoCloseable {
@@ -31,7 +30,6 @@ final class Cluster implements AutoCloseable {
     /** With these settings, peers declare a silent node dead within this time. */
     static final Duration DETECTION_TIME = Duration.ofSeconds(8);
     private static final int ZONES = 3;
-    private static final int KEY_BYTES = 32;
     private static final int UNKNOWN = -1;
     private static final long POLL_MILLIS = 500;
     private static final Duration SYNC_AFTER = Duration.ofSeconds(8);
@@ -58,16 +56,17 @@ final class Cluster implements AutoCloseable {
                 Integer.toString(COPIES),
                 "--ack", "2", "--slots", "1000000", "--weight", "1000", "--cache-bytes", "0", "--rate-chunks", "0"));
         if (isClosed) {
-            byte[] key = new byte[KEY_BYTES];
-            new SecureRandom().nextBytes(key);
-            Path file = Files.writeString(folder.resolve("network.key"), HexFormat.of().formatHex(key));
-            common.put("--network-key-file", file.toString());
+            for (String key : List.of("network", "master")) {
+                Path file = Files.writeString(folder.resolve(key + ".key"), Secret.random());
+                common.put("--" + key + "-key-file", file.toString());
+            }
+        } else {
+            common.put("--open-network", "true");
         }
         for (ClusterNode node : nodes) {
             Map<String, String> own = new TreeMap<>(common);
             own.put("--zone", "zone-" + node.number() % ZONES);
-            own.put("--join", nodes.stream().filter(other -> other != node).map(other -> other.url().toString())
-                    .collect(Collectors.joining(",")));
+            own.put("--join", nodes.stream().map(seed -> seed.url().toString()).collect(Collectors.joining(",")));
             node.setOptions(own);
         }
         Runtime.getRuntime().addShutdownHook(atExit);

@@ -88,7 +88,7 @@ final class AccessModule implements AutoCloseable {
         this.jwts = masterKey.signer("access tokens", clock);
         this.grants = new Grants(directory, masterKey.signer("application tokens", clock));
         this.mailer = config.access().smtp().map(Mailer::new);
-        this.forwarding = config.network().key().map(key -> Forwarded.signer(key.bytes(), clock));
+        this.forwarding = context.keys().network().map(key -> Forwarded.signer(key.current(), clock));
         PublicAccess publicAccess = config.access().publicAccess();
         IdentitySource nodeIdentities = IdentitySource.of(localDatabase, jwts).withoutAccounts();
         this.proxy = config.directory().node()

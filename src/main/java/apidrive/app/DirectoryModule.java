@@ -1,9 +1,5 @@
 package apidrive.app;
 
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Optional;
-
 import apidrive.cluster.membership.KnownDirectory;
 import apidrive.cluster.membership.PeerTable;
 import apidrive.common.config.NodeConfig;
@@ -24,9 +20,10 @@ final class DirectoryModule implements AutoCloseable {
     private final JobLock jobLock;
 
     /** {@code database} is the node's own. */
-    DirectoryModule(NodeConfig config, Database database, DirectorySource source) {
+    DirectoryModule(NodeConfig config, NodeKeys keys, Database database, DirectorySource source) {
         NodeId self = new PeerTable(database).own().key().id();
-        this.masterKey = masterKey(config);
+        this.masterKey = keys.master().orElseThrow(() -> new IllegalStateException(
+                "The master key " + config.access().masterKeyFile() + " is missing. Copy it from another server."));
         this.known = new KnownDirectory(database);
         this.connection = new DirectoryConnection(source,
                 new DirectoryCheck(source, self, known, masterKey, () -> true));
@@ -60,18 +57,5 @@ final class DirectoryModule implements AutoCloseable {
     public void close() {
         jobLock.close();
         connection.close();
-    }
-
-    /** Loads or creates the master key. */
-    private static MasterKey masterKey(NodeConfig config) {
-        Optional<Path> file = config.access().masterKeyFile();
-        if (file.isEmpty() && config.network().key().isPresent()) {
-            return new MasterKey(config.network().key().get().bytes());
-        }
-        try {
-            return MasterKey.load(file.orElse(config.data().resolve("master.key")));
-        } catch (IOException e) {
-            throw new IllegalStateException("APIDRIVE_MASTER_KEY_FILE cannot be read or created: " + e, e);
-        }
     }
 }

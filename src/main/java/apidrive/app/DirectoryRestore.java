@@ -25,7 +25,6 @@ import apidrive.cluster.transport.PeerFailure;
 import apidrive.cluster.transport.RequestSigner;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.PublicAccess;
-import apidrive.common.config.SharedKey;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Schema;
@@ -33,7 +32,6 @@ import apidrive.directory.account.Identity;
 import apidrive.directory.dump.Adoption;
 import apidrive.directory.dump.Dump;
 import apidrive.directory.dump.DumpList;
-import apidrive.directory.secret.MasterKey;
 import apidrive.http.auth.Forwarded;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.slf4j.Logger;
@@ -57,9 +55,8 @@ public final class DirectoryRestore {
      * the operator. Throws {@link IllegalStateException} with such a message.
      */
     public static String run(NodeConfig config) {
-        byte[] key = config.network().key().orElseThrow(() -> new IllegalStateException(
-                "Only a closed network has dumps of its directory. "
-                + "Give its key with --network-key-file, or use a join token.")).bytes();
+        byte[] key = NodeKeys.read(config).network().orElseThrow(() -> new IllegalStateException(
+                "Only a closed network has dumps of its directory.")).current();
         if (config.network().join().isEmpty()) {
             throw new IllegalStateException("Give the URL of a server of the network with --join.");
         }
@@ -138,7 +135,7 @@ public final class DirectoryRestore {
 
     private static void restore(NodeDatabase database, Path file, NodeConfig config) {
         database.asOwner(owner -> new Database(owner).inTransaction(connection -> {
-            new Dump(file, new MasterKey(config.network().key().orElseThrow().bytes())).load(connection);
+            new Dump(file, NodeKeys.read(config).master().orElseThrow()).load(connection);
             return Adoption.adopt(connection, 0, config.directory().restoreWindow(), "the newest dump");
         }));
     }
@@ -146,7 +143,7 @@ public final class DirectoryRestore {
     private static PeerClient client(NodeConfig config) {
         NodeConfig.Network network = config.network();
         RequestSigner signer = new RequestSigner(network.name(), network.partitionBits(),
-                network.key().map(SharedKey::bytes), NodeKey.generate(new SecureRandom()), InstantSource.system());
+                NodeKeys.read(config).network(), NodeKey.generate(new SecureRandom()), InstantSource.system());
         try {
             return new PeerClient(signer, new PeerAddress(network.allowPrivatePeers(), InetAddress::getAllByName),
                     SSLContext.getDefault(), new SimpleMeterRegistry());

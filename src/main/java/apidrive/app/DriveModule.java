@@ -118,9 +118,9 @@ final class DriveModule implements AutoCloseable {
         jobs.add(lock.guard(new MultipartCleanupJob(lock.database(), config.directory().restoreWindow())));
         jobs.addAll(hifadhi.jobs());
         if (config.directory().isLocal()) {
-            config.network().key().ifPresent(key ->
+            context.keys().network().ifPresent(key ->
                     jobs.add(new DumpJob(database, objects.writer(), objects.pins(), chunks.writeConcern(null, null),
-                            key.bytes(), network.dumps(), config.url())));
+                            key.current(), network.dumps(), config.url())));
         }
     }
 

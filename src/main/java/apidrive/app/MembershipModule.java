@@ -1,14 +1,12 @@
 package apidrive.app;
 
 import static apidrive.common.problem.Problem.NOT_READY;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.InetAddress;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
@@ -25,12 +23,9 @@ import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.cluster.transport.RequestSigner;
 import apidrive.common.config.NodeConfig;
-import apidrive.common.config.PublicAccess;
-import apidrive.common.config.SharedKey;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.dump.DumpList;
-import apidrive.directory.secret.Secret;
 import apidrive.legacy.cloudstrype.files.NetworkSlots;
 import org.slf4j.LoggerFactory;
 
@@ -38,8 +33,6 @@ import org.slf4j.LoggerFactory;
 final class MembershipModule implements AutoCloseable {
     private static final String REPLACED =
             "The directory of this node was restored on another server, which has taken its place. Stop this node";
-    private static final String ANY_PEER = """
-            SELECT id FROM apidrive.peer WHERE declared <> 'left' AND id <> (SELECT id FROM apidrive.node) LIMIT 1""";
 
     private final PeerAddress addresses;
     private final RequestSigner signer;
@@ -55,15 +48,8 @@ final class MembershipModule implements AutoCloseable {
         PeerTable store = new PeerTable(database);
         PeerTable.Own own = store.own();
         this.addresses = new PeerAddress(network.allowPrivatePeers(), InetAddress::getAllByName);
-        Optional<byte[]> key = network.key().map(SharedKey::bytes);
-        if (key.isEmpty() && config.access().publicAccess() == PublicAccess.NONE) {
-            if (database.first(ANY_PEER, row -> true).isPresent()) {
-                throw new IllegalStateException("APIDRIVE_PUBLIC_ACCESS=none would cut this node off from its open "
-                        + "network, which has some of its chunks. Give all nodes APIDRIVE_NETWORK_KEY_FILE first.");
-            }
-            key = Optional.of(Secret.random().getBytes(UTF_8));  // otherwise any node could join and read all chunks
-        }
-        this.signer = new RequestSigner(network.name(), network.partitionBits(), key, own.key(), context.clock());
+        this.signer = new RequestSigner(network.name(), network.partitionBits(), context.keys().network(), own.key(),
+                context.clock());
         this.client = new PeerClient(signer, addresses, tls(), context.metrics());
         Profile profile = new Profile(config.url(), config.zone(), network.group(), config.chunks().slots(),
                 network.weight(), network.preferred(), AnnouncedState.ACTIVE, version);

@@ -12,7 +12,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 
 /**
- * The settings, databases, clocks and metric registry that all modules of a node share.
+ * The settings, keys, databases, clocks and metric registry that all modules of a node share.
  *
  * @param database          this node's own database
  * @param directory         the way to the directory, which may be away at any time, also while the node starts
@@ -20,13 +20,15 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
  * @param clock             real time, the same for all WARs on this database
  * @param leaseClock        the node's running time, in which leases expire
  */
-record NodeContext(NodeConfig config, Database database, DirectoryModule directory, Spaces spaces, Disk disk,
-        DatabaseClock clock, LeaseClock leaseClock, PrometheusMeterRegistry metrics) {
+record NodeContext(NodeConfig config, NodeKeys keys, Database database, DirectoryModule directory, Spaces spaces,
+        Disk disk, DatabaseClock clock, LeaseClock leaseClock, PrometheusMeterRegistry metrics) {
 
     static NodeContext create(NodeConfig config, NodeDatabase pools) {
         Database database = new Database(pools.runner());
-        DirectoryModule directory = new DirectoryModule(config, database, pools.openDirectory(config.directory()));
-        return new NodeContext(config, database, directory, new Spaces(directory.connection().database()),
+        NodeKeys keys = NodeKeys.start(config, database);
+        DirectoryModule directory =
+                new DirectoryModule(config, keys, database, pools.openDirectory(config.directory()));
+        return new NodeContext(config, keys, database, directory, new Spaces(directory.connection().database()),
                 pools.disk().orElseGet(ExternalDisk::new), new DatabaseClock(database), new LeaseClock(database),
                 new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
     }

@@ -167,11 +167,14 @@ class ServerStoresIT extends ByteStoreContract {
     private static ServerStores storesOf(int node, boolean isClosed) {
         NodeConfig config = ConfigReader.read(Settings.of(new Properties(),
                 Map.of("APIDRIVE_ZONE", "zone-" + node, "APIDRIVE_ALLOW_PRIVATE_PEERS", "true",
-                "APIDRIVE_DATA", "target/no-embedded-database",
+                "APIDRIVE_DATA", "target/no-embedded-database", "APIDRIVE_OPEN_NETWORK", Boolean.toString(!isClosed),
+                "APIDRIVE_MASTER_KEY_FILE", TestNode.MASTER_KEY_FILE.toString(),
                 "APIDRIVE_NETWORK_KEY_FILE", isClosed ? keyFile.toString() : "")));
         Database database = new Database(database(node).runner());
         DirectorySource unused = new DirectorySource(database(node).runner(), Optional.empty(), false, () -> 0);
-        NodeContext context = new NodeContext(config, database, new DirectoryModule(config, database, unused),
+        NodeKeys keys = NodeKeys.read(config);
+        NodeContext context = new NodeContext(config, keys, database,
+                new DirectoryModule(config, keys, database, unused),
                 new Spaces(database), new ExternalDisk(), new DatabaseClock(database), new LeaseClock(database),
                 new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
         MembershipModule peers = new MembershipModule(context, "test", () -> LoadReport.NONE);

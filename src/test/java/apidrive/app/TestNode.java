@@ -1,5 +1,7 @@
 package apidrive.app;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,7 +15,9 @@ import java.util.concurrent.atomic.LongAdder;
 
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.config.SecretFile;
 import apidrive.common.config.Settings;
+import apidrive.directory.secret.Secret;
 import apidrive.http.route.Protocol;
 import apidrive.testing.Ports;
 import apidrive.testing.TestDatabase;
@@ -25,8 +29,16 @@ import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 
-/** A whole node in this JVM: real HTTP on loopback, real PostgreSQL, least-privileged role. */
+/**
+ * A whole node in this JVM: real HTTP on loopback, real PostgreSQL, least-privileged role. A node with the setting
+ * {@code data} handles its keys like a real one. All others share {@link #MASTER_KEY_FILE}, and their network is open
+ * unless a setting needs a closed one.
+ */
 public final class TestNode implements AutoCloseable {
+    public static final Path MASTER_KEY_FILE = keyFile("master.key");
+    /** The key of closed networks whose settings name none. */
+    public static final Path NETWORK_KEY_FILE = keyFile("network.key");
+
     private final TestDatabase database;
     private final boolean ownsDatabase;
     private final Server server;
@@ -73,7 +85,10 @@ public final class TestNode implements AutoCloseable {
         this.database = database;
         this.ownsDatabase = ownsDatabase;
         Map<String, String> environment = new HashMap<>();
-        environment.put("APIDRIVE_DATA", Path.of("target", "no-embedded-database").toString());
+        environment.put("APIDRIVE_DATA", Path.of("target", "test-nodes", database.name()).toString());
+        if (!settings.containsKey("data")) {
+            environment.putAll(keySettings(settings));
+        }
         environment.put("APIDRIVE_JDBC_URL", database.jdbcUrl());
         environment.put("APIDRIVE_JDBC_USER", TestDatabase.RUNNER);
         environment.put("APIDRIVE_JDBC_OWNER", TestDatabase.OWNER);
@@ -107,6 +122,27 @@ public final class TestNode implements AutoCloseable {
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    private static Map<String, String> keySettings(Map<String, String> settings) {
+        if (settings.getOrDefault("join", "").startsWith("apidrive-join-")) {
+            return Map.of("APIDRIVE_MASTER_KEY_FILE", MASTER_KEY_FILE.toString());
+        }
+        boolean isClosed = settings.containsKey("network-key-file") || settings.containsKey("directory-jdbc-url")
+                || "none".equals(settings.get("public-access")) || "false".equals(settings.get("open-network"));
+        return Map.of("APIDRIVE_MASTER_KEY_FILE", MASTER_KEY_FILE.toString(),
+                "APIDRIVE_NETWORK_KEY_FILE", isClosed ? NETWORK_KEY_FILE.toString() : "",
+                "APIDRIVE_OPEN_NETWORK", Boolean.toString(!isClosed));
+    }
+
+    private static Path keyFile(String name) {
+        Path file = Path.of("target", "test-nodes", name).toAbsolutePath();
+        try {
+            SecretFile.create(file, List.of(Secret.random()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return file;
     }
 
     private void addConnector(int port) {

@@ -60,6 +60,7 @@ record DemoPlan(Path war, Path data, int nodes, int port, int zones, long slots,
         settings.put(Setting.NETWORK, NETWORK);
         settings.put(Setting.JOIN, IntStream.rangeClosed(1, nodes).filter(other -> other != node)
                 .mapToObj(other -> url(other).toString()).collect(Collectors.joining(",")));
+        settings.put(Setting.OPEN_NETWORK, "true");
         settings.put(Setting.ALLOW_PRIVATE_PEERS, "true");
         settings.put(Setting.HEAL_DELAY, healDelay.toString());
         settings.put(Setting.SLOTS, Long.toString(slots));

@@ -3,6 +3,7 @@ package apidrive.app.launch;
 import java.net.URI;
 import java.util.Optional;
 
+import apidrive.app.NodeKeys;
 import apidrive.common.config.ConfigException;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.JoinToken;
@@ -34,11 +35,10 @@ final class JoinTokenCommand {
         CommandLine command = parsed.commandSpec().commandLine();
         try {
             NodeConfig config = ConfigReader.ofProcess();
-            Optional<SharedKey> key = config.network().key();
+            Optional<SharedKey> key = NodeKeys.read(config).network().map(ring -> new SharedKey(ring.current()));
             if (key.isEmpty()) {
                 command.getErr()
-                        .println("The network of this node is open: nodes join it without a token. To close it, start "
-                        + "the node with --network-key-file FILE, where FILE has a secret of at least 16 characters.");
+                        .println("The network of this node is open: nodes join it without a token.");
                 return FAILED;
             }
             URI directory = config.directory().node().orElse(config.url());

@@ -129,7 +129,7 @@ public final class Membership implements AutoCloseable {
     /** Starts gossiping. If peers may not call this node's URL, it stays alone. */
     public void start() {
         announceDirectory();
-        if (network.allowPrivatePeers() && network.key().isEmpty()) {
+        if (network.allowPrivatePeers() && network.isOpen()) {
             LOG.warn("APIDRIVE_ALLOW_PRIVATE_PEERS is set: any caller that announces a server can make this node "
                     + "call loopback and private addresses");
         }

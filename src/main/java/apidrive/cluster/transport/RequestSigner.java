@@ -25,6 +25,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 import apidrive.cluster.membership.member.NodeKey;
+import apidrive.common.config.KeyRing;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.NodeId;
 
@@ -76,7 +77,7 @@ public final class RequestSigner {
     private final NodeKey self;
     private final String publicKey;
     private final boolean isClosed;
-    private final SecretKeySpec key;
+    private final KeyRing keys;
     private final SecureRandom random = new SecureRandom();
     private final ReplayGuard replayGuard;
     private volatile String fence;
@@ -87,13 +88,13 @@ public final class RequestSigner {
      * @param key   the shared key of a closed network; empty in an open one
      * @param clock must agree across all processes of this node, since a call may reach any of them
      */
-    public RequestSigner(String network, int partitionBits, Optional<byte[]> key, NodeKey self, InstantSource clock) {
+    public RequestSigner(String network, int partitionBits, Optional<KeyRing> key, NodeKey self, InstantSource clock) {
         this.network = network;
         this.partitions = Integer.toString(1 << partitionBits);
         this.self = self;
         this.publicKey = text(self.publicKey());
         this.isClosed = key.isPresent();
-        this.key = new SecretKeySpec(key.orElseGet(() -> network.getBytes(UTF_8)), ALGORITHM);
+        this.keys = key.orElseGet(() -> KeyRing.of(network.getBytes(UTF_8)));
         this.replayGuard = new ReplayGuard(clock);
     }
 
@@ -146,7 +147,7 @@ public final class RequestSigner {
         fields.put(TIME, Long.toString(time));
         fields.put(NONCE, text(nonce));
         fields.put(DIGEST, digest);
-        fields.put(PROOF, text(self.sign(bytesToSign(path, fields::get))));
+        fields.put(PROOF, text(self.sign(bytesToSign(keys.current(), path, fields::get))));
         return fields;
     }
 
@@ -185,54 +186,56 @@ public final class RequestSigner {
      * or may be a replay.
      */
     public VerifiedCall verify(String path, UnaryOperator<String> field) {
-        byte[] bytesToSign = bytesToSign(path, field);
         byte[] sender = bytes(field.apply(SENDER), NodeKey.PUBLIC_BYTES);
         String proof = field.apply(PROOF);
-        if (!NodeKey.verify(sender, bytesToSign, bytes(proof, NodeKey.SIGNATURE_BYTES))) {
-            throw WRONG_NETWORK_KEY.because(isClosed
-                    ? "this network is closed: calls must also be signed with its shared key"
-                    : "the call is not signed by its sender for this open network");
-        }
+        byte[] signature = bytes(proof, NodeKey.SIGNATURE_BYTES);
+        byte[] bytesToSign = keys.all().stream().map(key -> bytesToSign(key, path, field))
+                .filter(signed -> NodeKey.verify(sender, signed, signature)).findFirst()
+                .orElseThrow(() -> WRONG_NETWORK_KEY.because(isClosed
+                        ? "this network is closed: calls must also be signed with its shared key"
+                        : "the call is not signed by its sender for this open network"));
         if (!replayGuard.isNew(Long.parseLong(field.apply(TIME)), ByteBuffer.wrap(bytesToSign).getLong())) {
             String time = Long.toString(replayGuard.acceptedTime());
             throw REPLAYED_CALL.because(
                     "the call was answered before, or its time does not match the receiver's clock")
-                    .with(TIME, time).with(PROOF, text(mac(List.of(), CLOCK, proof, time)));
+                    .with(TIME, time).with(PROOF, text(mac(keys.current(), List.of(), CLOCK, proof, time)));
         }
         return new VerifiedCall(NodeId.of(sender), proof, field.apply(DIGEST));
     }
 
     /** The {@link #PROOF} header for the answer to a call; empty in an open network. */
     public Optional<String> answerProof(String callProof, List<ByteBuffer> answer) {
-        return isClosed ? Optional.of(text(mac(answer, ANSWER, network, callProof))) : Optional.empty();
+        return isClosed ? Optional.of(text(mac(keys.current(), answer, ANSWER, network, callProof))) : Optional.empty();
     }
 
     /** Whether the answer to a call proves knowledge of the shared key; always true in an open network. */
     boolean isAuthentic(String callProof, byte[] answer, String proof) {
-        return answerProof(callProof, List.of(ByteBuffer.wrap(answer)))
-                .map(expected -> proof != null && areEqual(proof, expected))
-                .orElse(true);
+        return !isClosed || isProof(proof, List.of(ByteBuffer.wrap(answer)), ANSWER, network, callProof);
     }
 
     /** The time to retry with, if these headers are an authentic REPLAYED_CALL refusal; otherwise empty. */
     OptionalLong retryTime(String callProof, UnaryOperator<String> field) {
         String time = field.apply(TIME);
         String proof = field.apply(PROOF);
-        return matches(MILLIS, time) && proof != null && areEqual(proof, text(mac(List.of(), CLOCK, callProof, time)))
+        return matches(MILLIS, time) && isProof(proof, List.of(), CLOCK, callProof, time)
                 ? OptionalLong.of(Long.parseLong(time)) : OptionalLong.empty();
     }
 
-    private byte[] bytesToSign(String path, UnaryOperator<String> field) {
+    private boolean isProof(String proof, List<ByteBuffer> body, String... texts) {
+        return proof != null && keys.all().stream().anyMatch(key -> areEqual(proof, text(mac(key, body, texts))));
+    }
+
+    private byte[] bytesToSign(byte[] key, String path, UnaryOperator<String> field) {
         String receiver = field.apply(RECEIVER);
-        return mac(List.of(), CALL, network, path, field.apply(SENDER), receiver == null ? NONE : receiver,
+        return mac(key, List.of(), CALL, network, path, field.apply(SENDER), receiver == null ? NONE : receiver,
                 field.apply(TIME), field.apply(NONCE), field.apply(DIGEST));
     }
 
     /** Line feeds safely separate the texts: HTTP forbids them in headers, and names and paths are our own. */
-    private byte[] mac(List<ByteBuffer> body, String... texts) {
+    private static byte[] mac(byte[] key, List<ByteBuffer> body, String... texts) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(key);
+            mac.init(new SecretKeySpec(key, ALGORITHM));
             for (String text : texts) {
                 mac.update(text.getBytes(UTF_8));
                 mac.update((byte) '\n');

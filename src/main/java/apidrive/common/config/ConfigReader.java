@@ -47,7 +47,6 @@ public final class ConfigReader {
     private static final String NONE = "none";
     private static final int MAX_PORT = 65_535;
     private static final int PASSWORD_FILE_MAX_BYTES = 4_096;
-    private static final int MIN_KEY_BYTES = 16;
     private static final int MAX_COPIES = 8;
     private static final int MIN_PARTITION_BITS = 4;
     private static final int MAX_PARTITION_BITS = 20;
@@ -78,7 +77,7 @@ public final class ConfigReader {
     }
 
     private NodeConfig node() {
-        Path data = path(DATA).map(Path::toAbsolutePath).map(Path::normalize).orElse(null);
+        Path data = path(DATA).orElse(Path.of("")).toAbsolutePath().normalize();
         int port = (int) number(PORT, 0, MAX_PORT);
         int pool = (int) number(POOL, 4, 200);
         NodeConfig.Store store = new NodeConfig.Store((int) number(STORE_WRITERS, 1, 16),
@@ -97,8 +96,8 @@ public final class ConfigReader {
                 readers(pool - store.writers() - 1));
         NodeConfig.Directory directory = directory(url);
         NodeConfig config = new NodeConfig(data, serve, url, label(ZONE), postgres, directory, chunks, objects(),
-                protocols(url, port), hifadhi(url, port), access(), clients(), members(url, directory),
-                network(slots), clouds(), settings);
+                protocols(url, port), hifadhi(url, port), access(data), clients(), members(url, directory),
+                network(data, slots), clouds(), settings);
         if (!errors.isEmpty()) {
             throw new ConfigException(errors);
         }
@@ -159,17 +158,13 @@ public final class ConfigReader {
                         duration(TRANSFER_WAIT, Duration.ZERO, Duration.ofHours(1))));
     }
 
-    private NodeConfig.Access access() {
+    private NodeConfig.Access access(Path data) {
         PublicAccess access = Arrays.stream(PublicAccess.values())
                 .filter(one -> one.text().equals(settings.text(PUBLIC_ACCESS))).findFirst()
                 .orElseGet(() -> reject(PUBLIC_ACCESS, "must be write, read or none", PublicAccess.WRITE));
-        boolean joins = !settings.text(JOIN).isEmpty() || !settings.text(JOIN_FILE).isEmpty();
-        boolean joinsOpenNetwork = joins && isOpenNetwork();
-        if (access == PublicAccess.NONE && joinsOpenNetwork) {
-            errors.add(name(PUBLIC_ACCESS) + "=none needs " + name(NETWORK_KEY_FILE)
-                    + " to join a network: in an open network any node can read all chunks");
-        }
-        return new NodeConfig.Access(access, flag(REGISTRATION), optionalPath(MASTER_KEY_FILE), smtp(), origins());
+        rejectIfOpen(PUBLIC_ACCESS, access == PublicAccess.NONE, "lets any node read all chunks");
+        return new NodeConfig.Access(access, flag(REGISTRATION), keyFile(MASTER_KEY_FILE, data, "master.key"), smtp(),
+                origins());
     }
 
     /** Returns the origins as browsers send them: in lower case, and without a default port or a final slash. */
@@ -328,7 +323,7 @@ public final class ConfigReader {
                 .filter(text -> !text.isEmpty()).toList();
     }
 
-    private NodeConfig.Network network(long slots) {
+    private NodeConfig.Network network(Path data, long slots) {
         List<URI> join = new ArrayList<>();
         for (String text : list(JOIN)) {
             Optional<URI> url = JoinToken.parse(text).map(JoinToken::node).or(() -> httpUrl(text));
@@ -336,7 +331,10 @@ public final class ConfigReader {
                     + " is not a valid token, so it " + HTTP_URL_RULE));
         }
         long weight = settings.text(WEIGHT).isEmpty() ? slots : number(WEIGHT, 0, MAX_SLOTS);
-        Optional<SharedKey> key = key();
+        Optional<Path> key = flag(OPEN_NETWORK) ? Optional.empty()
+                : Optional.of(keyFile(NETWORK_KEY_FILE, data, "network.key"));
+        rejectIfOpen(NETWORK_KEY_FILE, !settings.text(NETWORK_KEY_FILE).isEmpty(), "has no key");
+        rejectIfOpen(JOIN, token().isPresent(), "needs no token");
         return new NodeConfig.Network(label(NETWORK), key, List.copyOf(join), optionalPath(JOIN_FILE),
                 settings.text(ALLOW_PRIVATE_PEERS).isEmpty() ? key.isPresent() : flag(ALLOW_PRIVATE_PEERS),
                 label(GROUP), weight, flag(PREFERRED),
@@ -354,16 +352,8 @@ public final class ConfigReader {
         return Long.numberOfTrailingZeros(Math.max(1, partitions));
     }
 
-    private Optional<SharedKey> key() {
-        if (settings.text(NETWORK_KEY_FILE).isEmpty()) {
-            return token().map(JoinToken::key);
-        }
-        int errorsBefore = errors.size();
-        byte[] key = password(NETWORK_KEY_FILE).getBytes(StandardCharsets.UTF_8);
-        if (key.length < MIN_KEY_BYTES && errors.size() == errorsBefore) {
-            reject(NETWORK_KEY_FILE, "names a file of less than " + MIN_KEY_BYTES + " bytes", null);
-        }
-        return Optional.of(new SharedKey(key));
+    private Path keyFile(Setting setting, Path data, String name) {
+        return optionalPath(setting).map(Path::toAbsolutePath).orElse(data.resolve(name));
     }
 
     private long number(Setting setting, long min, long max) {
@@ -487,12 +477,12 @@ public final class ConfigReader {
                 : httpUrl(settings.text(DIRECTORY_NODE))
                 .or(() -> reject(DIRECTORY_NODE, "must be the http or https URL of a node", Optional.empty()));
         if (settings.text(DIRECTORY_JDBC_URL).isEmpty()) {
-            requireClosed(DIRECTORY_NODE, !settings.text(DIRECTORY_NODE).isEmpty());
+            rejectIfOpen(DIRECTORY_NODE, !settings.text(DIRECTORY_NODE).isEmpty(), "shares no files and folders");
             return new NodeConfig.Directory(Optional.empty(), node.filter(url -> !url.equals(self)), pool,
                     restoreWindow, storeRepairDelay);
         }
         checkUrl(DIRECTORY_JDBC_URL, DIRECTORY_JDBC_PASSWORD_FILE);
-        requireClosed(DIRECTORY_JDBC_URL, true);
+        rejectIfOpen(DIRECTORY_JDBC_URL, true, "shares no files and folders");
         NodeConfig.Role role = new NodeConfig.Role(roleName(DIRECTORY_JDBC_USER),
                 password(DIRECTORY_JDBC_PASSWORD_FILE));
         NodeConfig.Role owner = settings.text(Setting.DIRECTORY_JDBC_OWNER).isEmpty() ? role
@@ -503,15 +493,10 @@ public final class ConfigReader {
                 Optional.empty(), pool, restoreWindow, storeRepairDelay);
     }
 
-    private void requireClosed(Setting setting, boolean isSet) {
-        if (isSet && isOpenNetwork()) {
-            errors.add(name(setting) + " needs " + name(NETWORK_KEY_FILE)
-                    + ": in an open network each node has its own files and folders");
+    private void rejectIfOpen(Setting setting, boolean isSet, String reason) {
+        if (isSet && settings.text(OPEN_NETWORK).equals("true")) {
+            reject(setting, "conflicts with " + name(OPEN_NETWORK) + "=true: an open network " + reason, null);
         }
-    }
-
-    private boolean isOpenNetwork() {
-        return settings.text(NETWORK_KEY_FILE).isEmpty() && token().isEmpty();
     }
 
     /** Returns the first join token in the JOIN setting. */

@@ -83,8 +83,8 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
         }
     }
 
-    /** {@code masterKeyFile} is empty unless the setting names a file. */
-    public record Access(PublicAccess publicAccess, boolean isRegistrationOpen, Optional<Path> masterKeyFile,
+    /** The file {@code masterKeyFile} does not exist on a storage node. */
+    public record Access(PublicAccess publicAccess, boolean isRegistrationOpen, Path masterKeyFile,
             Optional<Smtp> smtp, Set<String> corsOrigins) {
     }
 
@@ -161,7 +161,7 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
     /**
      * The network of this node.
      *
-     * @param key           the shared key of a closed network; empty in an open network
+     * @param keyFile       the file with the shared key of a closed network; empty in an open network
      * @param join          URLs of seed nodes
      * @param joinFile      a file with more seed URLs
      * @param weight        this node's relative share of the chunks; 0 for none
@@ -171,8 +171,12 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
      * @param partitionBits base-2 logarithm of the number of partitions
      * @param repairRate    bytes per second for heal and scrub
      */
-    public record Network(String name, Optional<SharedKey> key, List<URI> join, Optional<Path> joinFile,
+    public record Network(String name, Optional<Path> keyFile, List<URI> join, Optional<Path> joinFile,
             boolean allowPrivatePeers, String group, long weight, boolean preferred, Duration gossipPeriod,
             Duration healDelay, int copies, int ack, int partitionBits, long repairRate) {
+        /** Whether any node may join, without a key. */
+        public boolean isOpen() {
+            return keyFile.isEmpty();
+        }
     }
 }

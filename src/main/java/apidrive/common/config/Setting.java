@@ -12,7 +12,7 @@ import java.util.function.Function;
  */
 public enum Setting {
     CONFIG("", "Properties file with settings; empty: DATA/apidrive.properties, if it exists"),
-    DATA("~/.apidrive", "The node's own folder, with the embedded PostgreSQL and its passwords"),
+    DATA("~/.apidrive", "The node's own folder, with its keys, the embedded PostgreSQL and its passwords"),
     HOST("127.0.0.1", "Address that `serve` listens on; 0.0.0.0 for all addresses of the machine"),
     PORT("8080", "Port that `serve` listens on, 1 to 65535; 0 for any free one"),
     ACCESS_LOG("", "File in which `serve` logs each request, without ids and query strings; if the name contains "
@@ -106,8 +106,8 @@ public enum Setting {
     CORS_ORIGINS("", "Origins whose pages may write, such as https://app.example.org, comma-separated, "
             + "or * for all; any origin may read public files"),
     REGISTRATION("false", "Whether people can create their own accounts, without an invitation"),
-    MASTER_KEY_FILE("", "File with the key that encrypts stored secrets and signs JWTs, created if it is missing; "
-            + "empty: the network's key, or else DATA/master.key"),
+    MASTER_KEY_FILE("", "File with the key that encrypts stored secrets and signs JWTs, the same on all full nodes; "
+            + "a new drive creates it; empty: DATA/master.key"),
     SMTP_URL("", "Mail server for reset links and welcome e-mails: smtps://USER@HOST:465, or "
             + "smtp://USER@HOST:587, which needs STARTTLS except on localhost; USER@ is optional; empty: no e-mail"),
     SMTP_PASSWORD_FILE("", "File with the password of the user in SMTP_URL"),
@@ -139,8 +139,10 @@ public enum Setting {
             + "before it gets 503, PT0S to PT1H"),
     NETWORK("default", "Name of the network: 1 to 64 letters, digits, . _ -; nodes of other networks "
             + "are refused"),
-    NETWORK_KEY_FILE("", "File with the key that all nodes of a closed network share, 16 to 4096 bytes; empty: the "
-            + "network is open"),
+    NETWORK_KEY_FILE("", "File with the key that all nodes of a closed network share; a new drive creates it; empty: "
+            + "DATA/network.key"),
+    OPEN_NETWORK("false", "Whether any node may join without a key; each node then has its own files, folders and "
+            + "accounts"),
     JOIN("", "Nodes of the network to join, comma-separated: URLs, or a token that `apidrive join-token` prints on "
             + "one of them; empty: others join this node"),
     JOIN_FILE("", "File with more URLs for JOIN, one per line, or an SOS configuration file; reloaded when it "

@@ -8,6 +8,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Date;
 import java.util.Optional;
 
+import apidrive.common.config.KeyRing;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import com.nimbusds.jose.JOSEException;
@@ -18,7 +19,7 @@ import com.nimbusds.jose.crypto.MACVerifier;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 
-/** Signs and verifies JSON Web Tokens (RFC 7519) with HS256 and one key. Thread-safe. */
+/** Signs and verifies JSON Web Tokens (RFC 7519) with HS256. Thread-safe. */
 public final class JwtSigner {
     /** How long a token is valid. */
     public static final Duration LIFETIME = Duration.ofMinutes(15);
@@ -27,11 +28,11 @@ public final class JwtSigner {
     public record Jwt(String text, Instant expiresAt) {
     }
 
-    private final byte[] key;
+    private final KeyRing keys;
     private final InstantSource clock;
 
-    JwtSigner(byte[] key, InstantSource clock) {
-        this.key = key;
+    JwtSigner(KeyRing keys, InstantSource clock) {
+        this.keys = keys;
         this.clock = clock;
     }
 
@@ -43,15 +44,19 @@ public final class JwtSigner {
         claims.members().forEach(all::claim);
         SignedJWT jwt = new SignedJWT(new JWSHeader(JWSAlgorithm.HS256), all.build());
         try {
-            jwt.sign(new MACSigner(key));
+            jwt.sign(new MACSigner(keys.current()));
         } catch (JOSEException e) {
             throw new IllegalStateException("Java lacks HMAC-SHA256", e);
         }
         return new Jwt(jwt.serialize(), end);
     }
 
-    /** Returns the claims; empty if the token is malformed, is not signed with this key, or has expired. */
+    /** Returns the claims; empty if the token is malformed, is not signed with an accepted key, or has expired. */
     public Optional<Document> verify(String text) {
+        return keys.all().stream().flatMap(key -> verify(text, key).stream()).findFirst();
+    }
+
+    private Optional<Document> verify(String text, byte[] key) {
         try {
             SignedJWT jwt = SignedJWT.parse(text);
             boolean isValid = jwt.verify(new MACVerifier(key))

@@ -12,7 +12,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -21,6 +20,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
+import apidrive.common.config.KeyFile;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.secret.MasterKey;
@@ -161,7 +161,7 @@ class AccountsTest {
         String payload = jwt("Name", "jo", "Password", PASSWORD).text("AccessToken").orElseThrow().split("\\.")[1];
         Document claims = new Document().with("sid",
                 Format.JSON.readDocument(Base64.getUrlDecoder().decode(payload)).text("sid").orElseThrow());
-        MasterKey key = MasterKey.load(Path.of("target", "no-embedded-database", "master.key"));
+        MasterKey key = new MasterKey(new KeyFile(TestNode.MASTER_KEY_FILE));
         String none = Base64.getUrlEncoder().withoutPadding().encodeToString("{\"alg\":\"none\"}".getBytes(UTF_8));
 
         assertThat(Stream.of(key.signer("access tokens", Instant::now).sign(claims).text(),

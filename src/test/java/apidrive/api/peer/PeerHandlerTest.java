@@ -35,6 +35,7 @@ import apidrive.cluster.transport.PeerFailure;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.cluster.transport.RequestSigner;
 import apidrive.common.config.ConfigReader;
+import apidrive.common.config.KeyRing;
 import apidrive.common.config.Settings;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
@@ -64,7 +65,7 @@ class PeerHandlerTest {
     private static final NodeKey SERVER = NodeKey.generate(new SecureRandom());
     private static final NodeKey MEMBER = NodeKey.generate(new SecureRandom());
     private static final NodeKey STRANGER = NodeKey.generate(new SecureRandom());
-    private static final Optional<byte[]> KEY = Optional.of("0123456789abcdef".getBytes(US_ASCII));
+    private static final Optional<KeyRing> KEY = Optional.of(KeyRing.of("0123456789abcdef".getBytes(US_ASCII)));
     private static final int MAX_BYTES = 100_000;
     /** A clock far enough ahead that a server which has just started accepts its calls. */
     private static final InstantSource AHEAD = InstantSource.offset(InstantSource.system(), Duration.ofMillis(29_990));
@@ -212,7 +213,7 @@ class PeerHandlerTest {
         assertThat(problem(client("other", KEY, MEMBER), "/api/peer/open", 1)).isEqualTo(Problem.FOREIGN_NETWORK);
         assertThat(problem(client("net", Optional.empty(), MEMBER), "/api/peer/open", 1))
                 .isEqualTo(Problem.WRONG_NETWORK_KEY);
-        assertThat(problem(client("net", Optional.of("fedcba9876543210".getBytes(US_ASCII)), MEMBER), "/api/peer/open",
+        assertThat(problem(client("net", Optional.of(KeyRing.of("fedcba9876543210".getBytes(US_ASCII))), MEMBER), "/api/peer/open",
                 1))
                 .isEqualTo(Problem.WRONG_NETWORK_KEY);
         assertThat(rejections.of(RejectionReason.FOREIGN_NETWORK)).isEqualTo(1);
@@ -294,11 +295,11 @@ class PeerHandlerTest {
         }
     }
 
-    private PeerClient client(String network, Optional<byte[]> key, NodeKey node) {
+    private PeerClient client(String network, Optional<KeyRing> key, NodeKey node) {
         return client(network, key, node, InstantSource.system());
     }
 
-    private PeerClient client(String network, Optional<byte[]> key, NodeKey node, InstantSource clock) {
+    private PeerClient client(String network, Optional<KeyRing> key, NodeKey node, InstantSource clock) {
         try {
             PeerClient client = new PeerClient(new RequestSigner(network, 10, key, node, clock),
                     new PeerAddress(true, InetAddress::getAllByName), SSLContext.getDefault(),

@@ -42,8 +42,8 @@ class OperatorsIT {
             Path settings = Files.writeString(folder.resolve("settings"), "join-file = " + list + "\n");
             int port = freePort();
             List<String> options = List.of("--config", settings.toString(), "--port", Integer.toString(port), "--url",
-                    "http://127.0.0.1:" + port, "--allow-private-peers", "true", "--gossip-period", "PT0.2S", "--join",
-                    one.uri("") + "," + two.uri(""));
+                    "http://127.0.0.1:" + port, "--allow-private-peers", "true", "--gossip-period", "PT0.2S",
+                    "--open-network", "true", "--join", one.uri("") + "," + two.uri(""));
             List<String> without = new ArrayList<>(options);
             without.addAll(List.of("--join-file", ""));
             try (WarProcess node = begin(database, without)) {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import apidrive.cluster.membership.member.NodeKey;
+import apidrive.common.config.KeyRing;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ class RequestSignerTest {
     private static final Instant NOON = Instant.parse("2026-06-01T12:00:00Z");
     private static final NodeKey SENDER = NodeKey.generate(new SecureRandom());
     private static final NodeKey RECEIVER = NodeKey.generate(new SecureRandom());
-    private static final Optional<byte[]> KEY = Optional.of("0123456789abcdef".getBytes(US_ASCII));
+    private static final Optional<KeyRing> KEY = Optional.of(KeyRing.of("0123456789abcdef".getBytes(US_ASCII)));
     private static final byte[] BODY = "the body".getBytes(US_ASCII);
 
     private final RequestSigner sender = signer("net", KEY, SENDER);
@@ -32,7 +33,7 @@ class RequestSignerTest {
 
     @Test
     void verifies_the_sender_in_open_and_closed_networks() {
-        for (Optional<byte[]> key : List.of(KEY, Optional.<byte[]>empty())) {
+        for (Optional<KeyRing> key : List.of(KEY, Optional.<KeyRing>empty())) {
             Map<String, String> fields = call(signer("net", key, SENDER));
             RequestSigner other = signer("net", key, RECEIVER);
             assertThat(other.sender(fields::get)).isEqualTo(SENDER.id());
@@ -89,7 +90,7 @@ class RequestSignerTest {
         assertRefused(Problem.WRONG_NETWORK_KEY, receiver, with(fields, RequestSigner.RECEIVER, null));
         assertRefused(Problem.WRONG_NETWORK_KEY, receiver, call(signer("net", Optional.empty(), SENDER)));
         assertRefused(Problem.WRONG_NETWORK_KEY, signer("net", Optional.empty(), RECEIVER), fields);
-        assertRefused(Problem.WRONG_NETWORK_KEY, signer("net", Optional.of("another".getBytes(US_ASCII)), RECEIVER),
+        assertRefused(Problem.WRONG_NETWORK_KEY, signer("net", Optional.of(KeyRing.of("another".getBytes(US_ASCII))), RECEIVER),
                 fields);
         assertThat(receiver.verify(PATH, fields::get).sender()).as("unchanged").isEqualTo(SENDER.id());
     }
@@ -130,7 +131,7 @@ class RequestSignerTest {
         assertThat(signer("net", Optional.empty(), SENDER).answerProof("", List.of(ByteBuffer.wrap(BODY)))).isEmpty();
     }
 
-    private static RequestSigner signer(String network, Optional<byte[]> key, NodeKey node) {
+    private static RequestSigner signer(String network, Optional<KeyRing> key, NodeKey node) {
         return new RequestSigner(network, 10, key, node, InstantSource.fixed(NOON));
     }
 

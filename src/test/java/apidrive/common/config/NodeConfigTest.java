@@ -54,14 +54,14 @@ class NodeConfigTest {
                 Set.of(ProtocolName.values()), Map.of(), true, Optional.empty(),
                 new NodeConfig.Dtfc(false, false, 32, List.of(), Optional.empty(), Optional.empty())));
         assertThat(config.access())
-                .isEqualTo(new NodeConfig.Access(PublicAccess.WRITE, false, Optional.empty(), Optional.empty(),
-                        Set.of()));
+                .isEqualTo(new NodeConfig.Access(PublicAccess.WRITE, false, config.data().resolve("master.key"),
+                        Optional.empty(), Set.of()));
         assertThat(config.clients().rateChunks()).isEqualTo(1_000_000);
         assertThat(config.clients().ratePeriod()).isEqualTo(Duration.ofDays(1));
         assertThat(config.clients().trustedProxies()).isEmpty();
-        assertThat(config.network()).isEqualTo(new NodeConfig.Network("default", Optional.empty(), List.of(),
-                Optional.empty(), false, "default", 327_680, false, Duration.ofSeconds(2), Duration.ofMinutes(10), 3,
-                2, 10, 32L << 20));
+        assertThat(config.network()).isEqualTo(new NodeConfig.Network("default",
+                Optional.of(config.data().resolve("network.key")), List.of(), Optional.empty(), true, "default",
+                327_680, false, Duration.ofSeconds(2), Duration.ofMinutes(10), 3, 2, 10, 32L << 20));
     }
 
     @Test
@@ -176,15 +176,15 @@ class NodeConfigTest {
         NodeConfig config = ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_NETWORK_KEY_FILE", file.toString(),
                 "APIDRIVE_JOIN", "http://one.example:8080/, https://two.example/drive", "APIDRIVE_WEIGHT", "7")));
 
-        assertThat(config.network().key().orElseThrow().bytes()).asString().isEqualTo("0123456789abcdef");
+        assertThat(config.network().keyFile()).contains(file);
         assertThat(config.toString()).doesNotContain("0123456789abcdef");
         assertThat(config.network().join())
                 .containsExactly(URI.create("http://one.example:8080"), URI.create("https://two.example/drive"));
         assertThat(config.network().weight()).isEqualTo(7);
 
-        Files.writeString(file, "0123456789abcde\n");
         assertThatThrownBy(() ->
                 ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_NETWORK_KEY_FILE", file.toString(),
+                "APIDRIVE_OPEN_NETWORK", "true",
                 "APIDRIVE_JOIN", "one.example", "APIDRIVE_ALLOW_PRIVATE_PEERS", "yes", "APIDRIVE_NETWORK", "a b"))))
                 .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(4));
     }
@@ -196,7 +196,6 @@ class NodeConfigTest {
         NodeConfig config = ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_JOIN", token)));
 
         assertThat(config.network().join()).containsExactly(first);
-        assertThat(config.network().key().orElseThrow().bytes()).asString().isEqualTo("0123456789abcdef\nghi");
         assertThat(config.network().allowPrivatePeers()).isTrue();
         assertThat(config.directory().node()).contains(first);
         assertThat(ConfigReader.read(Settings.of(options,

@@ -1,0 +1,70 @@
+package apidrive.common.config;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.util.List;
+
+/** Writes small files that only their owner can read. A file appears whole, and is on disk when a method returns. */
+public final class SecretFile {
+    private SecretFile() {
+    }
+
+    /** Creates the file and its folders. Keeps a file that exists, even if another process has just created it. */
+    public static void create(Path file, List<String> lines) throws IOException {
+        if (Files.exists(file)) {
+            return;
+        }
+        Path draft = draft(file, lines);
+        try {
+            Files.createLink(file, draft);  // unlike a rename, this never replaces a file
+        } catch (FileAlreadyExistsException e) {
+            // the other process came first
+        } finally {
+            Files.delete(draft);
+        }
+        syncFolder(file);
+    }
+
+    /** Creates or replaces the file. A replaced file keeps its owner and rights, also if root replaces it. */
+    public static void replace(Path file, List<String> lines) throws IOException {
+        Path target = Files.exists(file) ? file.toRealPath() : file;
+        Path draft = draft(target, lines);
+        try {
+            PosixFileAttributeView view = Files.getFileAttributeView(draft, PosixFileAttributeView.class);
+            if (view != null && Files.exists(target)) {
+                PosixFileAttributes old = Files.readAttributes(target, PosixFileAttributes.class);
+                view.setOwner(old.owner());
+                view.setGroup(old.group());
+                view.setPermissions(old.permissions());
+            }
+            Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+        syncFolder(target);
+    }
+
+    private static Path draft(Path file, List<String> lines) throws IOException {
+        Path folder = file.toAbsolutePath().getParent();
+        if (!Files.isDirectory(folder)) {
+            Files.createDirectories(folder);
+        }
+        Path draft = Files.createTempFile(folder, file.getFileName().toString(), ".tmp");
+        return Files.write(draft, lines, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+    }
+
+    private static void syncFolder(Path file) throws IOException {
+        if (Files.getFileAttributeView(file, PosixFileAttributeView.class) != null) {  // Windows cannot open a folder
+            try (FileChannel folder = FileChannel.open(file.toAbsolutePath().getParent())) {
+                folder.force(true);
+            }
+        }
+    }
+}
