@@ -152,7 +152,8 @@ CREATE TABLE directory.audit (
     client  cidr,
     action  text        NOT NULL,
     subject text        NOT NULL,
-    outcome text        NOT NULL
+    outcome text        NOT NULL,
+    server  text
 );
 
 COMMENT ON TABLE directory.audit IS
@@ -164,6 +165,7 @@ COMMENT ON COLUMN directory.audit.client IS 'Address of the client; for IPv6 its
 COMMENT ON COLUMN directory.audit.action IS 'What was done';
 COMMENT ON COLUMN directory.audit.subject IS 'What it was done to';
 COMMENT ON COLUMN directory.audit.outcome IS 'Result of the action';
+COMMENT ON COLUMN directory.audit.server IS 'URL of the server that did it; null for a change of the directory alone';
 
 -- The role of the node has no privilege to change audit rows; the trigger stops the owner of the table as well.
 CREATE FUNCTION directory.refuse_change() RETURNS trigger

@@ -43,9 +43,10 @@ COMMENT ON COLUMN apidrive_view.spaces.in_trash IS
     'Number of files and folders that were moved to the trash; the files in such a folder do not count';
 
 CREATE VIEW apidrive_view.audit AS
-SELECT number, at, actor, client, action, subject, outcome FROM directory.audit;
+SELECT number, at, actor, client, action, subject, outcome, server FROM directory.audit;
 
 COMMENT ON VIEW apidrive_view.audit IS 'One row per sign-in, change of an account, or action of an administrator';
+COMMENT ON COLUMN apidrive_view.audit.server IS 'URL of the server that did it; null for a change of the directory alone';
 COMMENT ON COLUMN apidrive_view.audit.number IS 'Position in the order of the actions';
 COMMENT ON COLUMN apidrive_view.audit.at IS 'When the action was done';
 COMMENT ON COLUMN apidrive_view.audit.actor IS 'Name of the account or token';

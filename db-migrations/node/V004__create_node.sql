@@ -89,3 +89,17 @@ COMMENT ON COLUMN apidrive.known_directory.only_one IS 'Always true, so that the
 COMMENT ON COLUMN apidrive.known_directory.id IS 'Id of the directory';
 COMMENT ON COLUMN apidrive.known_directory.epoch IS 'Highest epoch that this node has seen';
 COMMENT ON COLUMN apidrive.known_directory.heartbeat IS 'Last heartbeat of this node that the directory confirmed in that epoch';
+
+CREATE TABLE apidrive.admin_session (
+    id      uuid        NOT NULL PRIMARY KEY,
+    hash    text        NOT NULL,
+    is_link boolean     NOT NULL,
+    ends_at timestamptz NOT NULL
+);
+
+COMMENT ON TABLE apidrive.admin_session IS
+    'Links from ''apidrive admin-link'', and the sessions that they opened without the directory';
+COMMENT ON COLUMN apidrive.admin_session.id IS 'The public part of the token';
+COMMENT ON COLUMN apidrive.admin_session.hash IS 'SHA-256 of the secret part of the token';
+COMMENT ON COLUMN apidrive.admin_session.is_link IS 'True for a link, which works once; false for a session';
+COMMENT ON COLUMN apidrive.admin_session.ends_at IS 'When the link or session stops working';

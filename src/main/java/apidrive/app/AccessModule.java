@@ -42,6 +42,7 @@ import apidrive.directory.store.Stores;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.auth.Forwarded;
 import apidrive.http.auth.IdentitySource;
+import apidrive.http.auth.NodeSessions;
 import apidrive.http.forward.DirectoryProxy;
 import apidrive.http.forward.DirectoryUrl;
 import apidrive.http.limit.ClientAddressResolver;
@@ -100,8 +101,8 @@ final class AccessModule implements AutoCloseable {
                 : IdentitySource.of(directory, jwts).or(new ApplicationTokens(grants));
         IdentitySource identities =
                 config.directory().isLocal() ? directoryIdentities : nodeIdentities.or(directoryIdentities);
-        this.authenticator =
-                new Authenticator(identities, publicAccess, new LoginThrottle(localDatabase, clock), addresses);
+        this.authenticator = new Authenticator(identities, publicAccess, new LoginThrottle(directory, clock),
+                addresses, context.directory().connection(), new NodeSessions(context.database()));
     }
 
     Shares shares(Directory directory, Database database) {

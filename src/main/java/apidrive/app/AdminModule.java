@@ -26,7 +26,7 @@ import apidrive.api.admin.ObjectAdminResource;
 import apidrive.api.admin.ReleaseResource;
 import apidrive.api.admin.RepairResource;
 import apidrive.api.admin.StorageResource;
-import apidrive.api.admin.auth.AdminLink;
+import apidrive.api.admin.auth.FirstLink;
 import apidrive.api.admin.auth.SessionResource;
 import apidrive.api.admin.auth.TokenResource;
 import apidrive.api.node.NodeResource;
@@ -37,15 +37,19 @@ import apidrive.chunk.postgres.PostgresReleases;
 import apidrive.chunk.postgres.SlotCheck;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.job.JobRunner;
+import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Disk;
+import apidrive.common.sql.SqlFailure;
 import apidrive.directory.Contents;
 import apidrive.directory.Listing;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.SessionExpiry;
-import apidrive.directory.account.Sessions;
+import apidrive.directory.connection.DirectoryConnection;
+import apidrive.directory.connection.JobLock;
 import apidrive.http.auth.Authenticator;
+import apidrive.http.auth.NodeSessions;
 import apidrive.object.check.TreeCheck;
 import apidrive.object.check.TreeFindings;
 import apidrive.object.read.ObjectReader;
@@ -71,7 +75,8 @@ final class AdminModule implements AutoCloseable {
     private final InstantSource clock;
     private final LeaseClock leaseClock;
     private final Instant startedAt;
-    private final LoginThrottle throttle;
+    private final DirectoryConnection connection;
+    private final JobLock lock;
     private final Audit audit;
     private final MetricHistory history;
 
@@ -88,8 +93,9 @@ final class AdminModule implements AutoCloseable {
         this.clock = context.clock();
         this.leaseClock = context.leaseClock();
         this.startedAt = clock.instant();
-        this.throttle = new LoginThrottle(database, clock);
-        this.audit = new Audit(database);
+        this.connection = context.directory().connection();
+        this.lock = context.jobLock();
+        this.audit = new Audit(connection, config.url());
         this.history = new MetricHistory(context.metrics());
     }
 
@@ -99,13 +105,18 @@ final class AdminModule implements AutoCloseable {
                 maintenanceResources(), drive.adminResources(audit)).flatMap(List::stream).toList();
     }
 
-    /** Starts the jobs. At the first start on a database, logs a link to the admin page. */
+    /** Starts the jobs. For a new drive, logs a link to the admin page. */
     void start() {
-        jobs.start(new SessionExpiry(database, throttle));
+        jobs.start(lock.guard(new SessionExpiry(lock.database(), new LoginThrottle(lock.database(), clock))));
         jobs.start(history);
-        if (audit.isEmpty()) {
-            LOG.info("the admin page opens once, within {} hours, at {} ; 'apidrive admin-link' makes another link",
-                    AdminLink.LIFETIME.toHours(), AdminLink.create(database, config.url(), "first start", clock));
+        FirstLink link = new FirstLink(connection, config.url());
+        try {
+            link.step(clock.instant());  // so that the link is in the log when the node has started
+        } catch (SqlFailure | ProblemException e) {
+            LOG.debug("the directory failed during the start; a job will try again", e);
+        }
+        if (!link.isDone()) {
+            jobs.start(link);
         }
     }
 
@@ -117,8 +128,9 @@ final class AdminModule implements AutoCloseable {
 
     private List<Object> authResources(Authenticator authenticator) {
         return List.of(new DocumentReader(),
-                new SessionResource(authenticator, new Sessions(database), throttle, audit),
-                new TokenResource(database, config.url(), clock));
+                new SessionResource(authenticator, connection, new NodeSessions(database),
+                        new LoginThrottle(directory, clock), audit),
+                new TokenResource(directory, config.url(), clock));
     }
 
     private List<Object> nodeResources(ClientTraffic traffic) {
@@ -131,7 +143,7 @@ final class AdminModule implements AutoCloseable {
                         disk),
                 new HistoryResource(history),
                 new JobResource(jobs, audit),
-                new ClientResource(database, traffic.quota(), traffic.limits(), clock),
+                new ClientResource(database, traffic.quota(), traffic.limits(), clock, audit),
                 new ChunkAdminResource(table, storage.replication().chunks(), audit),
                 new BlockResource(table, storage.replication().blocker(), audit),
                 new DatabaseResource(database),

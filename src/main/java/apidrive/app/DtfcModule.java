@@ -38,7 +38,7 @@ final class DtfcModule implements AutoCloseable {
         PeerAddress peerAddresses = storage.network().addresses();
         NodeConfig.Dtfc settings = config.protocols().dtfc();
         this.context = context;
-        this.switches = new MethodSwitches(context.database());
+        this.switches = new MethodSwitches(context.directoryDatabase());
         this.tombstones = new Tombstones(context.directoryDatabase());
         this.contents = new DtfcFiles(drives, tombstones, settings.permanentDeletes());
         UploadHandler uploads =
@@ -52,7 +52,7 @@ final class DtfcModule implements AutoCloseable {
     }
 
     Stream<Object> adminResources(Audit audit) {
-        return Stream.of(new DtfcResource(context.database(), switches, tombstones, audit),
+        return Stream.of(new DtfcResource(context.directoryDatabase(), switches, tombstones, audit),
                 new DtfcPurgeResource(new Purge(contents, context.clock()), audit));
     }
 

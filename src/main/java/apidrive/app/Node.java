@@ -257,7 +257,7 @@ public final class Node implements AutoCloseable {
         all.add(protocols);
         all.add(new PageFilter());
         access.proxy().ifPresent(proxy -> all.add(new ForwardingFilter(proxy, traffic.metrics())));
-        all.add(new AccessFilter(access.authenticator(), traffic.metrics()));
+        all.add(new AccessFilter(access.authenticator(), context.directory().connection(), traffic.metrics()));
         all.add(new Dispatcher(handlers, traffic.metrics()));
         return all;
     }

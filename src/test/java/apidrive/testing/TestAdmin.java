@@ -3,6 +3,7 @@ package apidrive.testing;
 import apidrive.api.admin.auth.AdminLink;
 import apidrive.app.TestNode;
 import apidrive.common.sql.Database;
+import apidrive.http.auth.NodeSessions;
 
 /** Signs in to the admin API. Its clients take paths below {@code /api/admin/}, and accept only documented replies. */
 public final class TestAdmin {
@@ -19,10 +20,9 @@ public final class TestAdmin {
         return adminApi(node).session(signIn(adminApi(node), linkToken(node)));
     }
 
-    /** Returns the token of a fresh link to the admin page. */
+    /** Returns the token of a fresh link to the admin page, as {@code admin-link} makes it. */
     public static String linkToken(TestNode node) {
-        String url = AdminLink.create(new Database(node.database().runner()), node.uri(""), "test", node::now);
-        return url.substring(url.indexOf('#') + 1);
+        return new NodeSessions(new Database(node.database().runner())).createLink(AdminLink.LIFETIME).text();
     }
 
     public static Reply signIn(TestClient browser, String token) {

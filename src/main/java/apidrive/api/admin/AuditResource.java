@@ -29,6 +29,7 @@ public final class AuditResource {
                 .map(entry -> new Document()
                 .with("Number", entry.number()).with("At", entry.at()).with("Actor", entry.actor())
                 .with("Client", entry.client().orElse(null)).with("Action", entry.action())
-                .with("Subject", entry.subject()).with("Outcome", entry.outcome())).toList();
+                .with("Subject", entry.subject()).with("Outcome", entry.outcome())
+                .with("Server", entry.server().orElse(null))).toList();
     }
 }

@@ -37,13 +37,15 @@ public final class ClientResource {
     private final ClientLimits limits;
     private final UsageReport usage;
     private final InstantSource clock;
+    private final Audit audit;
 
-    public ClientResource(Database database, UploadQuota quota, ClientLimits limits, InstantSource clock) {
+    public ClientResource(Database database, UploadQuota quota, ClientLimits limits, InstantSource clock, Audit audit) {
         this.database = database;
         this.quota = quota;
         this.limits = limits;
         this.usage = new UsageReport(database);
         this.clock = clock;
+        this.audit = audit;
     }
 
     /** Lists the top clients of the current period, and those with their own limit. A null limit means unlimited. */
@@ -74,12 +76,10 @@ public final class ClientResource {
         if (isNotANumber || chunks.orElse(0) < 0) {
             throw MALFORMED.because("Chunks must be a whole number of at least 0, or null for no limit");
         }
-        database.run(connection -> {
-            limits.set(connection, client, chunks);
-            Audit.recordSuccess(connection, AccessFilter.actor(request), "set-limit", client + " to "
-                    + (chunks.isPresent() ? chunks.getAsLong() + " chunks" : "no limit"));
-        });
+        database.run(connection -> limits.set(connection, client, chunks));
         limits.refresh();
+        audit.add(AccessFilter.actor(request), "set-limit",
+                client + " to " + (chunks.isPresent() ? chunks.getAsLong() + " chunks" : "no limit"), Audit.DONE);
         return new Document().with("Client", client).with("Limit", value(chunks));
     }
 
@@ -88,13 +88,11 @@ public final class ClientResource {
     @Path("limits")
     public void clear(@QueryParam("client") String address, @Context HttpServletRequest request) {
         String client = client(address == null ? "" : address);
-        database.run(connection -> {
-            if (!limits.clear(connection, client)) {
-                throw NOT_FOUND.because(client + " has no limit of its own");
-            }
-            Audit.recordSuccess(connection, AccessFilter.actor(request), "clear-limit", client);
-        });
+        if (!database.inTransaction(connection -> limits.clear(connection, client))) {
+            throw NOT_FOUND.because(client + " has no limit of its own");
+        }
         limits.refresh();
+        audit.add(AccessFilter.actor(request), "clear-limit", client, Audit.DONE);
     }
 
     private static String client(String text) {

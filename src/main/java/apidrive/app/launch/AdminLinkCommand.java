@@ -7,13 +7,16 @@ import java.util.logging.Logger;
 import apidrive.app.AdminAccess;
 import apidrive.common.config.ConfigException;
 import apidrive.common.config.ConfigReader;
+import apidrive.common.config.NodeConfig;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /** {@code admin-link}: prints a single-use link to the admin page. Needs the same settings as the node. */
 final class AdminLinkCommand {
     private static final int FAILED = 1;
+    private static final String AS_TOKEN = "--as-token";
     /** Silenced, so that only the link and errors appear. The strong references preserve their levels. */
     private static final List<Logger> NOISY_LOGGERS = List.of(Logger.getLogger("apidrive"),
             Logger.getLogger("com.zaxxer.hikari"));
@@ -25,6 +28,8 @@ final class AdminLinkCommand {
         spec.usageMessage().description("Prints a link that opens the admin page once, within 24 hours.",
                 "Needs the same settings as the node (options, environment or properties file), since it "
                         + "works on the node's database; the node may be running.");
+        spec.addOption(OptionSpec.builder(AS_TOKEN).description("Print a token for the command line instead. It works "
+                + "on this node for 12 hours, also without the directory.").build());
         SettingOptions.addTo(spec);
         return spec;
     }
@@ -34,7 +39,9 @@ final class AdminLinkCommand {
         SettingOptions.apply(parsed);
         NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
         try {
-            parsed.commandSpec().commandLine().getOut().println(AdminAccess.link(ConfigReader.ofProcess()));
+            NodeConfig config = ConfigReader.ofProcess();
+            parsed.commandSpec().commandLine().getOut()
+                    .println(parsed.hasMatchedOption(AS_TOKEN) ? AdminAccess.token(config) : AdminAccess.link(config));
             return CommandLine.ExitCode.OK;
         } catch (ConfigException e) {
             parsed.commandSpec().commandLine().getErr().println(e.getMessage());

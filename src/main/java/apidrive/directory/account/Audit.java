@@ -1,40 +1,48 @@
 package apidrive.directory.account;
 
+import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
+import apidrive.directory.connection.DirectoryConnection;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The append-only table of sign-ins, account changes, and administrators' actions. Thread-safe. */
 public final class Audit {
     /** The outcome of a successful action. */
     public static final String DONE = "done";
+    private static final Logger LOG = LoggerFactory.getLogger(Audit.class);
     private static final int MAX_LENGTH = 500;  // characters of a subject or an outcome
 
     private static final String INSERT = """
-            INSERT INTO directory.audit (actor, client, action, subject, outcome) VALUES (?, ?::cidr, ?, ?, ?)""";
+            INSERT INTO directory.audit (actor, client, action, subject, outcome, server)
+            VALUES (?, ?::cidr, ?, ?, ?, ?)""";
     private static final String PAGE = """
-            SELECT number, at, actor, client::text, action, subject, outcome
+            SELECT number, at, actor, client::text, action, subject, outcome, server
               FROM directory.audit WHERE number < ? ORDER BY number DESC LIMIT ?""";
 
     /** The source of an action: the token's name, and the client's address (null for the command line). */
     public record Actor(String name, String client) {
     }
 
-    /** A row of the audit table. */
+    /** A row of the audit table. {@code server} is empty for a change of the directory alone. */
     public record Entry(long number, Instant at, String actor, Optional<String> client, String action, String subject,
-            String outcome) {
+            String outcome, Optional<String> server) {
     }
 
-    private final Database database;
+    private final DirectoryConnection directory;
+    private final URI server;
 
-    public Audit(Database database) {
-        this.database = database;
+    /** {@code server} is the URL of this node. */
+    public Audit(DirectoryConnection directory, URI server) {
+        this.directory = directory;
+        this.server = server;
     }
 
     /** Records a successful action in the transaction that performs it, so that both commit or neither does. */
@@ -43,28 +51,34 @@ public final class Audit {
         add(connection, actor, action, subject, DONE);
     }
 
-    /** Records an action that was refused, or that does not run in a single transaction. */
+    /**
+     * Records an action of this server that was refused, or that does not run in one transaction of the directory.
+     * Without the directory, writes it to the log instead, so that an operator can still act on the server.
+     */
     public void add(Actor actor, String action, String subject, String outcome) {
-        database.autocommit(connection -> {
-            add(connection, actor, action, subject, outcome);
-            return null;
-        });
-    }
-
-    public boolean isEmpty() {
-        return page(Long.MAX_VALUE, 1).isEmpty();
+        if (directory.isUp()) {
+            directory.database().update(INSERT, actor.name(), actor.client(), action, truncate(subject),
+                    truncate(outcome), server.toString());
+        } else {
+            LOG.warn("action of an administrator, not in the audit log actor={} client={} action={} subject={} "
+                    + "outcome={}", oneLine(actor.name()), actor.client(), action, oneLine(subject), oneLine(outcome));
+        }
     }
 
     /** Returns at most {@code limit} rows with a number below {@code before}, newest first. */
     public List<Entry> page(long before, int limit) {
-        return database.rows(PAGE, row -> new Entry(row.getLong(1), Instants.instant(row, 2), row.getString(3),
-                Optional.ofNullable(row.getString(4)), row.getString(5), row.getString(6), row.getString(7)), before,
-                limit);
+        return directory.database().rows(PAGE, row -> new Entry(row.getLong(1), Instants.instant(row, 2),
+                row.getString(3), Optional.ofNullable(row.getString(4)), row.getString(5), row.getString(6),
+                row.getString(7), Optional.ofNullable(row.getString(8))), before, limit);
     }
 
-    private static void add(Connection connection, Actor actor, String action, String subject, String outcome)
+    static void add(Connection connection, Actor actor, String action, String subject, String outcome)
             throws SQLException {
-        Sql.run(connection, INSERT, actor.name(), actor.client(), action, truncate(subject), truncate(outcome));
+        Sql.run(connection, INSERT, actor.name(), actor.client(), action, truncate(subject), truncate(outcome), null);
+    }
+
+    private static String oneLine(String text) {
+        return truncate(text).replaceAll("\\p{Cntrl}", " ");
     }
 
     private static String truncate(String text) {

@@ -194,8 +194,8 @@ public final class Passwords {
             }
             Optional<Stored> matching = stored.filter(one -> Argon2Hash.matches(one.hash(), normalize(password)));
             if (matching.isEmpty()) {
-                new Audit(database).add(new Audit.Actor(stored.isPresent() ? name : "unknown", client), "sign-in",
-                        "by password", "refused");
+                Audit.Actor actor = new Audit.Actor(stored.isPresent() ? name : "unknown", client);
+                database.run(connection -> Audit.add(connection, actor, "sign-in", "by password", "refused"));
             }
             return matching;
         });

@@ -78,7 +78,7 @@ public final class Sessions {
         this.database = database;
     }
 
-    /** Opens a session with an administrator's token or link of this node. Returns empty for any other text. */
+    /** Opens a session with an administrator's token or link that has no account. Empty for any other text. */
     public Optional<Opened> openWithToken(String text, Device device) {
         return new Credentials(database).find(text)
                 .filter(found -> found.identity().account().isEmpty() && found.identity().isAdministrator())
@@ -91,6 +91,14 @@ public final class Sessions {
                             "by " + found.kind().text());
                     return open(connection, found.name(), null, isLink ? null : found.id(), device);
                 }));
+    }
+
+    /** Opens a session for an administrator who has used a link from the command line. */
+    public Opened openForOperator(String name, Device device) {
+        return database.inTransaction(connection -> {
+            Audit.recordSuccess(connection, new Audit.Actor(name, device.client()), "sign-in", "by link");
+            return open(connection, name, null, null, device).orElseThrow();
+        });
     }
 
     /**

@@ -43,6 +43,7 @@ public final class DirectoryConnection implements AutoCloseable {
             Executors.newScheduledThreadPool(2, Threads.named("apidrive-directory"));
     private volatile Verdict verdict = new Verdict(DirectoryState.UNREACHABLE, Optional.empty(), System.nanoTime());
     private volatile boolean hasFailed;  // whether the last check got no answer
+    private volatile long passedNanos = System.nanoTime();  // start of the last check that passed
     private DirectoryState logged = DirectoryState.UP;
 
     public DirectoryConnection(DirectorySource source, DirectoryCheck check) {
@@ -77,6 +78,23 @@ public final class DirectoryConnection implements AutoCloseable {
     /** Returns the copies as of the last check, at once; empty unless the state is UP. */
     public Optional<DirectoryCopies> copies() {
         return verdict.passed().filter(passed -> state() == DirectoryState.UP).map(Passed::copies);
+    }
+
+    public boolean isUp() {
+        return state() == DirectoryState.UP;
+    }
+
+    /** Throws DIRECTORY_UNAVAILABLE unless the directory is up. Never waits. */
+    public void requireUp() {
+        DirectoryState state = state();
+        if (state != DirectoryState.UP) {
+            throw state.refusal();
+        }
+    }
+
+    /** The time since the directory last passed a check, or since the node started. */
+    public Duration sinceLastUp() {
+        return Duration.ofNanos(System.nanoTime() - passedNanos);
     }
 
     @Override
@@ -136,6 +154,7 @@ public final class DirectoryConnection implements AutoCloseable {
             connections.abortAll();
         }
         verdict = next;
+        passedNanos = next.passed().isPresent() ? next.nanos() : passedNanos;
         hasFailed = false;
         notifyAll();
     }

@@ -3,9 +3,12 @@ package apidrive.http.auth;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 
 import java.io.IOException;
+import java.util.Optional;
 
 import apidrive.common.config.PublicAccess;
 import apidrive.directory.account.Audit;
+import apidrive.directory.account.Identity;
+import apidrive.directory.connection.DirectoryConnection;
 import apidrive.directory.right.Caller;
 import apidrive.http.ProblemAnswers;
 import apidrive.http.RequestMetrics;
@@ -17,14 +20,20 @@ import jakarta.servlet.http.HttpFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
-/** Admits only the callers that the request's row in {@link RouteTable} names. */
+/**
+ * Admits only the callers that the request's row in {@link RouteTable} names. While the directory is away, requests of
+ * administrators do not wait for it, and rights from before the outage allow reading only.
+ */
 public final class AccessFilter extends HttpFilter {
     private static final String ADMIN = "apidrive.admin.caller";
+    private static final String IDENTITY = "apidrive.admin.identity";
 
     private final transient Authenticator authenticator;
+    private final transient DirectoryConnection directory;
     private final transient RequestMetrics requestMetrics;
 
-    public AccessFilter(Authenticator authenticator, RequestMetrics requestMetrics) {
+    public AccessFilter(Authenticator authenticator, DirectoryConnection directory, RequestMetrics requestMetrics) {
+        this.directory = directory;
         this.authenticator = authenticator;
         this.requestMetrics = requestMetrics;
     }
@@ -32,6 +41,11 @@ public final class AccessFilter extends HttpFilter {
     /** Returns the administrator who sent a request to a route for administrators. */
     public static Caller admin(HttpServletRequest request) {
         return (Caller) request.getAttribute(ADMIN);
+    }
+
+    /** Returns how the administrator who sent the request signed in. */
+    public static Identity identity(HttpServletRequest request) {
+        return (Identity) request.getAttribute(IDENTITY);
     }
 
     /** Returns the administrator who sent the request, for the audit log. */
@@ -57,11 +71,16 @@ public final class AccessFilter extends HttpFilter {
             response.setHeader("Cache-Control", "no-store");
         }
         if (route.needsAdministrator(request.getMethod())) {
-            Caller caller = authenticator.requireCaller(request);
+            Identity identity = authenticator.requireAtOnce(request, AuthHeaders.isSafe(request));
+            Caller caller = authenticator.caller(request, Optional.of(identity), Optional.empty());
             if (!caller.isAdministrator()) {
                 throw FORBIDDEN.because("this needs the session or the token of an administrator");
             }
+            if (route.has(Route.Flag.DIRECTORY)) {
+                directory.requireUp();
+            }
             request.setAttribute(ADMIN, caller);
+            request.setAttribute(IDENTITY, identity);
         } else if (route.callers() == Route.Callers.PUBLIC && route.has(Route.Flag.POST_READS)) {
             authenticator.requireSignInUnlessPublic(request, PublicAccess.READ);
         } else if (route.callers() == Route.Callers.PUBLIC) {

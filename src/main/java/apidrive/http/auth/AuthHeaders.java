@@ -104,6 +104,11 @@ public final class AuthHeaders {
                 .or(() -> scheme(request, "Token "));  // as clients of Cloudstrype spell it
     }
 
+    /** Returns the token, or else the cookie of the session. */
+    static Optional<String> credential(HttpServletRequest request) {
+        return token(request).or(() -> session(request));
+    }
+
     /** Returns the cookie of the session, if the request only reads or has the session's CSRF token. */
     static Optional<String> session(HttpServletRequest request) {
         return cookie(request, SESSION).filter(cookie ->

@@ -2,7 +2,6 @@ package apidrive.http.auth;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,14 +12,11 @@ import apidrive.directory.account.Audit;
 import apidrive.directory.account.Identity;
 import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.Sessions;
+import apidrive.directory.connection.DirectoryConnection;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Subjects;
-import apidrive.directory.secret.Secret;
-import apidrive.directory.secret.TokenText;
 import apidrive.http.limit.ClientAddressResolver;
 import apidrive.http.limit.ClientAddresses;
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
@@ -28,20 +24,19 @@ import jakarta.servlet.http.HttpServletRequest;
  * has ended is ignored. Thread-safe.
  */
 public final class Authenticator {
-    private static final Duration CACHED_FOR = Duration.ofSeconds(5);
-    private static final long MAX_CACHED = 10_000;
-
     private final IdentitySource source;
     private final PublicAccess publicAccess;
     private final LoginThrottle throttle;
     private final ClientAddresses addresses;
-    /** Keyed by the SHA-256 of the token or cookie. A query per request would cost as much as storing a chunk. */
-    private final Cache<String, Identity> recent = Caffeine.newBuilder().maximumSize(MAX_CACHED)
-            .expireAfterWrite(CACHED_FOR).executor(Runnable::run).build();
+    private final DirectoryConnection directory;
+    private final NodeSessions nodeSessions;
+    private final RecentClients recent = new RecentClients();
 
     public Authenticator(IdentitySource source, PublicAccess publicAccess, LoginThrottle throttle,
-            ClientAddresses addresses) {
-        this.source = source;
+            ClientAddresses addresses, DirectoryConnection directory, NodeSessions nodeSessions) {
+        this.source = source.or(nodeSessions);
+        this.directory = directory;
+        this.nodeSessions = nodeSessions;
         this.publicAccess = publicAccess;
         this.throttle = throttle;
         this.addresses = addresses;
@@ -50,10 +45,11 @@ public final class Authenticator {
     /** Returns the client; empty if it is not signed in. */
     public Optional<Identity> find(HttpServletRequest request) {
         Optional<Identity> forwarded = Forwarded.of(request).flatMap(Forwarded::identity);
-        if (forwarded.isPresent() || credential(request).isEmpty()) {
+        if (forwarded.isPresent() || AuthHeaders.credential(request).isEmpty()) {
             return forwarded;
         }
         Optional<Identity> found = source.find(request);
+        recent.update(AuthHeaders.credential(request).orElseThrow(), found);
         Optional<String> token = AuthHeaders.token(request);
         if (found.isEmpty() && token.isPresent()) {
             boolean isJwt = token.get().contains(".");
@@ -72,25 +68,34 @@ public final class Authenticator {
 
     /**
      * Checks that the client may read or write public data, depending on the HTTP method. Throws like
-     * {@link #require}. A revoked credential passes this check for up to five seconds.
+     * {@link #require}. A revoked credential passes this check for up to five seconds. Never waits for the directory.
      */
     public void requireSignInUnlessPublic(HttpServletRequest request) {
         requireSignInUnlessPublic(request, needed(request));
     }
 
     void requireSignInUnlessPublic(HttpServletRequest request, PublicAccess needed) {
-        if (!publicAccess(request).includes(needed)) {
-            credential(request).ifPresentOrElse(text -> requireCached(request, text), () -> require(request));
+        if (!publicAccess(request).includes(needed)
+                && AuthHeaders.credential(request).filter(recent::isFresh).isEmpty()) {
+            requireAtOnce(request, true);
         }
     }
 
-    /** The token of an application is not cached, because it is valid only for some routes and methods. */
-    private void requireCached(HttpServletRequest request, String credential) {
-        recent.get(Secret.hash(credential), hash -> {
-            Identity identity = require(request);
-            boolean isApplicationToken = identity.token().isPresent() && TokenText.parse(credential).isEmpty();
-            return isApplicationToken ? null : identity;
-        });
+    /**
+     * Returns the client like {@link #require}, but never waits for a directory that is away. It then accepts only
+     * {@link NodeSessions} and, if {@code mayBeStale}, {@link RecentClients}; other credentials get its refusal.
+     */
+    Identity requireAtOnce(HttpServletRequest request, boolean mayBeStale) {
+        String credential = AuthHeaders.credential(request).orElseThrow(() -> signInFirst(request));
+        if (!directory.isUp()) {
+            Optional<Identity> known = recent.before(directory.sinceLastUp(), credential)
+                    .filter(identity -> mayBeStale).or(() -> nodeSessions.find(request));
+            if (known.isPresent()) {
+                return known.get();
+            }
+            directory.requireUp();
+        }
+        return require(request);
     }
 
     /** Returns the client as a {@link Caller} for rights checks. {@code secret} identifies an anonymous uploader. */
@@ -176,10 +181,6 @@ public final class Authenticator {
 
     private static PublicAccess needed(HttpServletRequest request) {
         return AuthHeaders.isSafe(request) ? PublicAccess.READ : PublicAccess.WRITE;
-    }
-
-    private static Optional<String> credential(HttpServletRequest request) {
-        return AuthHeaders.token(request).or(() -> AuthHeaders.session(request));
     }
 
     private static ProblemException signInFirst(HttpServletRequest request) {

@@ -51,7 +51,7 @@ public final class RouteTable {
         /api/admin/{chunks/*,objects/*,blocks/*}    jax-rs    admin    admin    none     no-store
         /api/admin/{storage,database,fsck,jobs/*}   jax-rs    admin    admin    none     no-store
         /api/admin/{history,events,clients,limits}  jax-rs    admin    admin    none     no-store
-        /api/admin/{tokens/*,links,audit}           jax-rs    admin    admin    none     no-store
+        /api/admin/{tokens/*,links,audit}           jax-rs    admin    admin    none     no-store directory
 
         /{admin/*,shared/*,style.css}               page      all      admin    read
         /lib/chart.js                               page      all      admin    read

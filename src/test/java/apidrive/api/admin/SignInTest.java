@@ -183,9 +183,9 @@ class SignInTest {
         String secret = token.substring(token.length() - SECRET_LENGTH);
 
         assertThat(node.database()
-                .number("SELECT count(*) FROM directory.credential WHERE position('" + secret + "' IN hash) > 0"))
+                .number("SELECT count(*) FROM apidrive.admin_session WHERE position('" + secret + "' IN hash) > 0"))
                 .isZero();
-        assertThat(node.database().number("SELECT count(*) FROM directory.credential WHERE hash = '"
+        assertThat(node.database().number("SELECT count(*) FROM apidrive.admin_session WHERE hash = '"
                 + Secret.hash(secret) + "'")).isOne();
         assertThat(signIn(caller, token.replace(secret, secret.substring(1) + "x")).status()).isEqualTo(401);
         assertThat(signIn(caller, "").status()).isEqualTo(401);

@@ -45,7 +45,7 @@ class ViewsTest {
             entry("consumers",
                     "client cidr, period_start timestamptz, chunks int8, has_own_limit bool, own_limit int8"),
             entry("audit", "number int8, at timestamptz, actor text, client cidr, action text, subject text, outcome "
-                    + "text"),
+                    + "text, server text"),
             entry("objects",
                     "root uuid, size int8, sha1 text, sha256 text, sha512 text, media_type text, file_name text, "
                     + "stored_at timestamptz"),

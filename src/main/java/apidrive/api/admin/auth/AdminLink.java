@@ -1,15 +1,16 @@
 package apidrive.api.admin.auth;
 
 import java.net.URI;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Optional;
 
-import apidrive.common.sql.Database;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Credential;
 import apidrive.directory.account.Credentials;
+import apidrive.directory.secret.TokenText;
 
 /** Single-use links to the admin page. The token is in the URL fragment, so it stays out of requests and logs. */
 public final class AdminLink {
@@ -19,17 +20,17 @@ public final class AdminLink {
     private AdminLink() {
     }
 
-    /** Creates a link when no administrator is signed in: at the first start, or on the command line. */
-    public static String create(Database database, URI url, String creator, InstantSource clock) {
-        return create(database, url, creator, new Audit.Actor(creator, null), clock.instant().plus(LIFETIME));
+    /** Returns the link with this token to the admin page of the node at {@code url}. */
+    public static String of(URI url, TokenText token) {
+        return url + "/admin/#" + token.text();
     }
 
-    static String create(Database database, URI url, String name, Audit.Actor actor, Instant endsAt) {
+    /** Creates a link in the directory, within the caller's transaction. It works on every full node. */
+    static String create(Connection connection, URI url, String name, Audit.Actor actor, Instant endsAt)
+            throws SQLException {
         Credential.Draft link = new Credential.Draft(Optional.empty(), Credential.Kind.LINK, name, true,
                 Optional.of(endsAt));
-        return database.inTransaction(connection -> {
-            Audit.recordSuccess(connection, actor, "create-link", link.name());
-            return url + "/admin/#" + Credentials.create(connection, link).text();
-        });
+        Audit.recordSuccess(connection, actor, "create-link", link.name());
+        return of(url, Credentials.create(connection, link));
     }
 }

@@ -11,9 +11,11 @@ import apidrive.directory.account.Audit;
 import apidrive.directory.account.Identity;
 import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.Sessions;
+import apidrive.directory.connection.DirectoryConnection;
 import apidrive.http.auth.AccessFilter;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Authenticator;
+import apidrive.http.auth.NodeSessions;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
@@ -25,18 +27,23 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 
-/** Signs a browser in with a token or link issued by this node. This works even while the directory is down. */
+/** Signs a browser in with a token or link. Without the directory, only a link from the command line works. */
 @Path("/api/admin/session")
 @Produces(Format.JSON_TYPE)
 public final class SessionResource {
     private final Authenticator authenticator;
+    private final DirectoryConnection directory;
     private final Sessions sessions;
+    private final NodeSessions nodeSessions;
     private final LoginThrottle throttle;
     private final Audit audit;
 
-    public SessionResource(Authenticator authenticator, Sessions sessions, LoginThrottle throttle, Audit audit) {
+    public SessionResource(Authenticator authenticator, DirectoryConnection directory, NodeSessions nodeSessions,
+            LoginThrottle throttle, Audit audit) {
         this.authenticator = authenticator;
-        this.sessions = sessions;
+        this.directory = directory;
+        this.sessions = new Sessions(directory.database());
+        this.nodeSessions = nodeSessions;
         this.throttle = throttle;
         this.audit = audit;
     }
@@ -46,16 +53,10 @@ public final class SessionResource {
     @Consumes(Format.JSON_TYPE)
     public Response open(Document body, @Context HttpServletRequest request) {
         Sessions.Device device = authenticator.device(request, Sessions.Kind.BROWSER);
-        // Throttle per address, so that failures from other addresses cannot lock the administrators out.
-        Optional<Sessions.Opened> session = throttle.attempt("admin page from " + device.client(), device.client(),
-                () -> sessions.openWithToken(body.text("Token").orElse("").strip(), device));
-        if (session.isEmpty()) {
-            audit.add(new Audit.Actor("unknown", device.client()), "sign-in", device.client(), "refused");
-            throw UNAUTHENTICATED.because("the token is not valid: a link works once, within "
-                    + AdminLink.LIFETIME.toHours() + " hours. 'apidrive admin-link' makes another");
-        }
-        String cookie = session.get().secret().text();
-        return Response.ok(describe(session.get().identity().name(), Optional.of(cookie)))
+        String token = body.text("Token").orElse("").strip();
+        Sessions.Opened session = directory.isUp() ? openInDirectory(token, device) : openOnNode(token, device);
+        String cookie = session.secret().text();
+        return Response.ok(describe(session.identity().name(), Optional.of(cookie)))
                 .header(HttpHeaders.SET_COOKIE, authenticator.cookie(request, AuthHeaders.SESSION, cookie, "/"))
                 .header(HttpHeaders.CACHE_CONTROL, "no-store").build();
     }
@@ -65,16 +66,41 @@ public final class SessionResource {
         return describe(AccessFilter.actor(request).name(), AuthHeaders.cookie(request, AuthHeaders.SESSION));
     }
 
-    /** Ends a session of this node. Redirects clients with an account, whose sessions are in the directory. */
+    /** Ends the session. Redirects clients with an account to the route that opened theirs. */
     @DELETE
     public Response close(@Context HttpServletRequest request) {
-        Identity identity = authenticator.require(request);
+        Identity identity = AccessFilter.identity(request);
         if (identity.account().isPresent()) {
             return Response.temporaryRedirect(URI.create("../drive/session")).build();
         }
-        identity.session().ifPresent(id -> sessions.signOut(Optional.empty(), id, AccessFilter.actor(request)));
+        if (identity.session().isPresent() && !nodeSessions.close(identity.session().get())) {
+            sessions.signOut(Optional.empty(), identity.session().get(), AccessFilter.actor(request));
+        }
         return Response.noContent()
                 .header(HttpHeaders.SET_COOKIE, authenticator.cookie(request, AuthHeaders.SESSION, "", "/")).build();
+    }
+
+    private Sessions.Opened openInDirectory(String token, Sessions.Device device) {
+        // Throttle per address, so that failures from other addresses cannot lock the administrators out.
+        Optional<Sessions.Opened> session = throttle.attempt("admin page from " + device.client(), device.client(),
+                () -> nodeSessions.consumeLink(token) ? Optional.of(sessions.openForOperator(NodeSessions.NAME, device))
+                        : sessions.openWithToken(token, device));
+        if (session.isEmpty()) {
+            audit.add(new Audit.Actor("unknown", device.client()), "sign-in", device.client(), "refused");
+            throw UNAUTHENTICATED.because("the token is not valid: a link works once, within "
+                    + AdminLink.LIFETIME.toHours() + " hours. 'apidrive admin-link' makes another");
+        }
+        return session.get();
+    }
+
+    /** The throttle is in the directory. It is not needed here, because a link has 256 random bits. */
+    private Sessions.Opened openOnNode(String token, Sessions.Device device) {
+        if (!nodeSessions.consumeLink(token)) {
+            throw UNAUTHENTICATED.because("without the directory, this server accepts only a new link from "
+                    + "'apidrive admin-link'");
+        }
+        audit.add(new Audit.Actor(NodeSessions.NAME, device.client()), "sign-in", "by link", Audit.DONE);
+        return nodeSessions.open();
     }
 
     private static Document describe(String name, Optional<String> cookie) {

@@ -27,7 +27,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 
-/** Manages this node's own tokens, which belong to no account, and single-use links to its admin page. */
+/** Manages the drive's tokens that belong to no account, and single-use links to the admin page. */
 @Path("/api/admin")
 @Produces(Format.JSON_TYPE)
 public final class TokenResource {
@@ -39,7 +39,7 @@ public final class TokenResource {
     private final URI url;
     private final InstantSource clock;
 
-    /** {@code url} is the public URL of this node. */
+    /** {@code database} is the directory's; {@code url} is the public URL of this node. */
     public TokenResource(Database database, URI url, InstantSource clock) {
         this.database = database;
         this.credentials = new Credentials(database);
@@ -59,7 +59,7 @@ public final class TokenResource {
 
     /**
      * Creates an administrator token, or a writer token if {@code Kind} is "writer". The secret appears only in this
-     * response. To reuse a token from another node as a writer token, send it as {@code Token}.
+     * response. In an open network, send a token of another drive as {@code Token} to make it a writer token here.
      */
     @POST
     @Path("tokens")
@@ -73,7 +73,7 @@ public final class TokenResource {
         Credential.Draft draft = Credential.Draft.nodeToken(fields.required("Name"), kind.equals(TOKEN));
         TokenText token = fields.text("Token").map(text -> TokenText.parse(text).filter(known -> kind.equals(WRITER))
                 .orElseThrow(() ->
-                        MALFORMED.because("Token must be a token of another node, and Kind must be writer")))
+                        MALFORMED.because("Token must be a token of another drive, and Kind must be writer")))
                 .orElseGet(TokenText::random);
         database.inTransaction(connection -> {
             Audit.recordSuccess(connection, AccessFilter.actor(request), "create-" + kind, draft.name());
@@ -96,8 +96,8 @@ public final class TokenResource {
     public Document link(Document body, @Context HttpServletRequest request) {
         String name = new Fields(body).required("Name").strip();
         Instant end = clock.instant().plus(AdminLink.LIFETIME);
-        return new Document().with("Name", name)
-                .with("Url", AdminLink.create(database, url, name, AccessFilter.actor(request), end))
-                .with("ExpiresAt", end);
+        String link = database.inTransaction(
+                connection -> AdminLink.create(connection, url, name, AccessFilter.actor(request), end));
+        return new Document().with("Name", name).with("Url", link).with("ExpiresAt", end);
     }
 }

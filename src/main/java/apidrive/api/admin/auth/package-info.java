@@ -3,6 +3,8 @@
  * administrator has an account, or a token or one-time link from {@link TokenResource}.
  * {@link SessionResource} exchanges a token or link for a browser session.
  *
- * <p>Tokens and links are in the node's own database, so they work while the directory is down.
+ * <p>Tokens, links and sessions are rows of the directory, so they work on every full node. Only the link from
+ * {@code admin-link} is in the node's own database: it is the way in while the directory is away, and on a storage
+ * node.
  */
 package apidrive.api.admin.auth;

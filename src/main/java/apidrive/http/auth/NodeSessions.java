@@ -1,0 +1,76 @@
+package apidrive.http.auth;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.common.sql.Database;
+import apidrive.directory.account.Identity;
+import apidrive.directory.account.Sessions;
+import apidrive.directory.secret.TokenText;
+import jakarta.servlet.http.HttpServletRequest;
+
+/**
+ * Lets an operator in without the directory: the links that {@code admin-link} writes into the node's own database,
+ * and the sessions that they open while the directory is away. Both work only on this node. Thread-safe.
+ */
+public final class NodeSessions implements IdentitySource {
+    /** The name of the operator in the audit log. */
+    public static final String NAME = "command line";
+
+    private static final String INSERT = """
+            INSERT INTO apidrive.admin_session (id, hash, is_link, ends_at) VALUES (?, ?, ?, now() + ?::interval)""";
+    private static final String HASH =
+            "SELECT hash FROM apidrive.admin_session WHERE id = ? AND is_link = ? AND ends_at > now()";
+    private static final String DELETE = "DELETE FROM apidrive.admin_session WHERE id = ?";
+    private static final String DELETE_ENDED = "DELETE FROM apidrive.admin_session WHERE ends_at <= now()";
+
+    private final Database database;
+
+    /** {@code database} is the node's own. */
+    public NodeSessions(Database database) {
+        this.database = database;
+    }
+
+    /** Creates the token of a link, which {@link #consumeLink} accepts once. */
+    public TokenText createLink(Duration lifetime) {
+        return create(true, lifetime);
+    }
+
+    /** Deletes a link; returns false if the text is not the token of a valid one. */
+    public boolean consumeLink(String text) {
+        return find(text, true).filter(this::close).isPresent();
+    }
+
+    /** Opens a session of an administrator. Its secret works as a cookie and as a token. */
+    public Sessions.Opened open() {
+        TokenText secret = create(false, Sessions.BROWSER_LIFETIME);
+        return new Sessions.Opened(identity(secret.id()), secret);
+    }
+
+    /** Ends a session; returns false if this node has none with the id. */
+    public boolean close(UUID id) {
+        return database.update(DELETE, id) == 1;
+    }
+
+    @Override
+    public Optional<Identity> find(HttpServletRequest request) {
+        return AuthHeaders.credential(request).flatMap(text -> find(text, false)).map(NodeSessions::identity);
+    }
+
+    private Optional<UUID> find(String text, boolean isLink) {
+        return TokenText.parse(text).filter(token -> database.first(HASH, row -> row.getString(1), token.id(), isLink)
+                .filter(token::matches).isPresent()).map(TokenText::id);
+    }
+
+    private TokenText create(boolean isLink, Duration lifetime) {
+        TokenText token = TokenText.random();
+        database.update(DELETE_ENDED);
+        database.update(INSERT, token.id(), token.hash(), isLink, lifetime.toString());
+        return token;
+    }
+
+    private static Identity identity(UUID session) {
+        return new Identity(NAME, Optional.empty(), true, Optional.of(session), Optional.empty());
+    }
+}

@@ -1,0 +1,51 @@
+package apidrive.http.auth;
+
+import java.time.Duration;
+import java.util.Optional;
+
+import apidrive.directory.account.Identity;
+import apidrive.directory.secret.Secret;
+import apidrive.directory.secret.TokenText;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+
+/**
+ * The tokens and cookies that the directory has lately accepted, by their SHA-256. They save a query for each chunk,
+ * and keep clients of chunks working while the directory is away. Thread-safe.
+ */
+final class RecentClients {
+    private static final Duration FRESH = Duration.ofSeconds(5);
+    /** A credential that was revoked within this time before an outage, and not sent again, works in the outage. */
+    private static final Duration BEFORE_OUTAGE = Duration.ofMinutes(5);
+    private static final Duration MAX_AGE = Duration.ofHours(1);
+    private static final long MAX_CLIENTS = 10_000;
+
+    private record Accepted(Identity identity, long nanos) {
+    }
+
+    private final Cache<String, Accepted> clients = Caffeine.newBuilder().maximumSize(MAX_CLIENTS)
+            .expireAfterWrite(MAX_AGE).executor(Runnable::run).build();
+
+    /** Notes the directory's answer. The token of an application is left out: it is valid only for some routes. */
+    void update(String credential, Optional<Identity> answer) {
+        String hash = Secret.hash(credential);
+        answer.filter(identity -> identity.token().isEmpty() || TokenText.parse(credential).isPresent())
+                .ifPresentOrElse(identity -> clients.put(hash, new Accepted(identity, System.nanoTime())),
+                        () -> clients.invalidate(hash));
+    }
+
+    /** Whether the directory accepted the credential within the last five seconds. */
+    boolean isFresh(String credential) {
+        return within(FRESH, credential).isPresent();
+    }
+
+    /** Returns a client that was accepted shortly before an outage of this length, and at most an hour ago. */
+    Optional<Identity> before(Duration outage, String credential) {
+        return within(outage.plus(BEFORE_OUTAGE), credential);
+    }
+
+    private Optional<Identity> within(Duration age, String credential) {
+        return Optional.ofNullable(clients.getIfPresent(Secret.hash(credential)))
+                .filter(accepted -> System.nanoTime() - accepted.nanos() <= age.toNanos()).map(Accepted::identity);
+    }
+}
