@@ -9,8 +9,7 @@ CREATE TABLE apidrive.node (
     epoch      integer     NOT NULL DEFAULT 0,
     sequence   bigint      NOT NULL DEFAULT 0 CHECK (sequence >= 0),
     role       text        CHECK (role IN ('full', 'storage')),
-    declared   text        NOT NULL DEFAULT 'active' CHECK (declared IN ('active', 'read-only', 'draining', 'left')),
-    directory  uuid
+    declared   text        NOT NULL DEFAULT 'active' CHECK (declared IN ('active', 'read-only', 'draining', 'left'))
 );
 
 INSERT INTO apidrive.node DEFAULT VALUES;
@@ -28,8 +27,6 @@ COMMENT ON COLUMN apidrive.node.sequence IS 'Number of the last announcement of 
 COMMENT ON COLUMN apidrive.node.role IS
     'full: the node has the master key, and does not start without it; storage: it has not; null until it first starts';
 COMMENT ON COLUMN apidrive.node.declared IS 'What an administrator set: active, read-only, draining or left';
-COMMENT ON COLUMN apidrive.node.directory IS
-    'Id of the node that has the files and folders, as last known; null: this node, or not known yet';
 
 -- Sets the key and id of this node if it has none. The role of the node may not update these columns, so that it can
 -- never turn this node into another one.

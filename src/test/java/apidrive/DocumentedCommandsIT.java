@@ -180,7 +180,7 @@ class DocumentedCommandsIT {
                     assertThat(web.get("/api/drive/object/" + root).status()).isEqualTo(404));
             assertThat(node.database()
                     .number("SELECT count(*) FROM apidrive_view.blocks WHERE chunk = '" + id + "'")).isOne();
-            assertThat(node.database().texts("SELECT action FROM directory.audit ORDER BY number")).contains(
+            assertThat(node.directory().texts("SELECT action FROM directory.audit ORDER BY number")).contains(
                     "run-job", "set-limit", "delete-object", "block-chunk", "release-now", "join-network", "set-state",
                     "forget-server", "delete-blob", "create-token", "create-link");
         }

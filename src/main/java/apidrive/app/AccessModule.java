@@ -14,7 +14,6 @@ import apidrive.api.accounts.UnfinishedUploadResource;
 import apidrive.api.admin.AccountAdminResource;
 import apidrive.api.admin.ShareAdminResource;
 import apidrive.api.files.SearchResource;
-import apidrive.cluster.replication.replica.MemberClusterView;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.ProtocolName;
 import apidrive.common.config.PublicAccess;
@@ -40,12 +39,8 @@ import apidrive.directory.secret.MasterKey;
 import apidrive.directory.share.Shares;
 import apidrive.directory.store.Stores;
 import apidrive.http.auth.Authenticator;
-import apidrive.http.auth.Forwarded;
 import apidrive.http.auth.IdentitySource;
 import apidrive.http.auth.NodeSessions;
-import apidrive.http.forward.DirectoryProxy;
-import apidrive.http.forward.DirectoryUrl;
-import apidrive.http.limit.ClientAddressResolver;
 import apidrive.http.limit.ClientAddresses;
 import apidrive.http.route.Protocol;
 import apidrive.legacy.cloudstrype.CloudstrypeProtocol;
@@ -58,11 +53,10 @@ import apidrive.legacy.cloudstrype.oauth.ApplicationRoutes;
 import apidrive.legacy.cloudstrype.oauth.ApplicationTokens;
 import apidrive.legacy.cloudstrype.oauth.ClientRoutes;
 import apidrive.legacy.cloudstrype.oauth.ConsentRoutes;
-import jakarta.servlet.Filter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The part of a node that authenticates clients, and forwards requests if another node hosts the directory. */
+/** The part of a node that authenticates clients. */
 final class AccessModule implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AccessModule.class);
     private static final Pattern CLOUDSTRYPE_PATHS =
@@ -73,15 +67,12 @@ final class AccessModule implements AutoCloseable {
     private final InstantSource clock;
     private final MasterKey masterKey;
     private final JwtSigner jwts;
-    private final Optional<JwtSigner> forwarding;
-    private final Optional<DirectoryProxy> proxy;
     private final Authenticator authenticator;
     private final Grants grants;
     private final Optional<Mailer> mailer;
 
-    AccessModule(NodeContext context, MemberClusterView network, ClientAddresses addresses) {
+    AccessModule(NodeContext context, ClientAddresses addresses) {
         this.spaces = context.spaces();
-        Database localDatabase = context.database();
         Database directory = context.directoryDatabase();
         this.config = context.config();
         this.clock = context.clock();
@@ -89,18 +80,8 @@ final class AccessModule implements AutoCloseable {
         this.jwts = masterKey.signer("access tokens", clock);
         this.grants = new Grants(directory, masterKey.signer("application tokens", clock));
         this.mailer = config.access().smtp().map(Mailer::new);
-        this.forwarding = context.keys().network().map(key -> Forwarded.signer(key.current(), clock));
         PublicAccess publicAccess = config.access().publicAccess();
-        IdentitySource nodeIdentities = IdentitySource.of(localDatabase, jwts).withoutAccounts();
-        this.proxy = config.directory().node()
-                .map(url -> new DirectoryProxy(new DirectoryUrl(url, network, localDatabase),
-                request -> new Forwarded(ClientAddressResolver.client(addresses, request),
-                        ClientAddressResolver.isSecure(addresses, request),
-                        publicAccess, nodeIdentities.find(request)), forwarding.orElseThrow()));
-        IdentitySource directoryIdentities = proxy.isPresent() ? proxy.get()
-                : IdentitySource.of(directory, jwts).or(new ApplicationTokens(grants));
-        IdentitySource identities =
-                config.directory().isLocal() ? directoryIdentities : nodeIdentities.or(directoryIdentities);
+        IdentitySource identities = IdentitySource.of(directory, jwts).or(new ApplicationTokens(grants));
         this.authenticator = new Authenticator(identities, publicAccess, new LoginThrottle(directory, clock),
                 addresses, context.directory().connection(), new NodeSessions(context.database()));
     }
@@ -124,16 +105,6 @@ final class AccessModule implements AutoCloseable {
 
     Authenticator authenticator() {
         return authenticator;
-    }
-
-    /** Present if another node hosts the directory. */
-    Optional<DirectoryProxy> proxy() {
-        return proxy;
-    }
-
-    /** The filter that must see each request before the address or identity of its client is used. */
-    Filter forwardedVerifier() {
-        return Forwarded.verifier(forwarding);
     }
 
     /** The resources for accounts, shares and search. {@code database} is the directory's database. */
@@ -177,6 +148,5 @@ final class AccessModule implements AutoCloseable {
     @Override
     public void close() {
         mailer.ifPresent(Mailer::close);
-        proxy.ifPresent(DirectoryProxy::close);
     }
 }

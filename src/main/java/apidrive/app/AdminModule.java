@@ -5,6 +5,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 import apidrive.api.admin.AuditResource;
@@ -155,11 +156,12 @@ final class AdminModule implements AutoCloseable {
         ReplicationModule replication = storage.replication();
         ObjectModule objects = storage.objects();
         int copies = config.network().copies();
+        LongSupplier unsettled = () -> config.directory().isLocal() ? objects.pins().unsettled() : 0;
         BooleanSupplier hasFiles = () -> config.directory().isLocal() && !new Listing(directory).isEmpty();
         return List.of(
                 new NetworkResource(config.network().name(), network.isClosed(), network.membership(), hasFiles,
                         audit),
-                new RepairResource(network.view(), replication.repair(), objects.pins()::unsettled, pieces::count,
+                new RepairResource(network.view(), replication.repair(), unsettled, pieces::count,
                         replication.statusCollector(), storage.local().inventory(), jobs, audit, leaseClock, copies),
                 new HealResource(new HealTable(database), replication.statusCollector(), leaseClock),
                 new ObjectAdminResource(objects.reader(), objects.peers(), objects.pins(), replication.locator(),

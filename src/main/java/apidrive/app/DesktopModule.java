@@ -6,7 +6,6 @@ import java.security.GeneralSecurityException;
 import java.util.Optional;
 
 import apidrive.api.storage.DesktopResource;
-import apidrive.cluster.membership.PeerTable;
 import apidrive.common.config.DesktopConfig;
 import apidrive.directory.store.Store;
 import apidrive.directory.store.StoreStates;
@@ -25,6 +24,7 @@ final class DesktopModule implements AutoCloseable {
     private final Desktops members;
     private final Optional<DesktopTls> tls;
     private DesktopListener listener;
+    private volatile ServerCertificate selfSigned;
 
     DesktopModule(NodeContext context, Stores stores) {
         this.config = context.config().members();
@@ -39,7 +39,7 @@ final class DesktopModule implements AutoCloseable {
     }
 
     Object resource(Authenticator authenticator) {
-        return new DesktopResource(authenticator, stores, config, tls.map(DesktopTls::fingerprint));
+        return new DesktopResource(authenticator, stores, config, tls);
     }
 
     /** Opens the ports. Throws {@link IllegalStateException} with a message for the operator if that fails. */
@@ -68,16 +68,27 @@ final class DesktopModule implements AutoCloseable {
     }
 
     /**
-     * Derives the self-signed certificate from the directory's key. That key is the same for all WARs that use the
-     * directory's database, and survives restarts and a restore from a dump.
+     * Derives the self-signed certificate from the directory's key, at the first use: a node starts without the
+     * directory. That key is the same for all full nodes, and survives restarts and a restore from a dump.
      */
+    private ServerCertificate selfSigned(NodeContext context) {
+        if (selfSigned == null) {
+            byte[] secret = context.directory().connection().identity().key().encoded();
+            try {
+                selfSigned = ServerCertificate.derive(secret, context.config().url().getHost());
+            } catch (IOException | GeneralSecurityException e) {
+                throw new IllegalStateException("this Java cannot create the certificate for desktop members", e);
+            }
+        }
+        return selfSigned;
+    }
+
     private DesktopTls createTls(NodeContext context) {
-        byte[] secret = new PeerTable(context.directoryDatabase()).own().key().encoded();
         try {
             Optional<ServerCertificate> configured = config.keyFile().isEmpty() ? Optional.empty()
                     : Optional.of(ServerCertificate.read(config.certificateFile().orElseThrow(),
                             config.keyFile().get()));
-            return new DesktopTls(ServerCertificate.derive(secret, context.config().url().getHost()), configured);
+            return new DesktopTls(() -> selfSigned(context), configured);
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             throw new IllegalStateException(
                     "APIDRIVE_MEMBER_CERTIFICATE_FILE or APIDRIVE_MEMBER_KEY_FILE cannot be used: " + e, e);

@@ -13,7 +13,6 @@ import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -24,15 +23,12 @@ import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerFailure;
 import apidrive.cluster.transport.RequestSigner;
 import apidrive.common.config.NodeConfig;
-import apidrive.common.config.PublicAccess;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Schema;
-import apidrive.directory.account.Identity;
 import apidrive.directory.dump.Adoption;
 import apidrive.directory.dump.Dump;
 import apidrive.directory.dump.DumpList;
-import apidrive.http.auth.Forwarded;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,10 +56,6 @@ public final class DirectoryRestore {
         if (config.network().join().isEmpty()) {
             throw new IllegalStateException("Give the URL of a server of the network with --join.");
         }
-        config.directory().node().ifPresent(url -> {
-            throw new IllegalStateException("The join token says that " + url + " has the files. Add --url " + url
-                    + ", also when you start the server, so that this server takes its place.");
-        });
         try (NodeDatabase database = NodeDatabase.open(config, config.postgres().startTimeout());
                 PeerClient peers = client(config)) {
             database.migrate(Schema.NODE);
@@ -76,7 +68,7 @@ public final class DirectoryRestore {
             for (AvailableDump dump : dumps(peers, config)) {
                 Path file = Files.createTempFile("apidrive-directory-", ".dump");
                 try {
-                    download(dump, file, key);
+                    download(dump, file);
                     restore(database, file, config);
                     long files = runner.first(FILES, row -> row.getLong(1)).orElseThrow();
                     return "Restored " + files + " files as they were at " + dump.stored().at() + ".";
@@ -121,13 +113,9 @@ public final class DirectoryRestore {
         }
     }
 
-    /** Authenticates like a node that forwards a request, because the other node may be closed to the public. */
-    private static void download(AvailableDump dump, Path file, byte[] key) throws IOException {
+    private static void download(AvailableDump dump, Path file) throws IOException {
         String path = "/api/drive/object/" + dump.stored().root();
         URLConnection connection = URI.create(dump.node() + path).toURL().openConnection();
-        Identity self = new Identity("directory restore", Optional.empty(), false);
-        connection.setRequestProperty(Forwarded.HEADER, new Forwarded("127.0.0.1/32", false, PublicAccess.NONE,
-                Optional.of(self)).sign(Forwarded.signer(key, InstantSource.system()), "GET", path));
         try (InputStream in = connection.getInputStream()) {
             Files.copy(in, file, StandardCopyOption.REPLACE_EXISTING);
         }

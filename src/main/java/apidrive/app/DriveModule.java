@@ -44,7 +44,6 @@ import apidrive.drive.Services;
 import apidrive.drive.Thumbnails;
 import apidrive.http.Drives;
 import apidrive.http.download.ObjectResponder;
-import apidrive.http.forward.ForwardedProtocol;
 import apidrive.http.route.Handler;
 import apidrive.http.route.Protocol;
 import apidrive.legacy.cloudstrype.files.FilesParts;
@@ -57,10 +56,7 @@ import apidrive.legacy.sos.DownloadProtocol;
 import apidrive.legacy.sos.SosResource;
 import apidrive.legacy.sos.UploadProtocol;
 
-/**
- * The part of a node that serves files and folders, including the protocols that store files. The node either connects
- * to the directory's database, or forwards requests to the node that hosts it.
- */
+/** The part of a node that serves files and folders, including the protocols that store files. */
 final class DriveModule implements AutoCloseable {
     private final NodeContext context;
     private final AccessModule access;
@@ -104,13 +100,12 @@ final class DriveModule implements AutoCloseable {
                 new HifadhiSpace(directory, database, shares), new HifadhiInstances(database), responder,
                 access.authenticator(),
                 new NetworkCapacity(network.membership(), storage.local().service(), config.network().copies())),
-                access.proxy(), context.clock());
+                context.clock());
         Protocol cloudstrypeFiles = FilesProtocol.of(new FilesParts(drives, new Catalog(database),
                 new Annotations(directory, database), shares, context.spaces(), new Accounts(database),
                 network::slots, pieces.spaces(), pieces.mover(), responder, access.authenticator()));
-        this.protocols = List.of(forwarded(new UploadProtocol(blobs)), forwarded(new DownloadProtocol(blobs)),
-                forwarded(new BlobProtocol(blobs)), forwarded(dtfc.protocol()),
-                forwarded(access.cloudstrype(database)), forwarded(cloudstrypeFiles), hifadhi.protocol(),
+        this.protocols = List.of(new UploadProtocol(blobs), new DownloadProtocol(blobs), new BlobProtocol(blobs),
+                dtfc.protocol(), access.cloudstrype(database), cloudstrypeFiles, hifadhi.protocol(),
                 s3(database), dav(database, shares));
 
         JobLock lock = context.jobLock();
@@ -154,21 +149,15 @@ final class DriveModule implements AutoCloseable {
         hifadhi.close();
     }
 
-    private Protocol forwarded(Protocol protocol) {
-        return access.proxy().<Protocol>map(to -> new ForwardedProtocol(protocol, to)).orElse(protocol);
-    }
-
     private Protocol s3(Database database) {
         S3Storage storage = new S3Storage(new Buckets(directory, database), new Keys(directory, database),
                 new KeyDeletions(directory), new KeyListing(database), new Multiparts(directory, database), responder);
-        S3Protocol s3 = new S3Protocol(drives, storage, access.accessKeys(database), access.authenticator(),
+        return new S3Protocol(drives, storage, access.accessKeys(database), access.authenticator(),
                 context.config().protocols().s3Domain(), context.clock());
-        return access.proxy().map(s3::forwardedTo).orElse(s3);
     }
 
     private Protocol dav(Database database, Shares shares) {
         DavQueries queries = new DavQueries(directory, new Resources(database), context.spaces(), shares);
-        DavProtocol dav = new DavProtocol(drives, queries, responder, access.authenticator());
-        return access.proxy().map(dav::forwardedTo).orElse(dav);
+        return new DavProtocol(drives, queries, responder, access.authenticator());
     }
 }

@@ -39,7 +39,6 @@ import apidrive.http.ProblemMapper;
 import apidrive.http.auth.AccessFilter;
 import apidrive.http.auth.CorsFilter;
 import apidrive.http.connection.SlowClientFilter;
-import apidrive.http.forward.ForwardingFilter;
 import apidrive.http.route.Dispatcher;
 import apidrive.http.route.ExactPathFilter;
 import apidrive.http.route.Handler;
@@ -103,7 +102,7 @@ public final class Node implements AutoCloseable {
         NodeLoad load = new NodeLoad(chunks.service(), traffic.metrics());
         this.network = new MembershipModule(context, version, () -> loadReport(load));
         Readiness readiness = createReadiness();
-        this.access = new AccessModule(context, network.view(), traffic.addresses());
+        this.access = new AccessModule(context, traffic.addresses());
         this.replication = new ReplicationModule(context, chunks, network);
         this.objects = new ObjectModule(context, replication.chunks(), network, traffic, access.authenticator());
         StorageModules storage = new StorageModules(chunks, network, replication, objects);
@@ -250,13 +249,11 @@ public final class Node implements AutoCloseable {
         all.add(new SlowClientFilter(context.config(), traffic.addresses()));
         all.add(new AbortedResponseFilter());
         all.add(new ExactPathFilter());
-        all.add(access.forwardedVerifier());
         ProtocolFilter protocols = new ProtocolFilter(drive.protocols(), context.config().protocols(),
                 PageFilter::wantsPage, access.authenticator(), traffic.metrics());
         all.add(new CorsFilter(context.config().access().corsOrigins(), protocols::route, traffic.metrics()));
         all.add(protocols);
         all.add(new PageFilter());
-        access.proxy().ifPresent(proxy -> all.add(new ForwardingFilter(proxy, traffic.metrics())));
         all.add(new AccessFilter(access.authenticator(), context.directory().connection(), traffic.metrics()));
         all.add(new Dispatcher(handlers, traffic.metrics()));
         return all;

@@ -8,7 +8,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 
 import apidrive.api.objects.ObjectResource;
 import apidrive.api.objects.TusFilter;
@@ -20,13 +20,15 @@ import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.job.Job;
 import apidrive.common.job.JobRunner;
 import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
+import apidrive.common.wire.NodeId;
+import apidrive.directory.connection.JobLock;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.download.ObjectResponder;
 import apidrive.object.ObjectCleanupJob;
-import apidrive.object.ObjectHandoffJob;
 import apidrive.object.ObjectPeers;
 import apidrive.object.ObjectPins;
 import apidrive.object.read.ChunkSource;
@@ -53,20 +55,20 @@ final class ObjectModule implements AutoCloseable {
     private final Bulkhead downloadLimit;
     private final ObjectResponder responder;
     private final List<Object> resources;
-    private final ObjectCleanupJob cleanup;
-    private final ObjectHandoffJob handoff;
+    private final Job cleanup;
 
     ObjectModule(NodeContext context, ReplicatedChunks chunks, MembershipModule membership, ClientTraffic traffic,
             Authenticator authenticator) {
         NodeConfig config = context.config();
-        Database database = context.database();
+        Database database = context.directoryDatabase();
+        Supplier<NodeId> directory = () -> context.directory().connection().identity().id();
         InstantSource clock = context.clock();
         MemberClusterView network = membership.view();
         PeerClient client = membership.client();
         NodeConfig.Objects limits = config.objects();
         this.fetchPool = fetchPool(FETCHES_PER_TRANSFER * (limits.downloads() + limits.uploads()));
-        ObjectTable table = new ObjectTable(database);
-        this.pins = new ObjectPins(database, network.self(), clock);
+        ObjectTable table = new ObjectTable(context.database());
+        this.pins = new ObjectPins(database, directory, clock);
         this.peers = new ObjectPeers(table, pins, network, client, config.network().copies());
         ObjectLookup lookup = new ObjectLookup(table, peers);
         this.uploadLimit = new Bulkhead("uploads", limits.uploads());
@@ -75,11 +77,12 @@ final class ObjectModule implements AutoCloseable {
         this.reader = readers.apply(chunks::retrieve);
         this.writer = new ObjectWriter(chunks, lookup, uploadLimit, limits.maxBytes());
         this.pinner = new ObjectPinner(chunks, limits.maxBytes());
-        Uploads uploads = new Uploads(database, chunks, network.self(),
+        Uploads uploads = new Uploads(database, chunks, directory,
                 new UploadAppend.LeafSource(chunks, limits.readAhead(), fetchPool), clock,
                 uploadLimit, limits.maxBytes(), limits.uploadLifetime());
-        this.cleanup = new ObjectCleanupJob(uploads, pins);
-        this.handoff = new ObjectHandoffJob(pins, reader, pinner, network, client);
+        JobLock lock = context.jobLock();
+        this.cleanup =
+                lock.guard(new ObjectCleanupJob(lock.database(), new ObjectPins(lock.database(), directory, clock)));
         this.responder = new ObjectResponder(downloadLimit);
         this.resources =
                 List.of(new ObjectResource(writer, reader, pins, peers, chunks, responder,
@@ -98,7 +101,7 @@ final class ObjectModule implements AutoCloseable {
 
     /** The routes that peers call for objects. */
     List<PeerRoute> routes() {
-        return Stream.concat(peers.routes().stream(), Stream.of(handoff)).toList();
+        return peers.routes();
     }
 
     ObjectPeers peers() {
@@ -137,7 +140,6 @@ final class ObjectModule implements AutoCloseable {
 
     void start(JobRunner jobs) {
         jobs.start(cleanup);
-        jobs.start(handoff);
     }
 
     @Override

@@ -65,12 +65,10 @@ final class PieceModule implements AutoCloseable {
         this.resources = List.of(new SpaceStorageResource(access.authenticator(), spaces, rows, verification),
                 new SharedStoreResource(access.authenticator(), rows, verification),
                 new StoreProblemsResource(problems));
-        if (directory.node().isEmpty()) {
-            jobs.add(new ServerListJob(tables, stores::servers, network::isReachable));
-            jobs.addAll(new PieceJobs(tables, connector, stripes, writer, transfers, clock)
-                    .create(mover, delays, network::isReplaced, storage.replication().isLowOnSpace()));
-            jobs.add(problems);
-        }
+        jobs.add(new ServerListJob(tables, stores::servers, network::isReachable));
+        jobs.addAll(new PieceJobs(tables, connector, stripes, writer, transfers, clock)
+                .create(mover, delays, network::isReplaced, storage.replication().isLowOnSpace()));
+        jobs.add(problems);
     }
 
     PieceReader reader() {
@@ -94,7 +92,6 @@ final class PieceModule implements AutoCloseable {
         return resources;
     }
 
-    /** Starts the jobs, unless this node forwards requests for files to another. */
     void start(JobRunner runner) {
         jobs.forEach(runner::start);
     }

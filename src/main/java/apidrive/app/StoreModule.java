@@ -42,8 +42,8 @@ final class StoreModule implements AutoCloseable {
         this.stores = access.stores(context.directoryDatabase());
         this.localPieces = new PieceTable(context.database(), context.disk(), context.config().chunks().slots(),
                 network.view()::acceptsChunks);
-        this.servers = new ServerStores(localPieces, context.directoryDatabase(), network.membership(),
-                network.view(), network.client());
+        this.servers = new ServerStores(localPieces, () -> context.directory().connection().identity().id(),
+                network.membership(), network.view(), network.client());
         this.peerRoutes = network.isClosed() ? PieceRoutes.of(localPieces) : List.of();
         connectors.put(StoreKind.SERVER, servers);
         this.clouds = new Clouds(context.config().clouds(), stores, context.clock());

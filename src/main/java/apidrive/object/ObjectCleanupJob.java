@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 import apidrive.common.job.Job;
+import apidrive.common.sql.Database;
 import apidrive.object.resumable.Uploads;
 
 /** Deletes uploads that have expired, and objects whose lifetime has ended, with their chunks. */
@@ -11,11 +12,12 @@ public final class ObjectCleanupJob implements Job {
     private static final int BATCH = 200;  // rows per transaction
     private static final Duration INTERVAL = Duration.ofMinutes(1);
 
-    private final Uploads uploads;
+    private final Database database;
     private final ObjectPins objects;
 
-    public ObjectCleanupJob(Uploads uploads, ObjectPins objects) {
-        this.uploads = uploads;
+    /** {@code database} is the directory's database for jobs, which {@code objects} uses too. */
+    public ObjectCleanupJob(Database database, ObjectPins objects) {
+        this.database = database;
         this.objects = objects;
     }
 
@@ -31,7 +33,8 @@ public final class ObjectCleanupJob implements Job {
 
     @Override
     public Duration step(Instant now) {
-        boolean hasMore = uploads.deleteExpired(now, BATCH) == BATCH | objects.deleteExpired(now, BATCH) == BATCH;
+        boolean hasMore = Uploads.deleteExpired(database, now, BATCH) == BATCH
+                | objects.deleteExpired(now, BATCH) == BATCH;
         return hasMore ? Duration.ZERO : INTERVAL;
     }
 }

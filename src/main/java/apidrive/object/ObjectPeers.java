@@ -29,7 +29,10 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.common.wire.NodeId;
 
-/** Finds objects on other nodes by their hashes, and forwards deletions to those nodes. Thread-safe. */
+/**
+ * Finds objects on other nodes by their hashes. In an open network, where each node has its own directory, it also
+ * deletes objects there. Thread-safe.
+ */
 public final class ObjectPeers {
     private static final String FIND = "/api/peer/find-object";
     private static final String DELETE = "/api/peer/delete-object";
@@ -52,7 +55,7 @@ public final class ObjectPeers {
         this.copies = copies;
     }
 
-    /** The routes that peers call. In an open network, a peer's administrator cannot delete objects on this node. */
+    /** The routes that peers call. A peer deletes only with an uploader's proof, and never in a closed network. */
     public List<PeerRoute> routes() {
         PeerRoute find = route(FIND, body -> {
             String text = body.text("Object").orElse("");
@@ -65,14 +68,13 @@ public final class ObjectPeers {
         PeerRoute delete = route(DELETE, body -> {
             ChunkId root = body.id("Root").orElseThrow(() -> MALFORMED.because("Root is missing"));
             List<?> proofs = body.get("Uploaders", List.class).orElse(List.of());
-            ObjectPins.Selection selected = new ObjectPins.Selection(root,
-                    areTrusted() && body.get("IsAll", Boolean.class).orElse(false),
+            ObjectPins.Selection selected = new ObjectPins.Selection(root, false,
                     proofs.stream().map(String::valueOf).filter(proof -> Digest.parse(proof).isPresent()).toList());
             Optional<Instant> until = body.text("Until").map(Instant::parse);
             until.ifPresent(time -> pins.delete(selected, time));
             return new Document().with("StoredAt", pins.storedAt(selected).map(Instant::toString).orElse(null));
         });
-        return List.of(find, delete);
+        return cluster.isClosed() ? List.of(find) : List.of(find, delete);
     }
 
     /**
@@ -120,17 +122,21 @@ public final class ObjectPeers {
     }
 
     /**
-     * Deletes an object that these uploaders stored without a path, on this node and all reachable peers. Returns
-     * false if none of the uploaders stored it. Throws CHUNK_UNAVAILABLE if an unreachable peer leaves that uncertain.
+     * Deletes an object that these uploaders stored without a path, in this node's directory and, in an open network,
+     * in those of all reachable peers. Returns false if none of the uploaders stored it. Throws CHUNK_UNAVAILABLE if an
+     * unreachable peer leaves that uncertain.
      *
-     * @param isAll whether to delete it for all other uploaders as well, as an administrator may
+     * @param isAll whether to delete it for all uploaders in this node's directory, as an administrator may
      */
     public boolean delete(ChunkId root, List<Uploader> uploaders, boolean isAll) {
         ObjectPins.Selection selected = new ObjectPins.Selection(root, isAll,
                 uploaders.stream().map(uploader -> uploader.proof(root)).toList());
-        AtomicInteger unreachable = new AtomicInteger(cluster.unreachable().size());
         AtomicInteger deleted = new AtomicInteger();
         pins.storedAt(selected).ifPresent(time -> deleted.addAndGet(pins.delete(selected, time)));
+        if (cluster.isClosed()) {
+            return deleted.get() > 0;
+        }
+        AtomicInteger unreachable = new AtomicInteger(cluster.unreachable().size());
         await(CompletableFuture.allOf(cluster.reachable().stream().map(node -> deleteOn(node, selected)
                 .handle((isDeleted, failure) -> failure != null ? unreachable.incrementAndGet()
                         : deleted.addAndGet(isDeleted ? 1 : 0)))
@@ -151,8 +157,7 @@ public final class ObjectPeers {
      * request therefore cannot delete a later upload of the same bytes.
      */
     private CompletableFuture<Boolean> deleteOn(NodeId node, ObjectPins.Selection selected) {
-        Document request = new Document().with("Root", selected.root()).with("IsAll", selected.isAll())
-                .with("Uploaders", selected.proofs());
+        Document request = new Document().with("Root", selected.root()).with("Uploaders", selected.proofs());
         return call(node, DELETE, request).thenCompose(answer -> {
             Optional<String> storedAt = answer.text("StoredAt");
             return storedAt.isEmpty() ? CompletableFuture.completedFuture(false)

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import apidrive.chunk.postgres.PostgresReleases;
 import apidrive.cluster.release.PinId;
@@ -20,9 +21,9 @@ import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.NodeId;
 import apidrive.object.write.ObjectCommitter;
 
-/** The objects that clients stored through this node without a path: rows of {@code object_pin}. Thread-safe. */
+/** The objects that clients stored without a path: rows of the directory's {@code object_pin}. Thread-safe. */
 public final class ObjectPins implements PinnedObjects {
-    /** The uploader of a node's own objects: a valid digest that matches no client's {@link Uploader#proof}. */
+    /** The uploader of the drive's own objects: a valid digest that matches no client's {@link Uploader#proof}. */
     private static final String NODE = "0".repeat(64);
     private static final String UPLOADS = "SELECT count(DISTINCT root) FROM directory.object_pin WHERE uploader <> ?";
     private static final String INSERT = """
@@ -38,11 +39,7 @@ public final class ObjectPins implements PinnedObjects {
     private static final String RETENTION = """
             SELECT count(*), CASE WHEN count(ends_at) = count(*) THEN max(ends_at) END
               FROM directory.object_pin WHERE root = ?""";
-    private static final String OWNED = """
-            SELECT pin, root, ends_at, uploader FROM directory.object_pin WHERE pin > ? ORDER BY pin LIMIT ?""";
-    private static final String UNSETTLED = """
-            SELECT (SELECT count(*) FROM directory.object_pin) + (SELECT count(*) FROM directory.pending_release)
-                 + (SELECT count(*) FROM apidrive.released_pin WHERE NOT is_sent)""";
+    private static final String UNSETTLED = "SELECT count(*) FROM directory.pending_release";
     private static final String DELETE_ONE = "DELETE FROM directory.object_pin WHERE pin = ? RETURNING pin";
     private static final String DELETE_DUE = """
             DELETE FROM directory.object_pin
@@ -60,12 +57,13 @@ public final class ObjectPins implements PinnedObjects {
     }
 
     private final Database database;
-    private final NodeId self;
+    private final Supplier<NodeId> directory;
     private final InstantSource clock;
 
-    public ObjectPins(Database database, NodeId self, InstantSource clock) {
+    /** {@code directory} returns the id of the directory, which owns the pins; {@code database} is its database. */
+    public ObjectPins(Database database, Supplier<NodeId> directory, InstantSource clock) {
         this.database = database;
-        this.self = self;
+        this.directory = directory;
         this.clock = clock;
     }
 
@@ -74,17 +72,17 @@ public final class ObjectPins implements PinnedObjects {
         return committer(lifetime, uploader::proof);
     }
 
-    /** Returns a committer for this node's own objects, which only administrators can delete. */
+    /** Returns a committer for the drive's own objects, which only administrators can delete. */
     public ObjectCommitter<Stored> internalCommitter(Duration lifetime) {
         return committer(Optional.of(lifetime), root -> NODE);
     }
 
     /** {@code proof} returns the {@link Uploader#proof} for a root. */
-    ObjectCommitter<Stored> committer(Optional<Duration> lifetime, Function<ChunkId, String> proof) {
+    private ObjectCommitter<Stored> committer(Optional<Duration> lifetime, Function<ChunkId, String> proof) {
         return new ObjectCommitter<>() {
             @Override
             public UUID newPin() {
-                return PinId.create(self);
+                return PinId.create(directory.get());
             }
 
             @Override
@@ -108,7 +106,7 @@ public final class ObjectPins implements PinnedObjects {
         return new Stored(pin, object, endsAt);
     }
 
-    /** Returns the time at which a client last stored the object through this node; empty if none did. */
+    /** Returns the time at which a client last stored the object; empty if none did. */
     Optional<Instant> storedAt(Selection selected) {
         return database.first(STORED_AT, row -> Instants.nullable(row, 1), selected.root().uuid(), selected.isAll(),
                 selected.proofs().toArray(String[]::new)).orElseThrow();
@@ -120,21 +118,11 @@ public final class ObjectPins implements PinnedObjects {
                 selected.proofs().toArray(String[]::new), until);
     }
 
-    /** An object stored through this node; {@code endsAt} is empty if it stays until a client deletes it. */
-    record Owned(UUID pin, ChunkId root, Optional<Instant> endsAt, String proof) {
-    }
-
-    /** Returns at most {@code limit} objects after this pin, in the order of their pins. */
-    List<Owned> owned(UUID after, int limit) {
-        return database.rows(OWNED, row -> new Owned(row.getObject(1, UUID.class),
-                new ChunkId(row.getObject(2, UUID.class)), Instants.nullable(row, 3), row.getString(4)), after, limit);
-    }
-
     /** An object's number of uploads and their latest expiry, which is empty if one is permanent or none exists. */
     public record Retention(long uploads, Optional<Instant> endsAt) {
     }
 
-    /** Returns how long this node's uploads keep the object. Files, and uploads on peers, may keep it longer. */
+    /** Returns how long the uploads keep the object. Files, and other directories, may keep it longer. */
     public Retention retention(ChunkId root) {
         return database.first(RETENTION, row -> new Retention(row.getLong(1), Instants.nullable(row, 2)), root.uuid())
                 .orElseThrow();
@@ -145,7 +133,7 @@ public final class ObjectPins implements PinnedObjects {
         return database.first(UPLOADS, row -> row.getLong(1), NODE).orElseThrow();
     }
 
-    /** Counts the objects and pin releases that this node has not yet passed on to its peers. */
+    /** Counts the releases of pins that the directory has not sent yet. */
     public long unsettled() {
         return database.first(UNSETTLED, row -> row.getLong(1)).orElseThrow();
     }

@@ -22,7 +22,8 @@
  * The hashes in the root chunk itself are not searched, because any client can store a chunk that claims the hashes of
  * other bytes.
  *
- * <p>An upload is a row with the unfinished tree and the bytes after the last full chunk, so it survives a restart.
+ * <p>An upload is a row of the directory with the unfinished tree and the bytes after the last full chunk, so it
+ * survives a restart, and continues on any full node.
  * The state of Java's hash functions cannot be serialised, so a node caches it in memory and rehashes the stored
  * chunks after a cache miss. Bouncy Castle's state can be serialised, but its functions took 11.4 ms per MB, compared
  * with 2.4 ms for Java's.

@@ -109,7 +109,9 @@ class DeletionIT {
         assertThat(web(0).put(OBJECT + "?lifetime=1", random(3_000)).status()).isEqualTo(201);
         awaitChunks(2);
         Awaitility.await().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
-            admin(0).post("jobs/objects/run");
+            for (int node = 0; node < NODES; node++) {
+                admin(node).post("jobs/objects/run");  // only the node with the lock does the work
+            }
             assertThat(chunks(0)).isEqualTo(before + 1);
         });
 

@@ -54,7 +54,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes share a key, but have a directory each. The first stores pieces on the second; the third is off. */
+/** Three nodes: the first stores pieces on the second; the third is off. Each stands for a directory of its own. */
 class ServerStoresIT extends ByteStoreContract {
     private static final List<MembershipModule> OPENED = new ArrayList<>();
 
@@ -180,7 +180,7 @@ class ServerStoresIT extends ByteStoreContract {
         MembershipModule peers = new MembershipModule(context, "test", () -> LoadReport.NONE);
         OPENED.add(peers);
         return new ServerStores(new PieceTable(database, context.disk(), config.chunks().slots(), () -> true),
-                database, peers.membership(), peers.view(), peers.client());
+                () -> new NodeId(address(node).id()), peers.membership(), peers.view(), peers.client());
     }
 
     private static StoreAddress address(int node) {

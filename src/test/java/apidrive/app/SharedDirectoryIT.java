@@ -18,60 +18,46 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-import apidrive.common.config.JoinToken;
-import apidrive.common.config.PublicAccess;
-import apidrive.common.config.SharedKey;
 import apidrive.common.wire.Chunk;
-import apidrive.directory.account.Identity;
-import apidrive.http.auth.Forwarded;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
-import apidrive.testing.TestDatabase;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Three nodes of a closed network share the first node's directory. The second connects to that node's database; the
- * third joined with a token and forwards its requests.
- */
+/** Three full nodes of a closed network share one directory. */
 class SharedDirectoryIT {
     private static final String PATH = "/api/drive/files/public/";
+    private static final String PART = "application/offset+octet-stream";
     private static final String[] SECRET = {"Apidrive-Secret", "a-secret-that-is-long-enough-for-this-test-0"};
 
     @TempDir
     private static Path folder;
+    private static TestNetwork network;
     private static TestNode first;
     private static TestNode second;
     private static TestNode third;
 
     @BeforeAll
     static void start() throws Exception {
-        Path key = Files.writeString(folder.resolve("key"), "a key that both nodes of this test share");
-        first = TestNode.start(TestNetwork.closed(key));
+        Path key = Files.writeString(folder.resolve("key"), "a key that all nodes of this test share");
         Map<String, String> settings = new HashMap<>(TestNetwork.closed(key));
-        settings.put("join", first.uri("").toString());
-        settings.put("directory-jdbc-url", first.database().jdbcUrl());
-        settings.put("directory-jdbc-user", TestDatabase.RUNNER);
-        second = TestNode.start(settings);
-        JoinToken token = new JoinToken(first.uri(""), first.uri(""), new SharedKey(Files.readAllBytes(key)));
-        third = TestNode.start(Map.of("join", token.text(), "gossip-period", "PT0.5S", "allow-private-peers", "true",
-                "cors-origins", "https://app.example"));
-        Awaitility.await().until(() -> List.of(first, second, third).stream().allMatch(node -> active(node) == 3));
+        settings.put("cors-origins", "https://app.example");
+        network = TestNetwork.start(3, settings);
+        first = network.node(0);
+        second = network.node(1);
+        third = network.node(2);
     }
 
     @AfterAll
     static void stop() {
-        third.close();
-        second.close();
-        first.close();
+        network.close();
     }
 
     @Test
@@ -83,7 +69,6 @@ class SharedDirectoryIT {
             assertThat(TestClient.of(node).get(PATH + "a/b").bytes()).isEqualTo(data);
             assertThat(TestClient.of(node).get(PATH).text()).contains("\"Name\":\"a\"");
         }
-        assertThat(second.database().number("SELECT count(*) FROM directory.content")).isZero();
         assertThat(copies(data)).isEqualTo(3);
 
         assertThat(TestClient.of(third).delete(PATH + "a/b", SECRET).status()).isEqualTo(204);
@@ -92,19 +77,19 @@ class SharedDirectoryIT {
     }
 
     @Test
-    void a_node_without_the_directory_answers_like_the_one_that_has_it() {
-        TestClient direct = TestClient.of(first);
-        TestClient forwarding = TestClient.of(third);
+    void all_nodes_give_the_same_answers() {
+        TestClient reader = TestClient.of(first);
+        TestClient writer = TestClient.of(third);
         String name = PATH + "Caf%C3%A9%20100%25;%20%23/x%2By";
-        Reply put = forwarding.put(name, random(90_000), "Content-Type", "image/png",
+        Reply put = writer.put(name, random(90_000), "Content-Type", "image/png",
                 "Apidrive-Meta-Owner", "J%C3%BCrgen");
         assertThat(put.status()).as(put.text()).isEqualTo(201);
         String secret = put.document().text("Secret").orElseThrow();
         String location = put.header("Location");
         for (String[] headers : List.of(new String[] {"Range", "bytes=70000-70009"},
                 new String[] {"If-None-Match", put.header("ETag")}, new String[] {"Range", "bytes=90000-"})) {
-            Reply one = direct.get(location, headers);
-            Reply other = forwarding.get(location, headers);
+            Reply one = reader.get(location, headers);
+            Reply other = writer.get(location, headers);
             assertThat(other.status()).isEqualTo(one.status());
             assertThat(other.bytes()).isEqualTo(one.bytes());
             for (String field
@@ -113,12 +98,12 @@ class SharedDirectoryIT {
                 assertThat(other.header(field)).as(field).isEqualTo(one.header(field));
             }
         }
-        assertThat(forwarding.put(name, new byte[1]).status()).as("of another client").isEqualTo(403);
-        assertThat(forwarding.put(name, random(200_000)).status()).as("before all bytes are sent").isEqualTo(403);
-        assertThat(forwarding.call("POST", name + "?move=moved%20%2B", null, "Apidrive-Secret", secret).status())
+        assertThat(writer.put(name, new byte[1]).status()).as("of another client").isEqualTo(403);
+        assertThat(writer.put(name, random(200_000)).status()).as("before all bytes are sent").isEqualTo(403);
+        assertThat(writer.call("POST", name + "?move=moved%20%2B", null, "Apidrive-Secret", secret).status())
                 .isEqualTo(200);
-        assertThat(forwarding.get(location).status()).isEqualTo(404);
-        assertThat(direct.get(PATH + "moved%20%2B").bytes()).isEqualTo(random(90_000));
+        assertThat(writer.get(location).status()).isEqualTo(404);
+        assertThat(reader.get(PATH + "moved%20%2B").bytes()).isEqualTo(random(90_000));
     }
 
     @Test
@@ -163,7 +148,7 @@ class SharedDirectoryIT {
         assertThat(stranger.with("Origin", "https://evil.example").status("GET", FILES + "ben/"))
                 .isEqualTo(401);
 
-        first.database().execute("UPDATE directory.right SET ends_at = now() WHERE ends_at IS NOT NULL");
+        network.directory().execute("UPDATE directory.right SET ends_at = now() WHERE ends_at IS NOT NULL");
         assertThat(stranger.status("GET", FILES + "ben/")).isEqualTo(401);
     }
 
@@ -182,25 +167,37 @@ class SharedDirectoryIT {
     }
 
     @Test
-    void an_aborted_forwarded_upload_stores_no_file() throws Exception {
+    void an_aborted_upload_stores_no_file() throws Exception {
         try (Socket socket = new Socket("127.0.0.1", third.uri("").getPort())) {
             socket.getOutputStream().write(("PUT " + PATH + "half HTTP/1.1\r\nHost: localhost\r\n"
                     + "Transfer-Encoding: chunked\r\n\r\n4\r\nhalf\r\n").getBytes(UTF_8));
             socket.shutdownOutput();
-            Awaitility.await().until(() -> first.requests(PATH + "half") == 1);
+            Awaitility.await().until(() -> third.requests(PATH + "half") == 1);
         }
 
         assertThat(TestClient.of(first).get(PATH + "half").status()).isEqualTo(404);
     }
 
     @Test
-    void the_header_of_a_forwarded_request_is_refused_for_another_request() throws Exception {
-        TestClient eavesdropper = TestClient.of(first).with(Forwarded.HEADER, new Forwarded("127.0.0.1/32", false,
-                PublicAccess.WRITE, Optional.of(new Identity("admin", Optional.empty(), true))).sign(
-                Forwarded.signer(Files.readAllBytes(folder.resolve("key")), Instant::now), "GET", "/api/admin/files"));
+    void an_upload_that_begins_on_one_node_resumes_on_another() {
+        byte[] data = random(200_001);
+        String upload = TestClient.of(first).post("/api/drive/upload", Arrays.copyOf(data, 100_000), "Tus-Resumable",
+                "1.0.0", "Upload-Length", "200001", "Content-Type", PART, SECRET[0], SECRET[1]).header("Location");
 
-        assertThat(eavesdropper.status("GET", "/api/admin/files")).isEqualTo(200);
-        assertThat(eavesdropper.status("GET", "/api/admin/tokens")).isEqualTo(403);
+        assertThat(TestClient.of(second).call("HEAD", upload, null, "Tus-Resumable", "1.0.0").header("Upload-Offset"))
+                .isEqualTo("100000");
+        String object = TestClient.of(second).call("PATCH", upload, Arrays.copyOfRange(data, 100_000, data.length),
+                "Tus-Resumable", "1.0.0", "Upload-Offset", "100000", "Content-Type", PART).header("Object-Location");
+
+        assertThat(TestClient.of(third).get(object).bytes()).isEqualTo(data);
+        assertThat(TestClient.of(third).delete(object, SECRET).status()).isEqualTo(204);
+        Awaitility.await().until(() -> copies(data) == 0);
+    }
+
+    @Test
+    void all_nodes_announce_that_they_are_full_nodes() {
+        Awaitility.await().untilAsserted(() -> assertThat(TestClient.of(first).get("/api/drive/servers").documents())
+                .extracting(server -> server.text("Role").orElseThrow()).containsExactly("full", "full", "full"));
     }
 
     /** How many nodes have the first chunk. */
@@ -208,9 +205,5 @@ class SharedDirectoryIT {
         String copies = "SELECT count(*) FROM apidrive.chunk WHERE id = '"
                 + Chunk.of(Arrays.copyOf(data, Chunk.MAX_BYTES)).id() + "'";
         return first.database().number(copies) + second.database().number(copies) + third.database().number(copies);
-    }
-
-    private static long active(TestNode node) {
-        return TestClient.of(node).get("/api/drive/servers").text().split("\"State\":\"active\"", -1).length - 1;
     }
 }

@@ -18,17 +18,21 @@ import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import org.awaitility.Awaitility;
 
-/** A network of real nodes in this JVM, each with its own database and zone. */
+/**
+ * A network of real nodes in this JVM, each with its own database and zone. A closed network is one drive, whose
+ * directory is in a further database. In an open one, each node has its own directory.
+ */
 public final class TestNetwork implements AutoCloseable {
     private final List<TestDatabase> databases = new ArrayList<>();
     private final List<Map<String, String>> settings = new ArrayList<>();
     private final List<TestNode> nodes = new ArrayList<>();
+    private TestDatabase directory;
 
     /** Starts {@code size} nodes with the {@code common} settings; returns when all know each other. */
     public static TestNetwork start(int size, Map<String, String> common) {
         TestNetwork network = new TestNetwork();
         try {
-            network.startNodes(size, common, false);
+            network.startNodes(size, common);
             return network;
         } catch (RuntimeException | Error e) {
             network.close();
@@ -36,16 +40,9 @@ public final class TestNetwork implements AutoCloseable {
         }
     }
 
-    /** Starts nodes that share a key; the first has the directory, and the others forward requests to it. */
+    /** Starts full nodes that share a key and a directory. */
     public static TestNetwork startWithDirectory(int size, Path keyFile) {
-        TestNetwork network = new TestNetwork();
-        try {
-            network.startNodes(size, closed(keyFile), true);
-            return network;
-        } catch (RuntimeException | Error e) {
-            network.close();
-            throw e;
-        }
+        return start(size, closed(keyFile));
     }
 
     /** Settings of a network whose nodes share this key. */
@@ -60,6 +57,11 @@ public final class TestNetwork implements AutoCloseable {
 
     public TestNode node(int number) {
         return nodes.get(number);
+    }
+
+    /** Returns the database with the directory of a closed network. */
+    public TestDatabase directory() {
+        return nodes.get(0).directory();
     }
 
     /** Stops a node and keeps its database. */
@@ -85,9 +87,15 @@ public final class TestNetwork implements AutoCloseable {
     public void close() {
         nodes.forEach(TestNode::close);
         databases.forEach(TestDatabase::close);
+        if (directory != null) {
+            directory.close();
+        }
     }
 
-    private void startNodes(int size, Map<String, String> common, boolean hasDirectory) {
+    private void startNodes(int size, Map<String, String> common) {
+        if (common.containsKey("network-key-file") && !common.containsKey("directory-jdbc-url")) {
+            directory = TestDatabase.forDirectory();
+        }
         List<Integer> ports = IntStream.range(0, size).map(number -> Ports.next()).boxed().toList();
         List<String> urls = ports.stream().map(port -> "http://127.0.0.1:" + port).toList();
         for (int number = 0; number < size; number++) {
@@ -97,8 +105,8 @@ public final class TestNetwork implements AutoCloseable {
                     "zone-" + number, "join",
                     urls.stream().filter(url -> !url.equals(own)).collect(Collectors.joining(","))));
             all.putAll(common);
-            if (hasDirectory && number > 0) {
-                all.put("directory-node", urls.get(0));
+            if (directory != null) {
+                all.putAll(directory.directorySettings());
             }
             settings.add(all);
             databases.add(TestDatabase.withPartitions());

@@ -41,6 +41,7 @@ public final class TestNode implements AutoCloseable {
 
     private final TestDatabase database;
     private final boolean ownsDatabase;
+    private final Map<String, String> settings;
     private final Server server;
     private final NodeListener listener;
     private final NodeFilter filter;
@@ -84,6 +85,7 @@ public final class TestNode implements AutoCloseable {
     private TestNode(TestDatabase database, boolean ownsDatabase, Map<String, String> settings, boolean isFailFast) {
         this.database = database;
         this.ownsDatabase = ownsDatabase;
+        this.settings = Map.copyOf(settings);
         Map<String, String> environment = new HashMap<>();
         environment.put("APIDRIVE_DATA", Path.of("target", "test-nodes", database.name()).toString());
         if (!settings.containsKey("data")) {
@@ -191,6 +193,21 @@ public final class TestNode implements AutoCloseable {
 
     public TestDatabase database() {
         return database;
+    }
+
+    /** Returns the database that has this node's directory. */
+    public TestDatabase directory() {
+        return settings.containsKey("directory-jdbc-url") ? TestDatabase.at(settings.get("directory-jdbc-url"))
+                : database;
+    }
+
+    /** Starts a further full node of this node's closed network, which shares its directory. */
+    public TestNode startPeer(Map<String, String> more) {
+        Map<String, String> all = new HashMap<>(directory().directorySettings());
+        all.putAll(Map.of("network-key-file", settings.get("network-key-file"), "join", uri("").toString(),
+                "gossip-period", "PT0.5S", "allow-private-peers", "true"));
+        all.putAll(more);
+        return start(all);
     }
 
     @Override

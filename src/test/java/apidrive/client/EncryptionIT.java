@@ -96,8 +96,8 @@ class EncryptionIT {
             use("drive:@public/", "published");
             String recoveryKey = find("RK-\\S+", adasSetup);
             await().until(() -> has(rows(network.node(1).database()), "published-text"));
-            Map<String, String> places = Map.of("directory", rows(network.node(0).database()),
-                    "peer", rows(network.node(1).database()), "dump", PlainDump.of(network.node(0).database()),
+            Map<String, String> places = Map.of("directory", rows(network.directory()),
+                    "peer", rows(network.node(1).database()), "dump", PlainDump.of(network.directory()),
                     "log", String.join("\n", log.lines()), "traffic", String.join("\n", proxy.traffic),
                     "stored files", storedFiles("hidden") + storedFiles("ada"));
 
@@ -108,7 +108,7 @@ class EncryptionIT {
                     has(places.get(place), "ordinary-renamed"));
             assertThat(List.of("stored files", "traffic")).allMatch(place -> has(places.get(place), "ordinary-text"));
             assertThat(has(places.get("dump"), Digest.of(text("ordinary").getBytes(UTF_8)).toString())).isTrue();
-            assertThat(network.node(0).database().texts("""
+            assertThat(network.directory().texts("""
                     SELECT DISTINCT media_type || headers::text || metadata::text
                       FROM directory.version JOIN directory.space USING (space) WHERE name = 'hidden'"""))
                     .containsExactly("application/vnd.apidrive.encrypted{}{}");
@@ -277,7 +277,7 @@ class EncryptionIT {
     @Test
     void sends_nothing_if_the_server_calls_an_encrypted_space_ordinary() {
         String space = encryptedGroup("lied");
-        network.node(0).database().execute("UPDATE directory.space SET key_id = NULL WHERE name = 'lied'");
+        network.directory().execute("UPDATE directory.space SET key_id = NULL WHERE name = 'lied'");
         proxy.traffic.clear();
 
         assertThat(ada.fails("cp", ada.file("text"), space + "name")).contains("was encrypted");
@@ -410,7 +410,7 @@ class EncryptionIT {
 
     /** A name that the server accepts in the space, but that no key decrypts. */
     private static String fakeName(String space) {
-        return "A".repeat(59) + EncryptedForm.nameSuffix(HexFormat.of().parseHex(network.node(0).database()
+        return "A".repeat(59) + EncryptedForm.nameSuffix(HexFormat.of().parseHex(network.directory()
                 .texts("SELECT encode(key_id, 'hex') FROM directory.space WHERE name = '" + space + "'").get(0)));
     }
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Damages the databases of a real network and repairs them with {@code apidrive fsck}. Node 0 has the files. */
+/** Damages the databases of a real network and repairs them with {@code apidrive fsck}. */
 class FsckIT {
     private static final int NODES = 3;
     private static final String FILES = "/api/drive/files/public/";
@@ -54,7 +54,7 @@ class FsckIT {
         Path key = Files.writeString(folder.resolve("key"),
                 "a key that the nodes of this test share, and long enough");
         network = TestNetwork.start(NODES, TestNetwork.closed(key));
-        Database database = new Database(database(0).runner());
+        Database database = new Database(network.directory().runner());
         token = Files.writeString(folder.resolve("token"), database.inTransaction(connection ->
                 Credentials.create(connection, Credential.Draft.nodeToken("test", true)).text()));
     }
@@ -127,7 +127,8 @@ class FsckIT {
         for (Chunk chunk : List.of(zeros, nodes.get(0), nodes.get(1), root)) {
             call("PUT", "/api/drive/chunk?ack=all", chunk.data());
         }
-        database(0).execute("UPDATE directory.content SET root = '\\x" + root.digest() + "' WHERE size = 1000");
+        network.directory().execute(
+                "UPDATE directory.content SET root = '\\x" + root.digest() + "' WHERE size = 1000");
         assertThat(fsck("--repair").out()).as("pins").contains("found: 4, repaired: 4\n");
         assertNoFaults();
 
@@ -148,14 +149,15 @@ class FsckIT {
         byte[] likeNode = ByteBuffer.wrap(Cli.bytes(100, 12)).putLong(0x8941_4454_5245_450AL).array();
         Chunk other = Chunk.of(likeNode);
         call("PUT", "/api/drive/chunk?ack=all", likeNode);
-        database(0).execute("UPDATE directory.content SET root = '\\x" + other.digest() + "' WHERE size = 200000");
+        network.directory().execute(
+                "UPDATE directory.content SET root = '\\x" + other.digest() + "' WHERE size = 200000");
         call("POST", FILES + "broken/?trash", null);
         Cli.Run run = fsck("--repair");
         assertThat(run.code()).isEqualTo(ExitCode.INCOMPLETE);
         assertThat(run.out()).as(run.err()).startsWith(
                 "tree-broken " + other.id() + ": public/broken/a (in the trash): the root is not part of a tree\n")
                 .contains("; repaired\n", "found: 2, repaired: 1\n");
-        database(0).execute("DELETE FROM directory.version; DELETE FROM directory.content");
+        network.directory().execute("DELETE FROM directory.version; DELETE FROM directory.content");
     }
 
     @Test
@@ -167,7 +169,7 @@ class FsckIT {
         assertRepairs("pin-missing " + root + ": object " + root);
         assertThat(database(0).number("SELECT count(*) FROM apidrive.pin WHERE chunk = '" + root + "'")).isOne();
         assertNoFaults();
-        assertThat(database(0).number("SELECT count(*) FROM directory.audit WHERE action = 'repair-pin-missing'"
+        assertThat(network.directory().number("SELECT count(*) FROM directory.audit WHERE action = 'repair-pin-missing'"
                 + " AND subject = '" + root + "' AND outcome = 'done'")).isOne();
     }
 
@@ -254,7 +256,7 @@ class FsckIT {
     private static ChunkId store(String path, byte[] body) {
         ChunkId root = call("PUT", path + "?ack=all", body).document().id("Root").orElseThrow();
         for (String table : List.of("content", "object_pin")) {
-            database(0).execute("UPDATE apidrive." + table + " SET stored_at = now() - interval '1 hour'");
+            network.directory().execute("UPDATE directory." + table + " SET stored_at = now() - interval '1 hour'");
         }
         return root;
     }

@@ -32,7 +32,7 @@ class PiecesOnServersIT {
             TestNode[] nodes = IntStream.range(0, NODES).mapToObj(network::node).toArray(TestNode[]::new);
             TestClient admin = administrator(nodes[0]);
             StoredFiles files = new StoredFiles(invite(admin, "ada").at(nodes[1]), "ada");
-            await().until(() -> nodes[0].database().number("SELECT count(*) FROM directory.store") == NODES);
+            await().until(() -> network.directory().number("SELECT count(*) FROM directory.store") == NODES);
 
             files.setPolicy("Location", "servers", "DataPieces", 4, "ParityPieces", 2, "MinAge", "PT0S");
             files.put("film", random(4 * MIB));
@@ -45,7 +45,7 @@ class PiecesOnServersIT {
             files.assertAllReadable();
 
             files.setPolicy("Location", "servers", "Copies", 3);
-            await().until(() -> nodes[0].database()
+            await().until(() -> network.directory()
                     .texts("SELECT data_pieces FROM directory.piece_set").equals(List.of("1")));
             TestNode drained = Stream.of(nodes[2], nodes[3]).filter(node -> node.database().number(PIECES) >= 4)
                     .findFirst().orElseThrow();

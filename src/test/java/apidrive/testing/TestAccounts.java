@@ -15,7 +15,7 @@ public final class TestAccounts {
 
     /** Returns a client with an administrator's token of the node. */
     public static TestClient administrator(TestNode node) {
-        return TestClient.of(node).bearer(new Database(node.database().runner()).inTransaction(connection ->
+        return TestClient.of(node).bearer(new Database(node.directory().runner()).inTransaction(connection ->
                 Credentials.create(connection, Credential.Draft.nodeToken("test", true)).text()));
     }
 

@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -50,7 +52,9 @@ public final class TestDatabase implements AutoCloseable {
     private static final Lease LEASE = new Lease(Duration.ofDays(30));  // the default
     private static final Map<Instant, String> OPENED = new HashMap<>();
     private static final EmbeddedPostgres SERVER = start(false);
+    private static final Map<String, TestDatabase> BY_URL = new ConcurrentHashMap<>();
     private static EmbeddedPostgres durableServer;
+    private static TestDatabase directoryTemplate;
 
     private final EmbeddedPostgres server;
     private final String name;
@@ -60,6 +64,7 @@ public final class TestDatabase implements AutoCloseable {
     private TestDatabase(EmbeddedPostgres server, String name) {
         this.server = server;
         this.name = name;
+        BY_URL.put(jdbcUrl(), this);
     }
 
     /** A fresh database with the tables of this build. */
@@ -87,6 +92,20 @@ public final class TestDatabase implements AutoCloseable {
         return copyOf(durableServer, MIGRATED);
     }
 
+    /** A fresh database that has only the directory's schema, so that a statement for a node's tables fails. */
+    public static synchronized TestDatabase forDirectory() {
+        if (directoryTemplate == null) {
+            directoryTemplate = empty();
+            Schema.DIRECTORY.migrate(directoryTemplate.owner(), directoryTemplate.source(RUNNER));
+        }
+        return directoryTemplate.copy();
+    }
+
+    /** Returns the open database that has this {@link #jdbcUrl}. */
+    public static TestDatabase at(String jdbcUrl) {
+        return Objects.requireNonNull(BY_URL.get(jdbcUrl), jdbcUrl);
+    }
+
     /** A fresh database without any table, owned by {@link #OWNER}. */
     public static TestDatabase empty() {
         return copyOf(SERVER, "template0");
@@ -103,6 +122,11 @@ public final class TestDatabase implements AutoCloseable {
 
     public String jdbcUrl() {
         return "jdbc:postgresql://127.0.0.1:" + server.getPort() + "/" + name;
+    }
+
+    /** The settings of a node whose directory is in this database. */
+    public Map<String, String> directorySettings() {
+        return Map.of("directory-jdbc-url", jdbcUrl(), "directory-jdbc-user", RUNNER, "directory-jdbc-owner", OWNER);
     }
 
     /** Pooled connections of the least-privileged role, as a node has them. */
@@ -192,6 +216,7 @@ public final class TestDatabase implements AutoCloseable {
 
     @Override
     public void close() {
+        BY_URL.remove(jdbcUrl());
         if (runner != null) {
             runner.close();
         }
@@ -246,7 +271,7 @@ public final class TestDatabase implements AutoCloseable {
     private static EmbeddedPostgres server(boolean isDurable) throws IOException {
         EmbeddedPostgres.Builder builder = EmbeddedPostgres.builder().setPort(Ports.next())
                 .setServerConfig("timezone", "America/St_Johns").setServerConfig("full_page_writes", "off")
-                .setServerConfig("max_wal_size", "128MB");
+                .setServerConfig("max_wal_size", "128MB").setServerConfig("max_connections", "500");
         if (isDurable) {
             builder.setServerConfig("fsync", "on").setServerConfig("synchronous_commit", "on");
         }

@@ -150,7 +150,7 @@ public final class SignInResource {
                 .with("DisplayName", account.map(Account::displayName).orElse(name))
                 .with("IsAdministrator", identity.filter(Identity::isAdministrator).isPresent())
                 .with("Csrf", identity.flatMap(one -> cookie).map(AuthHeaders::csrfToken).orElse(null))
-                .with("PublicAccess", authenticator.publicAccess(request).text())
+                .with("PublicAccess", authenticator.publicAccess().text())
                 .with("Registration", isRegistrationOpen);
     }
 }

@@ -106,7 +106,7 @@ public final class ObjectAdminResource {
                 .with("Unreachable", describe(answer.unreachable()));
     }
 
-    /** Deletes the object on all reachable servers. Files with the same bytes are not affected. */
+    /** Deletes all uploads of the object in this drive. Files with the same bytes are not affected. */
     @DELETE
     @Path("{id}")
     public void delete(@PathParam("id") String id, @Context HttpServletRequest request) {

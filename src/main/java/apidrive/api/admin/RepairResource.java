@@ -54,7 +54,7 @@ public final class RepairResource {
     private final int copies;
 
     /**
-     * @param unsettled counts this node's objects and pin releases that other nodes do not know about yet
+     * @param unsettled counts the releases that a directory on this machine has not sent yet
      * @param pieces    counts the pieces on this node
      * @param copies    the default number of copies per chunk
      */

@@ -3,7 +3,6 @@ package apidrive.api.dav;
 import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
 
 import apidrive.common.config.ProtocolName;
@@ -17,8 +16,6 @@ import apidrive.http.ProblemAnswers;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.download.ObjectResponder;
-import apidrive.http.forward.DirectoryProxy;
-import apidrive.http.forward.ForwardedProtocol;
 import apidrive.http.route.Protocol;
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -38,12 +35,6 @@ public final class DavProtocol implements Protocol {
         this.files = new FileMethods(queries.directory(), responder);
         this.locks = new LockMethods(new Locks(queries.directory()), files);
         this.proppatch = new Proppatch(new DeadProperties(queries.directory()));
-    }
-
-    /** Returns this protocol for a node without the directory. */
-    public Protocol forwardedTo(DirectoryProxy proxy) {
-        return new ForwardedProtocol(this, proxy,
-                (request, path) -> Map.of(DavUrls.BASE_HEADER, DavUrls.of(request).base()));
     }
 
     @Override

@@ -9,7 +9,6 @@ import java.util.regex.Pattern;
 import apidrive.directory.FilePath;
 import apidrive.http.FileUrl;
 import apidrive.http.RequestPath;
-import apidrive.http.auth.Forwarded;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
@@ -19,18 +18,17 @@ import jakarta.servlet.http.HttpServletRequest;
  */
 record DavUrls(String base) {
     static final String PREFIX = "/dav";
-    /** The base at the node that forwards a request, whose context path may differ. */
-    static final String BASE_HEADER = "Apidrive-Dav-Base";
     private static final Pattern ORIGIN_OR_QUERY = Pattern.compile("^(?i:https?)://[^/]*|\\?.*");
 
+    /** On a port that serves only WebDAV, the prefix is optional. */
     static DavUrls of(HttpServletRequest http) {
-        return Forwarded.of(http).map(forwarded -> http.getHeader(BASE_HEADER)).map(DavUrls::new)
-                .orElseGet(() -> local(http));
+        boolean hasPrefix = RequestPath.isIn(RequestPath.of(http), Set.of(PREFIX));
+        return new DavUrls(http.getContextPath() + (hasPrefix ? PREFIX : ""));
     }
 
     /** Returns the path in the request line. Throws MALFORMED. */
     static FilePath requestPath(HttpServletRequest http) {
-        return local(http).path(http.getRequestURI())
+        return of(http).path(http.getRequestURI())
                 .orElseThrow(() -> MALFORMED.because("write " + PREFIX + "/ without percent-encoding"));
     }
 
@@ -46,11 +44,5 @@ record DavUrls(String base) {
 
     String href(FilePath path) {
         return base + "/" + (path.equals(DavTree.ROOT) ? "" : FileUrl.encoded(path.space() + "/" + path));
-    }
-
-    /** On a port that serves only WebDAV, the prefix is optional. */
-    private static DavUrls local(HttpServletRequest http) {
-        boolean hasPrefix = RequestPath.isIn(RequestPath.of(http), Set.of(PREFIX));
-        return new DavUrls(http.getContextPath() + (hasPrefix ? PREFIX : ""));
     }
 }

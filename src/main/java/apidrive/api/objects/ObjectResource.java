@@ -128,10 +128,7 @@ public final class ObjectResource {
         return get(root, download, name, request);
     }
 
-    /**
-     * Deletes the caller's object on all reachable servers. Files and other clients' uploads with the same bytes are
-     * kept.
-     */
+    /** Deletes the caller's object. Files and other clients' uploads with the same bytes are kept. */
     @DELETE
     @Path("{root}")
     public Response delete(@PathParam("root") String root, @Context HttpServletRequest request) {

@@ -19,8 +19,6 @@ import apidrive.http.AbortedResponseFilter;
 import apidrive.http.Answer;
 import apidrive.http.Drives;
 import apidrive.http.auth.Authenticator;
-import apidrive.http.forward.DirectoryProxy;
-import apidrive.http.forward.ForwardedProtocol;
 import apidrive.http.route.Protocol;
 import com.google.common.base.Suppliers;
 import jakarta.servlet.http.HttpServletRequest;
@@ -46,11 +44,6 @@ public final class S3Protocol implements Protocol {
         this.signatures = new Signatures(keys, clock);
         this.authenticator = authenticator;
         this.domain = domain;
-    }
-
-    /** Returns this protocol for a node without the directory. */
-    public Protocol forwardedTo(DirectoryProxy proxy) {
-        return new ForwardedProtocol(this, proxy, (request, path) -> S3Address.of(request, domain).encode());
     }
 
     @Override

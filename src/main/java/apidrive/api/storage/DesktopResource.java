@@ -10,7 +10,6 @@ import java.util.UUID;
 
 import apidrive.common.config.DesktopConfig;
 import apidrive.common.net.DesktopUrl;
-import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.account.Identity;
@@ -19,6 +18,7 @@ import apidrive.directory.store.Stores;
 import apidrive.http.Fields;
 import apidrive.http.auth.Authenticator;
 import apidrive.piece.desktop.DesktopClient;
+import apidrive.piece.desktop.DesktopTls;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
@@ -33,15 +33,15 @@ public final class DesktopResource {
     private final Authenticator authenticator;
     private final Stores stores;
     private final DesktopConfig config;
-    private final Optional<Digest> fingerprint;
+    private final Optional<DesktopTls> tls;
 
-    /** {@code fingerprint} is empty if the node has no TLS port for members. */
+    /** {@code tls} is empty if the node has no TLS port for members. */
     public DesktopResource(Authenticator authenticator, Stores stores, DesktopConfig config,
-            Optional<Digest> fingerprint) {
+            Optional<DesktopTls> tls) {
         this.authenticator = authenticator;
         this.stores = stores;
         this.config = config;
-        this.fingerprint = fingerprint;
+        this.tls = tls;
     }
 
     @POST
@@ -62,7 +62,7 @@ public final class DesktopResource {
         stores.add(space(fields, identity), draft, authenticator.requireCaller(request));
         Document answer = new Document().with("Id", address.id().toString()).with("Name", draft.name())
                 .with("Client", client.text()).with("Guid", guid.toString()).with("Servers", servers);
-        return client == DesktopClient.APIDRIVE ? answer.with("Fingerprint", fingerprint.orElseThrow().toString())
+        return client == DesktopClient.APIDRIVE ? answer.with("Fingerprint", tls.orElseThrow().fingerprint().toString())
                 : answer;
     }
 
@@ -80,7 +80,7 @@ public final class DesktopResource {
         boolean needsTls = client == DesktopClient.APIDRIVE;
         List<String> servers = config.urlsFor(requestedHost).stream().filter(url -> url.isTls() || !needsTls)
                 .map(DesktopUrl::toString).toList();
-        if (servers.isEmpty() || needsTls && fingerprint.isEmpty()) {
+        if (servers.isEmpty() || needsTls && tls.isEmpty()) {
             throw NO_MEMBER_PORT.because("this server has no port for this client; its operator can set "
                     + (needsTls ? "APIDRIVE_MEMBER_TLS_PORT" : "APIDRIVE_MEMBER_PORT or APIDRIVE_MEMBER_TLS_PORT"));
         }

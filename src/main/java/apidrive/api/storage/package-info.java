@@ -1,7 +1,7 @@
 /**
  * The routes below {@code /api/drive/storage}: where a space stores its files, and the stores that it may use.
  *
- * <p>These routes need the directory, so other nodes forward them. Each resource checks its caller. No answer contains
+ * <p>Only full nodes answer these routes. Each resource checks its caller. No answer contains
  * the secrets of a store, and only the owner of a store sees its settings and errors.
  */
 package apidrive.api.storage;

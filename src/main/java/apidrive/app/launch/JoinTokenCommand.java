@@ -41,7 +41,7 @@ final class JoinTokenCommand {
                         .println("The network of this node is open: nodes join it without a token.");
                 return FAILED;
             }
-            URI directory = config.directory().node().orElse(config.url());
+            URI directory = config.url();
             command.getOut().println(new JoinToken(config.url(), directory, key.get()).text());
             return CommandLine.ExitCode.OK;
         } catch (ConfigException e) {

@@ -94,9 +94,9 @@ public final class ConfigReader {
         NodeConfig.Chunks chunks = new NodeConfig.Chunks(slots,
                 duration(LIFETIME, Duration.ofMinutes(1), Duration.ofDays(3_650)), size(CACHE_BYTES, 1L << 40), store,
                 readers(pool - store.writers() - 1));
-        NodeConfig.Directory directory = directory(url);
+        NodeConfig.Directory directory = directory();
         NodeConfig config = new NodeConfig(data, serve, url, label(ZONE), postgres, directory, chunks, objects(),
-                protocols(url, port), hifadhi(url, port), access(data), clients(), members(url, directory),
+                protocols(url, port), hifadhi(url, port), access(data), clients(), members(url),
                 network(data, slots), clouds(), settings);
         if (!errors.isEmpty()) {
             throw new ConfigException(errors);
@@ -258,7 +258,7 @@ public final class ConfigReader {
                 settings.text(URL).isEmpty() ? Optional.empty() : Optional.ofNullable(url), port);
     }
 
-    private DesktopConfig members(URI url, NodeConfig.Directory directory) {
+    private DesktopConfig members(URI url) {
         List<DesktopUrl> urls = list(MEMBER_URLS).stream().flatMap(text -> DesktopUrl.parse(text)
                 .or(() -> reject(MEMBER_URLS, "must be addresses such as ssl://HOST:PORT", Optional.empty()))
                 .stream()).toList();
@@ -268,10 +268,6 @@ public final class ConfigReader {
                 optionalPath(MEMBER_CERTIFICATE_FILE), optionalPath(MEMBER_KEY_FILE));
         if (members.certificateFile().isPresent() != members.keyFile().isPresent()) {
             errors.add(name(MEMBER_CERTIFICATE_FILE) + " and " + name(MEMBER_KEY_FILE) + " must be set together");
-        }
-        if (members.hasPort() && directory.node().isPresent()) {
-            errors.add(name(MEMBER_TLS_PORT) + " and " + name(MEMBER_PORT) + " belong on the node that hosts the "
-                    + "directory: " + directory.node().get());
         }
         return members;
     }
@@ -468,18 +464,12 @@ public final class ConfigReader {
         return Optional.of(new NodeConfig.Jdbc(url, runner, owner));
     }
 
-    /** Finds the directory. If a join token names this node's own URL, {@code self}, the directory is local. */
-    private NodeConfig.Directory directory(URI self) {
+    private NodeConfig.Directory directory() {
         Duration restoreWindow = duration(RESTORE_WINDOW, Duration.ZERO, Duration.ofDays(366));
         Duration storeRepairDelay = duration(STORE_REPAIR_DELAY, Duration.ofSeconds(1), Duration.ofDays(30));
         int pool = (int) number(Setting.DIRECTORY_POOL, 2, 200);
-        Optional<URI> node = settings.text(DIRECTORY_NODE).isEmpty() ? token().map(JoinToken::directory)
-                : httpUrl(settings.text(DIRECTORY_NODE))
-                .or(() -> reject(DIRECTORY_NODE, "must be the http or https URL of a node", Optional.empty()));
         if (settings.text(DIRECTORY_JDBC_URL).isEmpty()) {
-            rejectIfOpen(DIRECTORY_NODE, !settings.text(DIRECTORY_NODE).isEmpty(), "shares no files and folders");
-            return new NodeConfig.Directory(Optional.empty(), node.filter(url -> !url.equals(self)), pool,
-                    restoreWindow, storeRepairDelay);
+            return new NodeConfig.Directory(Optional.empty(), pool, restoreWindow, storeRepairDelay);
         }
         checkUrl(DIRECTORY_JDBC_URL, DIRECTORY_JDBC_PASSWORD_FILE);
         rejectIfOpen(DIRECTORY_JDBC_URL, true, "shares no files and folders");
@@ -490,7 +480,7 @@ public final class ConfigReader {
                         password(Setting.DIRECTORY_JDBC_OWNER_PASSWORD_FILE));
         return new NodeConfig.Directory(
                 Optional.of(new NodeConfig.Jdbc(settings.text(DIRECTORY_JDBC_URL), role, owner)),
-                Optional.empty(), pool, restoreWindow, storeRepairDelay);
+                pool, restoreWindow, storeRepairDelay);
     }
 
     private void rejectIfOpen(Setting setting, boolean isSet, String reason) {

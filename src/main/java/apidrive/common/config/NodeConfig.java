@@ -68,18 +68,16 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
     }
 
     /**
-     * The location of the directory: another node's database ({@code jdbc}), another node ({@code node}), or this
-     * node's own database if both are empty.
+     * The location of the directory: the database {@code jdbc}, or this node's own database if that is empty.
      *
      * @param pool             the number of connections, unless the directory is in the node's own database
      * @param restoreWindow    how long the bytes of deleted files are kept
      * @param storeRepairDelay how long a desktop member or cloud may fail before its pieces are rebuilt
      */
-    public record Directory(Optional<Jdbc> jdbc, Optional<URI> node, int pool, Duration restoreWindow,
-            Duration storeRepairDelay) {
+    public record Directory(Optional<Jdbc> jdbc, int pool, Duration restoreWindow, Duration storeRepairDelay) {
         /** Whether the directory is in this node's own database. */
         public boolean isLocal() {
-            return jdbc.isEmpty() && node.isEmpty();
+            return jdbc.isEmpty();
         }
     }
 

@@ -26,8 +26,6 @@ public enum Setting {
     JDBC_PASSWORD_FILE("", "File with the password of JDBC_USER"),
     JDBC_OWNER("", "Role that owns the tables and migrates them; empty: the role that the node runs as"),
     JDBC_OWNER_PASSWORD_FILE("", "File with the password of JDBC_OWNER"),
-    DIRECTORY_NODE("", "URL of the node that hosts the directory (files and folders) in a closed network; empty: the "
-            + "one named by the token in JOIN, or else this node"),
     DIRECTORY_JDBC_URL("", "jdbc:postgresql://… of the directory's database, the same on all full nodes; list all "
             + "hosts of a cluster; empty: this node's own database"),
     DIRECTORY_JDBC_USER("apidrive", "Role that the node uses in the directory's database"),

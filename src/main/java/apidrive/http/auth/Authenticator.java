@@ -44,9 +44,8 @@ public final class Authenticator {
 
     /** Returns the client; empty if it is not signed in. */
     public Optional<Identity> find(HttpServletRequest request) {
-        Optional<Identity> forwarded = Forwarded.of(request).flatMap(Forwarded::identity);
-        if (forwarded.isPresent() || AuthHeaders.credential(request).isEmpty()) {
-            return forwarded;
+        if (AuthHeaders.credential(request).isEmpty()) {
+            return Optional.empty();
         }
         Optional<Identity> found = source.find(request);
         recent.update(AuthHeaders.credential(request).orElseThrow(), found);
@@ -75,8 +74,7 @@ public final class Authenticator {
     }
 
     void requireSignInUnlessPublic(HttpServletRequest request, PublicAccess needed) {
-        if (!publicAccess(request).includes(needed)
-                && AuthHeaders.credential(request).filter(recent::isFresh).isEmpty()) {
+        if (!publicAccess.includes(needed) && AuthHeaders.credential(request).filter(recent::isFresh).isEmpty()) {
             requireAtOnce(request, true);
         }
     }
@@ -117,9 +115,9 @@ public final class Authenticator {
         return caller;
     }
 
-    /** Returns what anonymous clients may do. A forwarded request gets the stricter of the two nodes' settings. */
-    public PublicAccess publicAccess(HttpServletRequest request) {
-        return Forwarded.of(request).map(Forwarded::publicAccess).filter(publicAccess::includes).orElse(publicAccess);
+    /** Returns what anonymous clients may do. */
+    public PublicAccess publicAccess() {
+        return publicAccess;
     }
 
     /** The address of the client, as {@link ClientAddresses#client} writes it. */
@@ -157,7 +155,7 @@ public final class Authenticator {
                 + (isSecure(request) ? "; Secure" : "");
     }
 
-    /** Whether the client uses TLS, possibly to a proxy or another node. */
+    /** Whether the client uses TLS, possibly to a proxy. */
     public boolean isSecure(HttpServletRequest request) {
         return ClientAddressResolver.isSecure(addresses, request);
     }
@@ -166,7 +164,7 @@ public final class Authenticator {
     public Caller caller(HttpServletRequest request, Optional<Identity> identity, Optional<String> secret) {
         String client = client(request);
         String address = Subjects.address(client);
-        boolean isAdmitted = identity.isPresent() || publicAccess(request).includes(needed(request));
+        boolean isAdmitted = identity.isPresent() || publicAccess.includes(needed(request));
         List<String> subjects = new ArrayList<>();
         if (isAdmitted) {
             subjects.add(Subjects.EVERYBODY);

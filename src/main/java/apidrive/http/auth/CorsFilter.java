@@ -57,8 +57,7 @@ public final class CorsFilter implements Filter {
         HttpServletRequest request = (HttpServletRequest) received;
         HttpServletResponse response = (HttpServletResponse) sent;
         response.setHeader("Vary", "Origin");
-        // The node that forwarded a request has already checked its origin.
-        if (!AuthHeaders.isCrossOrigin(request) || Forwarded.of(request).isPresent()) {
+        if (!AuthHeaders.isCrossOrigin(request)) {
             chain.doFilter(request, response);
             return;
         }

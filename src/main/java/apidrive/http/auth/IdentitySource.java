@@ -31,11 +31,6 @@ public interface IdentitySource {
         };
     }
 
-    /** Only the tokens and sessions that belong to the node itself. */
-    default IdentitySource withoutAccounts() {
-        return request -> find(request).filter(identity -> identity.account().isEmpty());
-    }
-
     default IdentitySource or(IdentitySource other) {
         return request -> find(request).or(() -> other.find(request));
     }

@@ -2,7 +2,6 @@ package apidrive.http.limit;
 
 import java.util.Collections;
 
-import apidrive.http.auth.Forwarded;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Finds a client's address and use of TLS from its request and the headers of trusted proxies. */
@@ -15,14 +14,12 @@ public final class ClientAddressResolver {
 
     /** Returns the client's address in the form of {@link ClientAddresses#client}. */
     public static String client(ClientAddresses addresses, HttpServletRequest request) {
-        return Forwarded.of(request).map(Forwarded::client).orElseGet(() ->
-                addresses.client(request.getRemoteAddr(), Collections.list(request.getHeaders(FORWARDED_FOR))));
+        return addresses.client(request.getRemoteAddr(), Collections.list(request.getHeaders(FORWARDED_FOR)));
     }
 
     /** Whether the client uses TLS, to this server or to a trusted proxy in front of it. */
     public static boolean isSecure(ClientAddresses addresses, HttpServletRequest request) {
-        return Forwarded.of(request).map(Forwarded::isSecure)
-                .orElseGet(() -> request.isSecure() || proxyReportsTls(addresses, request));
+        return request.isSecure() || proxyReportsTls(addresses, request);
     }
 
     private static boolean proxyReportsTls(ClientAddresses addresses, HttpServletRequest request) {

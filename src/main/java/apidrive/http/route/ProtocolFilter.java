@@ -68,7 +68,7 @@ public final class ProtocolFilter extends HttpFilter {
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        if (authenticator.publicAccess(request) == PublicAccess.NONE) {
+        if (authenticator.publicAccess() == PublicAccess.NONE) {
             response.setHeader("Vary", "Origin, Authorization, Cookie");  // no cached answers for other clients
         }
         Optional<Match> match = match(request);

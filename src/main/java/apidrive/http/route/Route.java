@@ -24,10 +24,8 @@ public record Route(String path, Server server, Callers callers, Threads threads
 
     /** The properties that only some routes have. */
     public enum Flag {
-        /** Needs the directory, so a node without access to it forwards the request. */
+        /** Needs the directory, so only full nodes answer it. */
         DIRECTORY,
-        /** The directory's node may need an hour for the answer. */
-        SLOW,
         /** Ignores case and a trailing slash, as the original API Drive does. */
         ANY_CASE,
         /** No cache may keep the answer. */

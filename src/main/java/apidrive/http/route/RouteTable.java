@@ -45,7 +45,7 @@ public final class RouteTable {
         /api/admin/session                          jax-rs    admin    admin    none     no-store post-signs-in
         /api/admin/{accounts/*,spaces/*,shares/*}   jax-rs    admin    admin    none     no-store directory
         /api/admin/{files/*,sos/*,store-problems}   jax-rs    admin    admin    none     no-store directory
-        /api/admin/{dtfc/*,hifadhi/*}               jax-rs    admin    admin    none     no-store directory slow
+        /api/admin/{dtfc/*,hifadhi/*}               jax-rs    admin    admin    none     no-store directory
         /api/admin/network/release                  jax-rs    admin    admin    none     no-store directory
         /api/admin/{network/*,node,slots,settings}  jax-rs    admin    admin    none     no-store
         /api/admin/{chunks/*,objects/*,blocks/*}    jax-rs    admin    admin    none     no-store
@@ -63,10 +63,10 @@ public final class RouteTable {
         /{api/*,accounts/*,health/*,metrics/*}      none      public   client   none     any-case
 
         /s3/*                                       protocol  own      client   write    directory
-        /hifadhi/*                                  protocol  own      client   write    directory slow
+        /hifadhi/*                                  protocol  own      client   write    directory
         /{dav/*,cloudstrype/*}                      protocol  own      client   read     directory
         /sos/*                                      protocol  public   client   read     directory
-        /dtfc/*                                     protocol  public   client   read     directory slow fallback""");
+        /dtfc/*                                     protocol  public   client   read     directory fallback""");
 
     /** The row of all other paths. */
     public static final Route UNKNOWN =

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import apidrive.http.auth.Forwarded;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
@@ -30,8 +29,7 @@ record Target(String path, Map<String, String> query, Optional<String> format, S
     static Target of(HttpServletRequest request) {
         String sent = request.getRequestURI().substring(request.getContextPath().length());
         String raw = sent.startsWith(PREFIX + "/") ? sent.substring(PREFIX.length()) : sent;
-        String inBrowser = Forwarded.of(request).isPresent() ? raw : sent;  // forwarding adds the prefix
-        String root = "./" + "../".repeat((int) inBrowser.chars().skip(1).filter(one -> one == '/').count());
+        String root = "./" + "../".repeat((int) sent.chars().skip(1).filter(one -> one == '/').count());
         String path = decode(raw.replace("+", "%2B"));
         Map<String, String> query = parse(Optional.ofNullable(request.getQueryString()).orElse(""));
         Matcher suffix = SUFFIX.matcher(path);

@@ -23,7 +23,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 
-/** Controls the dtfc protocol: disables HTTP methods on this node, and sets tombstones for all nodes. */
+/** Controls the dtfc protocol on all nodes of the drive: disables HTTP methods, and sets tombstones. */
 @Path("/api/admin/dtfc")
 @Produces(Format.JSON_TYPE)
 public final class DtfcResource {

@@ -10,8 +10,8 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 
 /**
- * The HTTP methods that an administrator turned off on this node. They are read from the database again after a
- * second, because another process may have changed them. Thread-safe.
+ * The HTTP methods that an administrator turned off for all nodes. They are read from the directory again after a
+ * second, because another node may have changed them. Thread-safe.
  */
 public final class MethodSwitches {
     private static final Duration CACHE_TTL = Duration.ofSeconds(1);

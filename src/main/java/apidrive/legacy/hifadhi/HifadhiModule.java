@@ -2,7 +2,6 @@ package apidrive.legacy.hifadhi;
 
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -14,8 +13,6 @@ import apidrive.directory.legacy.HifadhiSpace;
 import apidrive.http.Drives;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.download.ObjectResponder;
-import apidrive.http.forward.DirectoryProxy;
-import apidrive.http.forward.ForwardedProtocol;
 import apidrive.http.route.Protocol;
 
 /** Creates the parts of the protocol, and owns their threads and connections. */
@@ -29,8 +26,7 @@ public final class HifadhiModule implements AutoCloseable {
     private final Protocol protocol;
     private final List<Job> jobs;
 
-    /** {@code proxy} is present if another node has the directory; that node then answers all requests. */
-    public HifadhiModule(HifadhiConfig config, Parts parts, Optional<DirectoryProxy> proxy, InstantSource clock) {
+    public HifadhiModule(HifadhiConfig config, Parts parts, InstantSource clock) {
         LocalFiles local = new LocalFiles(parts.drives(), parts.space(), config.ownName());
         FileCache cache = new FileCache(local, parts.space(), parts.capacity(), config.cacheBytes());
         ShardClient client = new ShardClient(config.key());
@@ -47,10 +43,8 @@ public final class HifadhiModule implements AutoCloseable {
                 new ShardRoutes(shard, registration, parts.instances(), local, statistics).routes(),
                 new StatusRoutes(parts.space(), registration, statistics, parts.capacity(), log).routes())
                 .flatMap(List::stream).toList();
-        Protocol own = new HifadhiProtocol(routes, config, parts.authenticator(), log);
-        this.protocol = proxy.<Protocol>map(to -> new ForwardedProtocol(own, to,
-                (request, path) -> ForwardedInstance.headers(config.instance(), request, path))).orElse(own);
-        this.jobs = proxy.isPresent() || config.key().isEmpty() ? List.of()
+        this.protocol = new HifadhiProtocol(routes, config, parts.authenticator(), log);
+        this.jobs = config.key().isEmpty() ? List.of()
                 : List.of(new ShardJob(registration, shard), new CleanupJob(parts.space(), cache));
     }
 

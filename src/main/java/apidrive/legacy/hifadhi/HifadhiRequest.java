@@ -11,6 +11,7 @@ import apidrive.common.config.PublicAccess;
 import apidrive.directory.legacy.HifadhiSpace;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Subjects;
+import apidrive.http.RequestPath;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.form.Form;
 import apidrive.http.limit.ClientAddresses;
@@ -32,7 +33,7 @@ final class HifadhiRequest {
     HifadhiRequest(HttpServletRequest http, String path, String ownName, Authenticator authenticator) {
         this.http = http;
         this.path = path;
-        this.instance = ForwardedInstance.instance(http).orElse(ownName);
+        this.instance = ownName;
         this.authenticator = authenticator;
     }
 
@@ -47,7 +48,8 @@ final class HifadhiRequest {
 
     /** The host, port and path prefix by which the client called the instance. */
     String address() {
-        return ForwardedInstance.address(http, path);
+        String whole = RequestPath.of(http);
+        return http.getHeader("Host") + http.getContextPath() + whole.substring(0, whole.length() - path.length());
     }
 
     /** The IP address of the client, without a prefix length. */
@@ -78,7 +80,7 @@ final class HifadhiRequest {
 
     /** Whether clients may read public files without signing in. */
     boolean isOpenToPublic() {
-        return authenticator.publicAccess(http).includes(PublicAccess.READ);
+        return authenticator.publicAccess().includes(PublicAccess.READ);
     }
 
     /** Whether this client may read public files. */

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 import apidrive.cluster.release.PinId;
 import apidrive.cluster.replication.ReplicatedChunks;
@@ -42,7 +43,8 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 
 /**
  * Resumable uploads: objects whose bytes come in several requests, each of which continues where the last one ended.
- * Progress is stored in chunks and a row, so any process on the database can serve the next request. Thread-safe.
+ * Progress is stored in chunks and a row, of the directory, so any full node can serve the next request.
+ * Thread-safe.
  */
 public final class Uploads {
     private static final int ID_BYTES = 16;  // 128 random bits cannot be guessed
@@ -58,7 +60,7 @@ public final class Uploads {
 
     private final UploadTable table;
     private final ReplicatedChunks chunks;
-    private final NodeId self;
+    private final Supplier<NodeId> directory;
     private final UploadAppend.LeafSource leafSource;
     private final InstantSource clock;
     private final Bulkhead bulkhead;
@@ -70,14 +72,16 @@ public final class Uploads {
             .expireAfterAccess(HASH_TTL).executor(Runnable::run).build();
 
     /**
+     * {@code directory} returns the id of the directory, which owns the pins; {@code database} is its database.
      * {@code bulkhead} limits how many requests run at the same time; an object has at most {@code maxBytes} bytes. An
      * upload expires when it has received nothing for {@code lifetime}.
      */
-    public Uploads(Database database, ReplicatedChunks chunks, NodeId self, UploadAppend.LeafSource leafSource,
-            InstantSource clock, Bulkhead bulkhead, long maxBytes, Duration lifetime) {
+    public Uploads(Database database, ReplicatedChunks chunks, Supplier<NodeId> directory,
+            UploadAppend.LeafSource leafSource, InstantSource clock, Bulkhead bulkhead, long maxBytes,
+            Duration lifetime) {
         this.table = new UploadTable(database);
         this.chunks = chunks;
-        this.self = self;
+        this.directory = directory;
         this.leafSource = leafSource;
         this.clock = clock;
         this.bulkhead = bulkhead;
@@ -105,7 +109,7 @@ public final class Uploads {
         Upload upload = new Upload(0, length, metadata, expiry(now), Optional.empty());
         Label stored = contentKey(secret, upload).map(ContentKey::label).orElse(label);
         table.create(key(secret), new UploadTable.Row(upload, stored,
-                writeConcern, ObjectChunker.State.EMPTY, now, Optional.of(PinId.create(self)), uploader));
+                writeConcern, ObjectChunker.State.EMPTY, now, Optional.of(PinId.create(directory.get())), uploader));
         return secret;
     }
 
@@ -182,8 +186,8 @@ public final class Uploads {
     }
 
     /** Deletes at most {@code limit} uploads that have expired; returns how many. */
-    public int deleteExpired(Instant now, int limit) {
-        return table.deleteExpired(now, limit);
+    public static int deleteExpired(Database database, Instant now, int limit) {
+        return new UploadTable(database).deleteExpired(now, limit);
     }
 
     private static void cancel(Writer older) {

@@ -8,6 +8,7 @@ import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -19,7 +20,7 @@ import apidrive.common.wire.DesktopProtocol;
 import apidrive.common.wire.Digest;
 
 /**
- * TLS for members. Clients of the extended protocol always get the node's self-signed certificate, so renewing the
+ * TLS for members. Clients of the extended protocol always get the drive's self-signed certificate, so renewing the
  * configured one never breaks their pin. Thread-safe.
  */
 public final class DesktopTls {
@@ -27,20 +28,23 @@ public final class DesktopTls {
     private static final String CONFIGURED = "configured";
 
     private final SSLContext context;
-    private final Digest fingerprint;
+    private final Supplier<ServerCertificate> selfSigned;
 
-    /** {@code configured} is for clients of the original protocol; if it is empty, they get {@code selfSigned}. */
-    public DesktopTls(ServerCertificate selfSigned, Optional<ServerCertificate> configured)
+    /**
+     * {@code configured} is for clients of the original protocol; if it is empty, they get {@code selfSigned}, which
+     * is called several times in each handshake. If it throws, the handshake fails.
+     */
+    public DesktopTls(Supplier<ServerCertificate> selfSigned, Optional<ServerCertificate> configured)
             throws GeneralSecurityException {
-        this.fingerprint = DesktopProtocol.fingerprint(selfSigned.chain().get(0).getPublicKey());
+        this.selfSigned = selfSigned;
         this.context = SSLContext.getInstance("TLS");
-        KeyManager keys = new Keys(Map.of(SELF_SIGNED, selfSigned, CONFIGURED, configured.orElse(selfSigned)));
+        KeyManager keys = new Keys(Map.of(SELF_SIGNED, selfSigned, CONFIGURED, () -> configured.orElseGet(selfSigned)));
         context.init(new KeyManager[] {keys}, new TrustManager[0], null);
     }
 
     /** The value that members pin. */
     public Digest fingerprint() {
-        return fingerprint;
+        return DesktopProtocol.fingerprint(selfSigned.get().chain().get(0).getPublicKey());
     }
 
     /** Returns a server socket on top of an accepted one. The first read performs the TLS handshake. */
@@ -55,9 +59,9 @@ public final class DesktopTls {
 
     /** Chooses the certificate by the protocol that the client asks for. */
     private static final class Keys extends X509ExtendedKeyManager {
-        private final Map<String, ServerCertificate> certificates;
+        private final Map<String, Supplier<ServerCertificate>> certificates;
 
-        Keys(Map<String, ServerCertificate> certificates) {
+        Keys(Map<String, Supplier<ServerCertificate>> certificates) {
             this.certificates = certificates;
         }
 
@@ -70,12 +74,12 @@ public final class DesktopTls {
 
         @Override
         public X509Certificate[] getCertificateChain(String alias) {
-            return certificates.get(alias).chain().toArray(X509Certificate[]::new);
+            return certificates.get(alias).get().chain().toArray(X509Certificate[]::new);
         }
 
         @Override
         public PrivateKey getPrivateKey(String alias) {
-            return certificates.get(alias).key();
+            return certificates.get(alias).get().key();
         }
 
         @Override

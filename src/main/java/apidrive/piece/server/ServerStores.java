@@ -5,6 +5,7 @@ import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 import apidrive.cluster.membership.Membership;
 import apidrive.cluster.membership.member.Member;
@@ -12,8 +13,7 @@ import apidrive.cluster.membership.member.MemberTable;
 import apidrive.cluster.membership.member.Profile;
 import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.cluster.transport.PeerClient;
-import apidrive.common.sql.Database;
-import apidrive.common.sql.SqlFailure;
+import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.store.StoreAddress;
 import apidrive.piece.ByteStore;
@@ -21,17 +21,14 @@ import apidrive.piece.StoreConnector;
 
 /** Lists the servers that can store the pieces of this node's directory, and opens their stores. Thread-safe. */
 public final class ServerStores implements StoreConnector {
-    private static final String DIRECTORY_ID = "SELECT id FROM apidrive.node";
-
     private final PieceTable table;
-    private final Database directory;
+    private final Supplier<NodeId> directory;
     private final Membership membership;
     private final ClusterView cluster;
     private final PeerClient client;
-    private volatile UUID directoryId;  // read at the first use: a node starts even if the directory is down
 
-    /** {@code directory} is the database with the directory. */
-    public ServerStores(PieceTable table, Database directory, Membership membership, ClusterView cluster,
+    /** {@code directory} returns the id of the directory, or throws while that is away. */
+    public ServerStores(PieceTable table, Supplier<NodeId> directory, Membership membership, ClusterView cluster,
             PeerClient client) {
         this.table = table;
         this.directory = directory;
@@ -67,15 +64,11 @@ public final class ServerStores implements StoreConnector {
         return new ServerInfo(id.uuid(), profile.url(), profile.zone(), profile.declared());
     }
 
-    /** Returns the id of the node whose database has the directory. A restored directory has the same id. */
     private UUID directoryId() {
-        if (directoryId == null) {
-            try {
-                directoryId = directory.first(DIRECTORY_ID, row -> row.getObject(1, UUID.class)).orElseThrow();
-            } catch (SqlFailure failure) {
-                throw STORE_UNAVAILABLE.because("the database of the directory failed", failure);
-            }
+        try {
+            return directory.get().uuid();
+        } catch (ProblemException away) {
+            throw STORE_UNAVAILABLE.because("the directory cannot be used", away);
         }
-        return directoryId;
     }
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
-/** Files and objects in the admin pages of two nodes, of which the first has the directory. */
+/** Files and objects in the admin pages of two nodes that share a directory. */
 class FilesPageIT {
     private static final int MANY = 51;  // one more than a page has
 
@@ -44,8 +44,7 @@ class FilesPageIT {
         Map<String, String> settings = new HashMap<>(TestNetwork.closed(key));
         settings.put("restore-window", "P2D");
         node = TestNode.start(settings);
-        settings.putAll(Map.of("join", node.uri("").toString(), "directory-node", node.uri("").toString()));
-        other = TestNode.start(settings);
+        other = node.startPeer(settings);
         browser.await("both nodes", () -> adminSession(node).get("network").document()
                 .get("Members", Document.class).orElseThrow().number("Alive").orElseThrow() == 2);
         for (int i = 0; i < MANY; i++) {

@@ -38,8 +38,10 @@ class ReadmePicturesIT {
         Path key = Files.writeString(folder.resolve("key"), "a key that the three nodes of this test share");
         Map<String, String> settings = new HashMap<>(TestNetwork.closed(key));
         settings.put("zone", "berlin");
-        try (TestNode berlin = TestNode.startDurable(settings); TestNode oslo = join(berlin, "oslo", settings);
-             TestNode porto = join(berlin, "porto", settings); AdminBrowser browser = new AdminBrowser(folder)) {
+        try (TestNode berlin = TestNode.startDurable(settings);
+             TestNode oslo = berlin.startPeer(Map.of("zone", "oslo"));
+             TestNode porto = berlin.startPeer(Map.of("zone", "porto"));
+             AdminBrowser browser = new AdminBrowser(folder)) {
             browser.colours("light");
             browser.signIn(berlin);
             browser.awaitText(oslo.uri("").getAuthority());
@@ -56,13 +58,6 @@ class ReadmePicturesIT {
             browser.awaitText("9 files · 3 copies · healthy");
             saveScreenshot(browser, "admin-page.png");
         }
-    }
-
-    private static TestNode join(TestNode first, String zone, Map<String, String> settings) {
-        String url = first.uri("").toString();
-        Map<String, String> all = new HashMap<>(settings);
-        all.putAll(Map.of("zone", zone, "join", url, "directory-node", url));
-        return TestNode.start(all);
     }
 
     private static void createAccountAsTheReadmeSays(AdminBrowser browser) {

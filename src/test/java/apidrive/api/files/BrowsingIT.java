@@ -26,8 +26,6 @@ import java.util.zip.ZipFile;
 
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
-import apidrive.common.config.JoinToken;
-import apidrive.common.config.SharedKey;
 import apidrive.common.wire.Document;
 import apidrive.directory.secret.Secret;
 import apidrive.drive.Pictures;
@@ -40,12 +38,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Search, zip files, thumbnails, details and QR codes. All requests pass through a forwarding node. */
+/** Search, zip files, thumbnails, details and QR codes. All requests go to a node that has joined the drive. */
 class BrowsingIT {
     @TempDir
     private static Path folder;
     private static TestNode first;
-    private static TestNode forwarding;
+    private static TestNode peer;
     private static TestClient admin;
     private static TestClient stranger;
     private static TestClient ada;
@@ -55,17 +53,16 @@ class BrowsingIT {
     static void start() throws IOException {
         Path key = Files.writeString(folder.resolve("key"), "a key that both nodes of this test share");
         first = TestNode.start(TestNetwork.closed(key));
-        JoinToken token = new JoinToken(first.uri(""), first.uri(""), new SharedKey(Files.readAllBytes(key)));
-        forwarding = TestNode.start(Map.of("join", token.text(), "allow-private-peers", "true"));
-        admin = administrator(forwarding);
-        stranger = TestClient.of(forwarding);
+        peer = first.startPeer(Map.of());
+        admin = administrator(peer);
+        stranger = TestClient.of(peer);
         ada = invite(admin, "ada");
         ben = invite(admin, "ben");
     }
 
     @AfterAll
     static void stop() {
-        forwarding.close();
+        peer.close();
         first.close();
     }
 
@@ -126,7 +123,7 @@ class BrowsingIT {
         ada.put(FILES + "ada/broken/b", random(4_321));
         first.database().execute("UPDATE directory.content SET root = sha256('lost') WHERE size = 4321");
 
-        for (TestNode node : List.of(first, forwarding)) {
+        for (TestNode node : List.of(first, peer)) {
             assertThatThrownBy(() -> ada.at(node).read(FILES + "ada/broken/?zip"))
                     .hasCauseInstanceOf(IOException.class);
         }

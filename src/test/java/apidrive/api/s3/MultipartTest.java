@@ -62,7 +62,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.UploadPartCopyRequest;
 import software.amazon.awssdk.services.s3.model.UploadPartResponse;
 
-/** Multipart uploads with the AWS SDK, through the node that has the directory and through one that forwards. */
+/** Multipart uploads with the AWS SDK, through two nodes that share a directory. */
 class MultipartTest {
     private static final int SPLIT = (5 << 20) + 7;
     private static final byte[] DATA = random(SPLIT + 100_000);
@@ -71,7 +71,7 @@ class MultipartTest {
     private static TestNetwork network;
     private static TestS3 s3;
     private static S3Client client;
-    private static S3Client forwarded;
+    private static S3Client atPeer;
     private static TestClient alice;
     private static String large;  // a bucket whose object "file" has DATA in two parts
 
@@ -107,21 +107,21 @@ class MultipartTest {
         network = TestNetwork.startWithDirectory(2, Files.writeString(folder.resolve("key"), "k".repeat(40)));
         s3 = TestS3.on(network.node(0), "alice");
         client = s3.client();
-        forwarded = s3.clientOf(network.node(1));
+        atPeer = s3.clientOf(network.node(1));
         alice = s3.person();
         large = s3.newBucket();
         Sending upload = start(large, request -> request.contentType("video/webm").metadata(Map.of("by", "alice"))
                 .tagging("a=b").checksumAlgorithm(ChecksumAlgorithm.CRC32));
         alice.ok("PUT", "/api/drive/account/spaces/alice", "IsCompressed", true);
-        CompletedPart last = upload.through(forwarded).part(7, Arrays.copyOfRange(DATA, SPLIT, DATA.length));
+        CompletedPart last = upload.through(atPeer).part(7, Arrays.copyOfRange(DATA, SPLIT, DATA.length));
         alice.ok("PUT", "/api/drive/account/spaces/alice", "IsCompressed", false);
         upload.part(2, SMALL);
-        upload.through(forwarded).complete(upload.part(2, Arrays.copyOf(DATA, SPLIT)), last);
+        upload.through(atPeer).complete(upload.part(2, Arrays.copyOf(DATA, SPLIT)), last);
     }
 
     @AfterAll
     static void stop() {
-        forwarded.close();
+        atPeer.close();
         s3.close();
         network.close();
     }
@@ -146,10 +146,11 @@ class MultipartTest {
 
     @Test
     void the_completion_stores_only_one_chunk() {
-        assertThat(s3.node().database().number(
-                "SELECT count(*) FROM apidrive.pin JOIN directory.content ON pin = content "
-                + "WHERE multipart_tag ~ '-2'"))
-                .isEqualTo(1);
+        List<String> pins = network.directory()
+                .texts("SELECT quote_literal(content) FROM directory.content WHERE multipart_tag ~ '-2'");
+
+        assertThat(s3.node().database()
+                .number("SELECT count(*) FROM apidrive.pin WHERE pin IN (" + String.join(",", pins) + ")")).isOne();
     }
 
     @Test
@@ -298,11 +299,11 @@ class MultipartTest {
 
     @Test
     void a_slow_completion_reports_its_outcome_after_status_200() throws SQLException {
-        Sending upload = start().through(forwarded);
+        Sending upload = start().through(atPeer);
         Sending damaged = start();
         CompletedPart part = upload.part(1, SMALL);
         damaged.part(1, SMALL);
-        TestDatabase database = s3.node().database();
+        TestDatabase database = s3.node().directory();
         try (Connection blocker = database.superuser().getConnection()) {
             blocker.setAutoCommit(false);
             Sql.run(blocker, "LOCK directory.part");

@@ -16,7 +16,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -50,17 +49,14 @@ class SignaturesTest {
     @TempDir
     private static Path folder;
     private static TestNode node;
-    private static TestNode forwarder;
+    private static TestNode peer;
     private static TestS3 s3;
 
     @BeforeAll
     static void start() throws IOException {
         Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
         node = TestNode.start(TestNetwork.closed(key));
-        Map<String, String> settings = new HashMap<>(TestNetwork.closed(key));
-        settings.putAll(Map.of("directory-node", node.uri("").toString(), "s3-domain", "s3.test", "port-protocols",
-                PORT + "=s3"));
-        forwarder = TestNode.start(settings);
+        peer = node.startPeer(Map.of("s3-domain", "s3.test", "port-protocols", PORT + "=s3"));
         s3 = TestS3.on(node, "alice");
         s3.client().createBucket(request -> request.bucket("box"));
     }
@@ -68,7 +64,7 @@ class SignaturesTest {
     @AfterAll
     static void stop() {
         s3.close();
-        forwarder.close();
+        peer.close();
         node.close();
     }
 
@@ -190,7 +186,7 @@ class SignaturesTest {
 
     @Test
     void paths_ports_and_virtual_hosts_work_through_another_node() throws IOException {
-        int shared = forwarder.uri("").getPort();
+        int shared = peer.uri("").getPort();
         String key = "s3/a%2B%3B%25%20%C3%A4";
         s3.person().write(FILES + "alice/box/" + key, "text");
 

@@ -58,8 +58,7 @@ class LoginIT {
         Map<String, String> settings = new HashMap<>(TestNetwork.closed(key));
         settings.put("public-access", "none");
         node = TestNode.start(settings);
-        settings.putAll(Map.of("join", node.uri("").toString(), "directory-node", node.uri("").toString()));
-        peer = TestNode.start(settings);
+        peer = node.startPeer(settings);
         admin = adminSession(node);
         web = TestClient.of(node);
         password = Files.writeString(homes.resolve("password"), PASSWORD + "\r\n");

@@ -197,9 +197,6 @@ class NodeConfigTest {
 
         assertThat(config.network().join()).containsExactly(first);
         assertThat(config.network().allowPrivatePeers()).isTrue();
-        assertThat(config.directory().node()).contains(first);
-        assertThat(ConfigReader.read(Settings.of(options,
-                Map.of("APIDRIVE_JOIN", token, "APIDRIVE_URL", first.toString()))).directory().node()).isEmpty();
         assertThat(JoinToken.redact("http://a," + token + ",http://b")).isEqualTo("http://a,apidrive-join-…,http://b");
         assertThatThrownBy(() -> ConfigReader.read(Settings.of(options,
                 Map.of("APIDRIVE_JOIN", "apidrive-join-AAAA")))).hasMessageContaining("APIDRIVE_JOIN");
@@ -213,9 +210,9 @@ class NodeConfigTest {
         assertThat(ConfigReader.read(Settings.of(options, Map.of())).members().hasPort()).isFalse();
         assertThat(set.urlsFor("other")).hasToString("[ssl://[::1]:8766]");
         assertThatThrownBy(() -> ConfigReader.read(Settings.of(options,
-                Map.of("APIDRIVE_MEMBER_PORT", "8765", "APIDRIVE_DIRECTORY_NODE",
-                "http://a", "APIDRIVE_MEMBER_URLS", "ssl://a,https://b", "APIDRIVE_MEMBER_KEY_FILE", "key.pem"))))
-                .hasMessageContainingAll("belong on the node that hosts", "ssl://HOST:PORT", "must be set together");
+                Map.of("APIDRIVE_MEMBER_PORT", "8765", "APIDRIVE_MEMBER_URLS", "ssl://a,https://b",
+                        "APIDRIVE_MEMBER_KEY_FILE", "key.pem"))))
+                .hasMessageContainingAll("ssl://HOST:PORT", "must be set together");
     }
 
     @Test

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /**
- * Three people, their group and an outsider with links work at random through two nodes, of which one forwards. Each
+ * Three people, their group and an outsider with links work at random through two nodes of a drive. Each
  * request succeeds exactly if {@link RightsModel} allows it, and all files have the bytes that the model has. For each
  * request, a person picks one of the {@link FileClients}.
  *

@@ -28,6 +28,7 @@ import apidrive.client.hifadhi.HifadhiAdapter.Algorithm;
 import apidrive.client.hifadhi.HifadhiAdapter.Mode;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
+import apidrive.testing.TestDatabase;
 import com.sun.net.httpserver.HttpServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -261,22 +262,22 @@ class ShardIT {
     }
 
     @Test
-    void a_closed_node_that_forwards_to_the_directory_is_an_instance() throws IOException {
+    void each_node_of_a_drive_is_an_instance() throws IOException {
         Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
         kalahari.store("far", "filename=far");
         try (TestInstance first = TestInstance.start("First", "network-key-file", key.toString(),
                 "GOSSIP_INSTANCE", kalahari.address());
                 TestInstance second = TestInstance.start("Second", "network-key-file", key.toString(),
-                        "directory-node", first.node().uri("").toString(), "public-access", "none")) {
+                        "directory-jdbc-url", first.node().database().jdbcUrl(), "directory-jdbc-user",
+                        TestDatabase.RUNNER, "GOSSIP_INSTANCE", kalahari.address(), "public-access", "none")) {
             assertThat(first.store("one", "filename=n")).isEqualTo("200 First@n");
             assertThat(second.store("two", "filename=n")).isEqualTo("200 Second@n");
-            first.runJob("hifadhi-shard");
+            second.runJob("hifadhi-shard");
 
             eventually(() -> assertThat(sahara.get("stream/Second@n")).isEqualTo("200 two"));
             assertThat(first.get("stream/Second@n")).isEqualTo("200 two");
             assertThat(second.post("shard_instance", "instance_name=Second")).isEqualTo("200 " + second.address());
-            assertThat(second.get("health", "SHARD-KEY", KEY, "apidrive-instance", "Forged%40x"))
-                    .contains("\"instance\": \"Second\"");
+            assertThat(second.get("health", "SHARD-KEY", KEY)).contains("\"instance\": \"Second\"");
             assertThat(Stream.of("First@n", "Second@no", "Kalahari@far?signature=" + "0".repeat(144)))
                     .allSatisfy(file -> assertThat(second.get("stream/" + file)).startsWith("401 "));
             assertThat(second.get("stream/" + second.presign("First@n", 60), "Range", "bytes=1-")).isEqualTo("206 ne");

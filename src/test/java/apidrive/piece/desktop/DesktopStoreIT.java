@@ -60,7 +60,8 @@ class DesktopStoreIT extends ByteStoreContract {
 
     @BeforeAll
     static void listen() throws Exception {
-        tls = new DesktopTls(ServerCertificate.derive(bytes(64), "127.0.0.1"), Optional.empty());
+        ServerCertificate certificate = ServerCertificate.derive(bytes(64), "127.0.0.1");
+        tls = new DesktopTls(() -> certificate, Optional.empty());
         listener = new DesktopListener(MEMBERS);
         listener.listen(new InetSocketAddress("127.0.0.1", PORT), Optional.of(tls));
     }

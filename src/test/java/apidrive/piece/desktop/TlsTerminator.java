@@ -12,7 +12,7 @@ final class TlsTerminator implements AutoCloseable {
     private final ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
 
     TlsTerminator(ServerCertificate certificate, int plainPort) throws IOException, GeneralSecurityException {
-        DesktopTls tls = new DesktopTls(certificate, Optional.empty());
+        DesktopTls tls = new DesktopTls(() -> certificate, Optional.empty());
         new Thread(() -> {
             try {
                 while (true) {

@@ -39,8 +39,6 @@ public record RequestHead(String method, S3Address address, Map<String, String> 
         for (String name : Collections.list(request.getHeaderNames())) {
             headers.put(name.toLowerCase(Locale.ROOT), String.join(",", Collections.list(request.getHeaders(name))));
         }
-        headers.keySet().removeAll(S3Address.HOP_HEADERS);
-        headers.putAll(address.headers());
         Form query = Form.query(request);
         Map<String, String> parameters = new HashMap<>();
         query.document().members().forEach((name, value) -> parameters.put(name, withoutNul(value.toString())));

@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -25,6 +26,8 @@ public final class SignatureV4 {
     static final String ALGORITHM = "AWS4-HMAC-SHA256";
     public static final String PAYLOAD_HEADER = "x-amz-content-sha256";
     static final String UNSIGNED_PAYLOAD = "UNSIGNED-PAYLOAD";
+    private static final Set<String> HARMLESS_HEADERS =
+            Set.of("connection", "date", "expect", "host", "origin", "te", "transfer-encoding");
     private static final Pattern CREDENTIAL = Pattern.compile("([^/]*)/(\\d{8}/[^/]*/s3/aws4_request)");
     private static final Pattern SPACES = Pattern.compile("[ \t]+");
     private static final String EMPTY_SHA256 = sha256("");
@@ -70,7 +73,7 @@ public final class SignatureV4 {
         String text = String.join("\n", ALGORITHM, time, scope, sha256(canonical));
         // A script must not get a cookie, or a header that a proxy added, by naming it as signed.
         boolean canShow = names.stream().allMatch(name -> name.startsWith(RequestHead.AMZ)
-                || name.startsWith("amz-") || name.startsWith("content-") || S3Address.HOP_HEADERS.contains(name));
+                || name.startsWith("amz-") || name.startsWith("content-") || HARMLESS_HEADERS.contains(name));
         SignatureMismatch.check(sign(text), signature,
                 canShow ? Map.of("StringToSign", text, "CanonicalRequest", canonical) : Map.of("StringToSign", text));
         previous = signature;

@@ -20,7 +20,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Durability in a network of four nodes. The client talks to a node that forwards to the directory. */
+/** Durability in a network of four nodes. */
 class CloudstrypeCopiesIT {
     private static final byte[] DATA = random(500_000);
     private static final int CHUNKS = 9;  // eight with data, and their root
@@ -68,7 +68,7 @@ class CloudstrypeCopiesIT {
     /** Waits until every chunk of each id has exactly the given number of copies in the network. */
     private static void awaitCopies(TestNetwork network, Map<String, Integer> copiesById) {
         copiesById.forEach((id, copies) -> {
-            String pin = network.node(0).database().texts("""
+            String pin = network.directory().texts("""
                     SELECT content FROM directory.entry JOIN directory.version USING (space, entry)
                      WHERE key = '%s'""".formatted(id)).get(0);
             String query = "SELECT chunk FROM apidrive.pin WHERE pin = '" + pin + "'";

@@ -9,28 +9,21 @@ import static apidrive.testing.TestClient.concurrently;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
-import apidrive.common.config.JoinToken;
-import apidrive.common.config.SharedKey;
 import apidrive.common.wire.Document;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** The OAuth 2.0 provider. All requests go through a node that forwards them to the directory. */
+/** The OAuth 2.0 provider. */
 class OAuthTest {
     private static final String REDIRECT = "https://app.example/back";
     private static final String VERIFIER = "dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk";  // RFC 7636, appendix B
@@ -39,7 +32,6 @@ class OAuthTest {
     private static final String TOKEN = "POST /oauth2/token/";
     private static final String REGISTER = "POST /oauth2/applications/register/";
 
-    private static TestNode directory;
     private static TestNode node;
     private static TestClient stranger;
     private static TestClient admin;
@@ -50,11 +42,8 @@ class OAuthTest {
     private TestClient app;
 
     @BeforeAll
-    static void start(@TempDir Path folder) throws IOException {
-        Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
-        directory = TestNode.start(TestNetwork.closed(key));
-        node = TestNode.start(Map.of("allow-private-peers", "true", "join",
-                new JoinToken(directory.uri(""), directory.uri(""), new SharedKey(Files.readAllBytes(key))).text()));
+    static void start() {
+        node = TestNode.start();
         stranger = TestClient.of(node);
         admin = administrator(node);
         maker = createUser(admin, "maker");
@@ -65,7 +54,6 @@ class OAuthTest {
     @AfterAll
     static void stop() {
         node.close();
-        directory.close();
     }
 
     @BeforeEach
@@ -99,7 +87,7 @@ class OAuthTest {
         assertThat(expect(stranger, 401, TOKEN, "client_id", clientId)).containsEntry("error", "invalid_client");
         assertThat(expect(app, 400, TOKEN, "grant_type", "password")).containsEntry("error", "unsupported_grant_type");
         String late = consent();
-        directory.database().texts(
+        node.database().texts(
                 "UPDATE directory.credential SET ends_at = ends_at - interval '1 min' RETURNING id");
         redeem(400, late);
         String foreign = consent();
@@ -220,7 +208,7 @@ class OAuthTest {
     }
 
     @Test
-    void both_cookies_of_a_login_are_forwarded() {
+    void a_login_sets_both_cookies() {
         assertThat(sendForm(stranger, "POST", "/api/rest-auth/login/", "username", "ada", "password", PASSWORD)
                 .headers().allValues("Set-Cookie")).hasSize(2);
     }

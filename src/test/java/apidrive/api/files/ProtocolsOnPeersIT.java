@@ -11,31 +11,31 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
-import apidrive.common.config.JoinToken;
-import apidrive.common.config.SharedKey;
+import apidrive.directory.connection.DirectoryState;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
+import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Protocols at a node that joined by a token: it forwards their requests to the node that has the directory. */
-class ForwardedProtocolIT {
+/** The older protocols and WebDAV at two nodes that share a directory. */
+class ProtocolsOnPeersIT {
     private static final byte[] DATA = random(3_000_000);
     private static final List<String> FIELDS = List.of("Content-Type", "Content-Length", "Content-Range",
             "Content-Disposition", "ETag", "Last-Modified", "X-Colour", "X-Content-Type-Options");
 
     @TempDir
     private static Path folder;
-    private static SharedKey key;
-    private static TestNode directory;
+    private static TestNetwork network;
     private static TestNode node;
     private static TestClient near;
     private static TestClient far;
@@ -43,21 +43,19 @@ class ForwardedProtocolIT {
     @BeforeAll
     static void start() throws Exception {
         Path file = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
-        key = new SharedKey(Files.readAllBytes(file));
-        directory = TestNode.start(TestNetwork.closed(file));
-        node = joined(directory);
-        near = TestClient.of(directory);
+        network = TestNetwork.startWithDirectory(2, file);
+        node = network.node(1);
+        near = TestClient.of(network.node(0));
         far = TestClient.of(node);
     }
 
     @AfterAll
     static void stop() {
-        node.close();
-        directory.close();
+        network.close();
     }
 
     @Test
-    void sos_clients_get_the_answers_of_the_node_with_the_directory() {
+    void sos_clients_get_the_same_answers_from_both_nodes() {
         String id = hash("SHA-1", DATA);
         Reply upload = far.post("/upload", DATA, "X-Colour", "blue", "X-Mime-Type", "image/png");
         assertThat(upload.text()).isEqualTo("{\"id\":\"" + id + "\",\"status\":\"OK\",\"size\":3000000}");
@@ -79,15 +77,15 @@ class ForwardedProtocolIT {
     }
 
     @Test
-    void webdav_clients_get_the_answers_of_the_node_with_the_directory() {
-        TestClient client = administrator(directory).at(node);
+    void webdav_clients_get_the_same_answers_from_both_nodes() {
+        TestClient client = administrator(node);
         assertThat(client.stream("PUT", "/dav/public/a;b", new ByteArrayInputStream(DATA)).status()).isEqualTo(201);
         assertThat(client.with("Destination", node.uri("/dav/public/moved").toString())
                 .status("MOVE", "/dav/public/a;b")).isEqualTo(201);
         byte[] query = "<propfind xmlns='DAV:'><prop><unknown/></prop></propfind>".getBytes(UTF_8);
 
-        assertThat(far.stream("PROPFIND", "/dav/public/", new ByteArrayInputStream(query), "Depth", "1",
-                "apidrive-dav-base", "/forged").text()).contains(">/dav/public/moved<", "unknown");
+        assertThat(far.stream("PROPFIND", "/dav/public/", new ByteArrayInputStream(query), "Depth", "1").text())
+                .contains(">/dav/public/moved<", "unknown");
         assertThat(client.with("Depth", "1").status("PROPFIND", "/dav")).isEqualTo(207);
         assertSame("GET", "/dav/public/moved", "Range", "bytes=70000-70009");
         assertSame("PROPFIND", "/dav/public/moved");
@@ -95,7 +93,7 @@ class ForwardedProtocolIT {
     }
 
     @Test
-    void dtfc_clients_get_the_answers_of_the_node_with_the_directory() {
+    void dtfc_clients_get_the_same_answers_from_both_nodes() {
         String hash = hash("SHA-512", DATA);
         assertThat(far.put("/My%20Film.mp4", DATA).text()).contains(hash, "\"filename\":\"my-film.mp4\"");
         String empty = "/" + hash("SHA-512", new byte[0]);
@@ -132,7 +130,7 @@ class ForwardedProtocolIT {
     void a_dtfc_tombstone_applies_on_both_nodes_until_it_is_removed() {
         byte[] data = {1, 2, 3};
         String hash = hash("SHA-512", data);
-        TestClient admin = adminSession(directory);
+        TestClient admin = adminSession(network.node(0));
         admin.json("PUT", "dtfc/tombstones/" + hash, "Status", 403);
         for (TestClient web : List.of(near, far)) {
             assertThat(web.get("/" + hash).text()).isEqualTo("403 Forbidden.\n");
@@ -151,23 +149,21 @@ class ForwardedProtocolIT {
 
     @Test
     void each_protocol_reports_a_directory_outage_in_its_own_format() {
-        TestNode gone = TestNode.start(TestNetwork.closed(folder.resolve("key")));
-        try (TestNode alone = joined(gone)) {
-            gone.close();
-            TestClient web = TestClient.of(alone);
-            assertRefused(web.post("/upload", new byte[9]), "{\"error\":\"upload failed\"}");
-            assertRefused(web.post("/blob/a", new byte[9]), "failed to write to storage\n");
-            assertRefused(web.get("/fetch/a"), "the node that has the directory does not answer\n");
-            assertRefused(web.get("/blobs"), "the node that has the directory does not answer\n");
-            String busy = "Service Unavailable. Try again in 2 minutes.\n";
-            assertRefused(web.put("/a.txt", new byte[9]), busy);
-            assertRefused(web.get("/" + hash("SHA-512", DATA)), busy);
+        Map<String, String> settings = new HashMap<>(TestNetwork.closed(folder.resolve("key")));
+        try (TestDatabase unusable = TestDatabase.forDirectory()) {
+            unusable.execute("INSERT INTO directory.identity (id, encrypted_key) VALUES (gen_random_uuid(), '')");
+            settings.putAll(unusable.directorySettings());
+            try (TestNode alone = TestNode.start(settings)) {
+                TestClient web = TestClient.of(alone);
+                assertRefused(web.post("/upload", new byte[9]), "{\"error\":\"upload failed\"}");
+                assertRefused(web.post("/blob/a", new byte[9]), "failed to write to storage\n");
+                assertRefused(web.get("/fetch/a"), DirectoryState.WRONG_KEY.reason());
+                assertRefused(web.get("/blobs"), DirectoryState.WRONG_KEY.reason());
+                String busy = "Service Unavailable. Try again in 2 minutes.\n";
+                assertRefused(web.put("/a.txt", new byte[9]), busy);
+                assertRefused(web.get("/" + hash("SHA-512", DATA)), busy);
+            }
         }
-    }
-
-    private static TestNode joined(TestNode first) {
-        JoinToken token = new JoinToken(first.uri(""), first.uri(""), key);
-        return TestNode.start(Map.of("join", token.text(), "gossip-period", "PT0.5S", "allow-private-peers", "true"));
     }
 
     /** Both nodes give the same answer. */
@@ -182,7 +178,7 @@ class ForwardedProtocolIT {
 
     private static void assertRefused(Reply answer, String words) {
         assertThat(answer.status()).as("%s", answer).isEqualTo(503);
-        assertThat(answer.text()).isEqualTo(words);
+        assertThat(answer.text()).startsWith(words);
         assertThat(answer.header("Retry-After")).isNotNull();
     }
 
