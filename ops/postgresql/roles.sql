@@ -47,3 +47,4 @@ ALTER ROLE :"runner" IN DATABASE :"database" SET random_page_cost = 1.1;        
 ALTER ROLE :"runner" IN DATABASE :"database" SET idle_in_transaction_session_timeout = '5min';  -- transactions take seconds
 ALTER ROLE :"runner" IN DATABASE :"database" SET log_parameter_max_length = 0;    -- parameters are bytes and ids of chunks
 ALTER ROLE :"runner" IN DATABASE :"database" SET log_parameter_max_length_on_error = 0;
+ALTER ROLE :"runner" IN DATABASE :"database" SET client_min_messages = warning;   -- only a warning reveals that no standby has a commit

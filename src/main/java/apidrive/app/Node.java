@@ -39,6 +39,7 @@ import apidrive.http.ProblemMapper;
 import apidrive.http.auth.AccessFilter;
 import apidrive.http.auth.CorsFilter;
 import apidrive.http.connection.SlowClientFilter;
+import apidrive.http.route.ConfirmationFilter;
 import apidrive.http.route.Dispatcher;
 import apidrive.http.route.ExactPathFilter;
 import apidrive.http.route.Handler;
@@ -252,6 +253,7 @@ public final class Node implements AutoCloseable {
         ProtocolFilter protocols = new ProtocolFilter(drive.protocols(), context.config().protocols(),
                 PageFilter::wantsPage, access.authenticator(), traffic.metrics());
         all.add(new CorsFilter(context.config().access().corsOrigins(), protocols::route, traffic.metrics()));
+        all.add(new ConfirmationFilter(context.directoryDatabase(), protocols));
         all.add(protocols);
         all.add(new PageFilter());
         all.add(new AccessFilter(access.authenticator(), context.directory().connection(), traffic.metrics()));

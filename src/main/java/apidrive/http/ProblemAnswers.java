@@ -30,6 +30,8 @@ import org.slf4j.LoggerFactory;
  * also logged.
  */
 public final class ProblemAnswers {
+    /** A request attribute: unlike the store of a chunk, the request may have another result if it is repeated. */
+    public static final String CHANGES_DIRECTORY = "apidrive.changes-directory";
     private static final Logger LOG = LoggerFactory.getLogger(ProblemAnswers.class);
     private static final String PROBLEM_JSON = "application/problem+json";
     /** The part of a path that may be logged: an id or name that follows can give access to data. */
@@ -55,6 +57,10 @@ public final class ProblemAnswers {
             }
             if (outage.get().is(SqlFailure.DISK_FULL)) {
                 return answer(Problem.NO_FREE_SLOT, "the disk of the database is full", Optional.empty(), request);
+            }
+            if (outage.get().mayHaveCommitted() && request.getAttribute(CHANGES_DIRECTORY) != null) {
+                return answer(Problem.OUTCOME_UNKNOWN, "the database did not confirm the change, which may or may not "
+                        + "last; check the result later, or repeat the request", Optional.of(OUTAGE_RETRY), request);
             }
             return answer(NOT_READY, "the database cannot be used now", Optional.of(OUTAGE_RETRY), request);
         }

@@ -82,6 +82,8 @@ public enum Problem {
     CHUNK_UNAVAILABLE(503, "A server that may have the chunk is unreachable"),
     /** The node that has the directory does not answer; it may have executed the request. */
     DIRECTORY_UNAVAILABLE(503, "The directory is unreachable"),
+    /** The database did not confirm a change. It may be visible, and may or may not last. */
+    OUTCOME_UNKNOWN(503, "The outcome is unknown"),
     /** A server, desktop member or cloud that stores pieces failed, or does not answer. */
     STORE_UNAVAILABLE(503, "A store is unavailable"),
     STORE_FULL(507, "A store is full"),

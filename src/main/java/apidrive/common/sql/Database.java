@@ -7,7 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
 
-/** Runs work on a connection. Holds the connection only during that work, not for a whole request. Thread-safe. */
+/**
+ * Runs work on a connection. Holds the connection only during that work, not for a whole request. Thread-safe.
+ *
+ * <p>A transaction that failed {@link SqlFailure#mayHaveCommitted may have committed}. No commit is ever cancelled,
+ * because PostgreSQL would make it visible before a standby has it.
+ */
 public final class Database {
     private static final int ATTEMPTS = 3;  // the loser of a deadlock usually succeeds on its second attempt
 
@@ -39,18 +44,25 @@ public final class Database {
 
     private final Connections connections;
     private final Optional<Step> beforeCommit;
+    private final Runnable afterWrite;
 
     public Database(DataSource source) {
-        this(source::getConnection, Optional.empty());
+        this(source::getConnection, Optional.empty(), () -> { });
     }
 
-    private Database(Connections connections, Optional<Step> beforeCommit) {
+    private Database(Connections connections, Optional<Step> beforeCommit, Runnable afterWrite) {
         this.connections = connections;
         this.beforeCommit = beforeCommit;
+        this.afterWrite = afterWrite;
     }
 
     public static Database of(Connections connections) {
-        return new Database(connections, Optional.empty());
+        return new Database(connections, Optional.empty(), () -> { });
+    }
+
+    /** Returns this database with an action that runs after work whose last transaction has committed changed rows. */
+    public Database withActionAfterWrite(Runnable action) {
+        return new Database(connections, beforeCommit, action);
     }
 
     /**
@@ -58,7 +70,7 @@ public final class Database {
      * the work of {@link #autocommit} is one transaction.
      */
     public Database withCheckBeforeCommit(Step check) {
-        return new Database(connections, Optional.of(check));
+        return new Database(connections, Optional.of(check), afterWrite);
     }
 
     /** Runs a transaction at READ COMMITTED. Commits if {@code work} returns, and rolls back if it throws. */
@@ -110,11 +122,7 @@ public final class Database {
         if (beforeCommit.isPresent()) {
             return attempt(work);
         }
-        try (Connection connection = connect()) {
-            return work.on(connection);
-        } catch (SQLException e) {
-            throw new SqlFailure(e);
-        }
+        return onConnection(work);
     }
 
     /** Runs one query in its own transaction; returns all rows. */
@@ -140,8 +148,32 @@ public final class Database {
         }
     }
 
+    private <T> T onConnection(Work<T> work) {
+        try (Connection connection = connect(); WriteWatch watch = new WriteWatch(connection)) {
+            T result = leavingStandby(connection, work);
+            if (watch.hasWritten()) {
+                afterWrite.run();
+            }
+            return result;
+        } catch (SQLException e) {
+            throw new SqlFailure(e);
+        }
+    }
+
+    /** A connection to PgBouncer outlives its server's change to a standby. A new one finds the primary. */
+    private static <T> T leavingStandby(Connection connection, Work<T> work) throws SQLException {
+        try {
+            return work.on(connection);
+        } catch (SQLException e) {
+            if (SqlFailure.READ_ONLY.equals(e.getSQLState())) {
+                discard(connection);
+            }
+            throw e;
+        }
+    }
+
     private <T> T attempt(Work<T> work) {
-        try (Connection connection = connect()) {
+        return onConnection(connection -> {
             connection.setAutoCommit(false);
             boolean done = false;
             try {
@@ -149,7 +181,7 @@ public final class Database {
                 if (beforeCommit.isPresent()) {
                     beforeCommit.get().on(connection);
                 }
-                connection.commit();
+                Commits.commit(connection);
                 done = true;
                 return result;
             } finally {
@@ -158,9 +190,7 @@ public final class Database {
                 }
                 restoreAutoCommit(connection);
             }
-        } catch (SQLException e) {
-            throw new SqlFailure(e);
-        }
+        });
     }
 
     /** Rolls back, or discards the connection if that fails, so that the caller sees the original failure. */

@@ -31,7 +31,10 @@ public final class Sql {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             bind(statement, values);
             statement.execute();
-            return statement.getUpdateCount();
+            Commits.requireConfirmed(connection, statement);
+            int changed = statement.getUpdateCount();
+            WriteWatch.record(connection, sql, changed > 0);
+            return changed;
         }
     }
 
@@ -40,9 +43,13 @@ public final class Sql {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             bind(statement, values);
             try (ResultSet rows = statement.executeQuery()) {
+                Commits.requireConfirmed(connection, statement);
+                boolean hasRows = false;
                 while (rows.next()) {
+                    hasRows = true;
                     visitor.visit(rows);
                 }
+                WriteWatch.record(connection, sql, hasRows);
             }
         }
     }

@@ -13,12 +13,13 @@ public final class SqlFailure extends RuntimeException {
     public static final String LOCK_NOT_AVAILABLE = "55P03";
     public static final String SERIALIZATION_FAILURE = "40001";
     public static final String DISK_FULL = "53100";
+    static final String READ_ONLY = "25006";
     private static final String DEADLOCK_DETECTED = "40P01";
     private static final String FOREIGN_KEY_VIOLATION = "23503";
     private static final String UNIQUE_VIOLATION = "23505";
 
     private static final String CONNECTION_EXCEPTION = "08000";
-    private static final String READ_ONLY = "25006";
+    private static final String IDLE_IN_TRANSACTION = "25P03";
 
     private final String sqlState;
 
@@ -48,11 +49,17 @@ public final class SqlFailure extends RuntimeException {
 
     /**
      * Whether the database cannot be used now but may be later: no connection (08), lack of resources such as disk
-     * space (53), stopped, starting, or a statement that took too long (57), or read-only after a failover (25006).
+     * space (53), stopped, starting, or a statement that took too long (57), read-only after a failover (25006), or a
+     * transaction that was idle for too long (25P03).
      */
     public boolean isOutage() {
         return sqlState.startsWith("08") || sqlState.startsWith("53") || sqlState.startsWith("57")
-                || sqlState.equals(READ_ONLY);
+                || is(READ_ONLY) || is(IDLE_IN_TRANSACTION);
+    }
+
+    /** Whether the outcome is unknown: an outage that began when the statement or commit may have been sent. */
+    public boolean mayHaveCommitted() {
+        return isOutage() && !is(CONNECTION_EXCEPTION) && !is(READ_ONLY);
     }
 
     /**

@@ -38,7 +38,7 @@ public final class DirectoryConnection implements AutoCloseable {
     private final DirectorySource source;
     private final DirectoryCheck check;
     private final ServerConnections connections;
-    private final Database database = Database.of(this::open);
+    private final Database database = Database.of(this::open).withActionAfterWrite(UnconfirmedReads::recordWrite);
     private final ScheduledExecutorService timer =
             Executors.newScheduledThreadPool(2, Threads.named("apidrive-directory"));
     private volatile Verdict verdict = new Verdict(DirectoryState.UNREACHABLE, Optional.empty(), System.nanoTime());
@@ -104,6 +104,9 @@ public final class DirectoryConnection implements AutoCloseable {
 
     private Connection open() throws SQLException {
         Passed passed = awaitPassed();
+        if (passed.copies().isSynchronous()) {
+            UnconfirmedReads.recordRead(passed.server());
+        }
         return isLeased(passed) ? connections.open(passed.server()) : source.pool().getConnection();
     }
 

@@ -3,7 +3,8 @@
  *
  * <p>{@link DirectoryCheck} compares the directory with what the node remembers, and commits a heartbeat.
  * {@link DirectoryConnection} runs that check every second, and lends connections only while it passes.
- * {@link JobLock} lets one node at a time run the directory's jobs.
+ * {@link JobLock} lets one node at a time run the directory's jobs. {@link DirectoryCopies} says how many servers have
+ * each commit, and {@link UnconfirmedReads} keeps answers from resting on a commit that only one of them has.
  *
  * <p>All jobs share one lock. A lock for each would spread nothing, because the first node to start would take them
  * all. PostgreSQL's advisory locks were rejected: a frozen node keeps its session, and PgBouncer shares sessions.

@@ -16,6 +16,7 @@ import apidrive.common.config.NodeConfig;
 import apidrive.common.config.ProtocolName;
 import apidrive.common.config.PublicAccess;
 import apidrive.http.Answer;
+import apidrive.http.ProblemAnswers;
 import apidrive.http.RequestMetrics;
 import apidrive.http.RequestPath;
 import apidrive.http.auth.Authenticator;
@@ -83,6 +84,12 @@ public final class ProtocolFilter extends HttpFilter {
     public Route route(HttpServletRequest request) {
         return match(request).map(match -> RouteTable.of(match.protocol().name()))
                 .orElseGet(() -> RouteTable.of(request));
+    }
+
+    /** Returns a refusal in the format of the protocol that gets the request, or else of the native API. */
+    Answer refusal(RuntimeException cause, HttpServletRequest request) {
+        return match(request).map(match -> match.protocol().refusal(cause, request))
+                .orElseGet(() -> ProblemAnswers.of(cause, request));
     }
 
     private Optional<Match> match(HttpServletRequest request) {

@@ -2,7 +2,8 @@
  * Decides which code gets a request. {@link RouteTable} says what each route is, and all filters ask it. The last of
  * them, {@link Dispatcher}, calls a {@link Handler} or JAX-RS, and answers 404 for a path without a row. Annotations
  * on the resources were rejected: a forgotten one leaves a route open, and the first filters run before a resource is
- * chosen.
+ * chosen. {@link ConfirmationFilter} holds back the answer to a change until a standby of the directory has confirmed
+ * what it says, in all protocols.
  *
  * <p>The protocols of other systems share one URL root, although each system expects its own. A {@link Protocol}
  * claims requests by HTTP method and path pattern; claims never overlap. {@link ProtocolFilter} checks the protocols

@@ -47,7 +47,11 @@ record StoreChunkRoutes(FilesParts parts, FileBytes transfers, String service, L
             moveToStores(version, layout);
             parts.drive(call).move(unfinished, path(call, id), Precondition.NONE, true);
         } catch (RuntimeException e) {
-            parts.drive(call).delete(unfinished, Precondition.NONE, false);
+            try {
+                parts.drive(call).delete(unfinished, Precondition.NONE, false);
+            } catch (RuntimeException gone) {  // a move with an unknown outcome may have happened
+                e.addSuppressed(gone);
+            }
             throw e;
         }
         return call.answer(201, new Document().with("chunk_id", id).with("replicas", layout.pieces()));
