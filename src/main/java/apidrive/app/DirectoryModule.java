@@ -1,32 +1,40 @@
 package apidrive.app;
 
+import java.util.List;
+import java.util.Optional;
+
 import apidrive.cluster.membership.KnownDirectory;
 import apidrive.cluster.membership.PeerTable;
+import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.job.JobRunner;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.connection.DirectoryCheck;
 import apidrive.directory.connection.DirectoryConnection;
-import apidrive.directory.connection.DirectorySource;
 import apidrive.directory.connection.JobLock;
 import apidrive.directory.secret.MasterKey;
 
 /** The part of a node that connects to the directory, and takes its turn at the directory's jobs. */
 final class DirectoryModule implements AutoCloseable {
+    private final NodeConfig config;
+    private final DirectoryLocation location;
+    private final DirectoryFinder finder;
     private final MasterKey masterKey;
     private final KnownDirectory known;
     private final DirectoryConnection connection;
     private final JobLock jobLock;
 
     /** {@code database} is the node's own. */
-    DirectoryModule(NodeConfig config, NodeKeys keys, Database database, DirectorySource source) {
+    DirectoryModule(NodeConfig config, NodeKeys keys, Database database, DirectoryLocation location) {
         NodeId self = new PeerTable(database).own().key().id();
         this.masterKey = keys.master().orElseThrow(() -> new IllegalStateException(
                 "The master key " + config.access().masterKeyFile() + " is missing. Copy it from another server."));
         this.known = new KnownDirectory(database);
-        this.connection = new DirectoryConnection(source,
-                new DirectoryCheck(source, self, known, masterKey, () -> true));
+        this.config = config;
+        this.location = location;
+        this.finder = new DirectoryFinder(location, known, masterKey, NodeKeys.startsDrive(config));
+        this.connection = new DirectoryConnection(finder, new DirectoryCheck(finder, self, known, masterKey));
         this.jobLock = new JobLock(connection, self);
     }
 
@@ -46,8 +54,22 @@ final class DirectoryModule implements AutoCloseable {
         return jobLock;
     }
 
+    /** Whether the directory is on this node's machine, and so is lost with it. */
+    boolean isHere() {
+        return location.isHere();
+    }
+
+    /** The routes that the nodes of a closed network call. */
+    List<PeerRoute> routes() {
+        return config.network().isOpen() ? List.of() : List.of(new DirectoryAddressRoute(known, Optional.of(masterKey),
+                connection::isUp, location::addressForPeers));
+    }
+
     /** Returns after the first check of the directory, whatever its result. */
-    void start(JobRunner jobs) {
+    void start(JobRunner jobs, DirectoryFinder.Peers peers) {
+        if (!config.network().isOpen()) {
+            finder.setPeers(peers);
+        }
         connection.start();
         jobs.start(known);
         jobs.start(jobLock);

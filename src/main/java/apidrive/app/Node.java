@@ -176,7 +176,8 @@ public final class Node implements AutoCloseable {
 
     private void startBackgroundWork() {
         NodeConfig config = context.config();
-        context.directory().start(jobs);
+        context.directory().start(jobs,
+                new DirectoryFinder.Peers(network.client(), network.membership()::contacts));
         chunks.start(jobs);
         jobs.start(traffic.quota());
         jobs.start(new ClockJob(context.clock(), context.leaseClock()));
@@ -238,6 +239,7 @@ public final class Node implements AutoCloseable {
         List<PeerRoute> peerRoutes = new ArrayList<>(replication.routes());
         peerRoutes.addAll(objects.routes());
         peerRoutes.addAll(stores.peerRoutes());
+        peerRoutes.addAll(context.directory().routes());
         List<Handler> all = new ArrayList<>(drive.handlers());
         all.add(new StoreRetrieveHandler(replication.chunks(), traffic.rateLimit()));
         all.add(new RawChunkHandler(replication.chunks(), traffic.rateLimit()));

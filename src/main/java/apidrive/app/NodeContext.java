@@ -26,8 +26,7 @@ record NodeContext(NodeConfig config, NodeKeys keys, Database database, Director
     static NodeContext create(NodeConfig config, NodeDatabase pools) {
         Database database = new Database(pools.runner());
         NodeKeys keys = NodeKeys.start(config, database);
-        DirectoryModule directory =
-                new DirectoryModule(config, keys, database, pools.openDirectory(config.directory()));
+        DirectoryModule directory = new DirectoryModule(config, keys, database, pools.directory());
         return new NodeContext(config, keys, database, directory, new Spaces(directory.connection().database()),
                 pools.disk().orElseGet(ExternalDisk::new), new DatabaseClock(database), new LeaseClock(database),
                 new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));

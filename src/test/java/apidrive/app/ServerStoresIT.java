@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.UUID;
 
@@ -37,7 +36,6 @@ import apidrive.common.sql.ExternalDisk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.Spaces;
-import apidrive.directory.connection.DirectorySource;
 import apidrive.directory.store.StoreAddress;
 import apidrive.directory.store.StoreKind;
 import apidrive.piece.ByteStore;
@@ -171,7 +169,8 @@ class ServerStoresIT extends ByteStoreContract {
                 "APIDRIVE_MASTER_KEY_FILE", TestNode.MASTER_KEY_FILE.toString(),
                 "APIDRIVE_NETWORK_KEY_FILE", isClosed ? keyFile.toString() : "")));
         Database database = new Database(database(node).runner());
-        DirectorySource unused = new DirectorySource(database(node).runner(), Optional.empty(), false, () -> 0);
+        DirectoryLocation unused = new DirectoryLocation(config,
+                ConnectionPools.ofContainer(database(node).runner(), database(node).owner()), false, false);
         NodeKeys keys = NodeKeys.read(config);
         NodeContext context = new NodeContext(config, keys, database,
                 new DirectoryModule(config, keys, database, unused),

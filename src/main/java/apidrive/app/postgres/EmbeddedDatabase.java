@@ -1,56 +1,49 @@
 package apidrive.app.postgres;
 
 import java.io.IOException;
-import java.io.Reader;
 import java.io.UncheckedIOException;
-import java.io.Writer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.Properties;
 
 import apidrive.common.sql.Disk;
 
 /**
- * A PostgreSQL server that starts and stops with the node, and stores its data in the node's folder. It accepts only
- * local connections with a password. Writes are as durable as on any PostgreSQL. It is restarted after a crash.
+ * A PostgreSQL server that starts and stops with the node, and stores its data in the node's folder. Every
+ * connection needs a password. Writes are as durable as on any PostgreSQL. It is restarted after a crash.
  */
 public final class EmbeddedDatabase implements AutoCloseable {
     /** The database, and the roles that own its tables and run the node. */
     public static final String NAME = "apidrive";
-    public static final String OWNER = "apidrive_owner";
-    public static final String RUNNER = "apidrive";
+    public static final String OWNER = Passwords.OWNER;
+    public static final String RUNNER = Passwords.RUNNER;
 
     private static final String LOCK = "lock";
     private static final int PORT_LINE = 3;  // zero-based line in postmaster.pid
-    private static final String OWNER_ONLY_FILE = "rw-------";
     private static final String OWNER_ONLY_FOLDER = "rwx------";
     private static final int CONNECTIONS = 100;
     private static final String ROLE = "SELECT FROM pg_roles WHERE rolname = ?";
     private static final String DATABASE = "SELECT FROM pg_database WHERE datname = ?";
-    private static final int PASSWORD_BYTES = 24;
 
+    private final Path folder;
     private final EmbeddedServer server;
     private final FileChannel lockFile;
-    private final Properties passwords;
     private final Disk disk;
 
-    private EmbeddedDatabase(EmbeddedServer server, FileChannel lockFile, Properties passwords) {
+    private EmbeddedDatabase(Path folder, EmbeddedServer server, FileChannel lockFile) {
+        this.folder = folder;
         this.server = server;
         this.lockFile = lockFile;
-        this.passwords = passwords;
         this.disk = server.disk(NAME);
     }
 
@@ -65,22 +58,30 @@ public final class EmbeddedDatabase implements AutoCloseable {
 
     /** Starts the server whose data is in {@code folder}, with this connection limit. */
     public static EmbeddedDatabase start(Path folder, int connections) {
+        return start(new ServerPlan(folder, folder, connections, Optional.empty()));
+    }
+
+    /** Starts a server as planned; throws like {@link #start(Path)}. */
+    public static EmbeddedDatabase start(ServerPlan plan) {
+        Path folder = plan.folder();
         FileChannel lockFile = lock(folder);
         try {
-            Properties passwords = passwords(folder);
-            EmbeddedDatabase database = new EmbeddedDatabase(EmbeddedServer.start(folder,
-                    passwords.getProperty(EmbeddedServer.SUPERUSER), connections), lockFile, passwords);
+            EmbeddedDatabase database = new EmbeddedDatabase(folder,
+                    EmbeddedServer.start(plan, Passwords.load(folder).of(ServerSetup.SUPERUSER)), lockFile);
             database.createRolesAndDatabase();
             return database;
-        } catch (IOException | IllegalStateException e) {
+        } catch (IOException | UncheckedIOException | IllegalStateException e) {
             release(lockFile);
             throw new IllegalStateException("The embedded PostgreSQL in " + folder + " did not start: "
                     + e.getMessage() + "." + advice(String.valueOf(e.getMessage())), e);
         }
     }
 
-    /** The URL of a running server, and the password of {@link #RUNNER}. */
-    public record Running(String jdbcUrl, String password) {
+    /** The port of a running server, and the password of {@link #RUNNER}. */
+    public record Running(int port, String password) {
+        public String jdbcUrl() {
+            return EmbeddedDatabase.jdbcUrl(port, NAME);
+        }
     }
 
     /** Whether {@code folder} contains an initialized database. */
@@ -96,7 +97,7 @@ public final class EmbeddedDatabase implements AutoCloseable {
         }
         try {
             int port = Integer.parseInt(Files.readAllLines(pidFile).get(PORT_LINE).strip());
-            return Optional.of(new Running(jdbcUrl(port, NAME), passwords(folder).getProperty(RUNNER)));
+            return Optional.of(new Running(port, Passwords.load(folder).of(RUNNER)));
         } catch (IOException | IndexOutOfBoundsException | NumberFormatException e) {
             throw new IllegalStateException("The embedded PostgreSQL in " + folder + " is still starting: " + e, e);
         }
@@ -137,8 +138,12 @@ public final class EmbeddedDatabase implements AutoCloseable {
         return disk;
     }
 
+    public int port() {
+        return server.port();
+    }
+
     public String password(String role) {
-        return passwords.getProperty(role);
+        return Passwords.load(folder).of(role);
     }
 
     /** Shuts the server down cleanly. */
@@ -204,30 +209,6 @@ public final class EmbeddedDatabase implements AutoCloseable {
         }
         return failure.contains("as root") ? " As root it needs the command unshare and user namespaces: run as "
                 + "another user, or name a database with APIDRIVE_JDBC_URL." : "";
-    }
-
-    private static Properties passwords(Path folder) throws IOException {
-        Path file = folder.resolve("database.passwords");
-        Properties passwords = new Properties();
-        if (Files.exists(file)) {
-            try (Reader reader = Files.newBufferedReader(file)) {
-                passwords.load(reader);
-            }
-            return passwords;
-        }
-        for (String role : List.of(EmbeddedServer.SUPERUSER, OWNER, RUNNER)) {
-            byte[] random = new byte[PASSWORD_BYTES];
-            new SecureRandom().nextBytes(random);
-            passwords.setProperty(role, HexFormat.of().formatHex(random));
-        }
-        Files.deleteIfExists(folder.resolve("database.passwords.new"));
-        Path fresh = Files.createFile(folder.resolve("database.passwords.new"), PosixFilePermissions.asFileAttribute(
-                PosixFilePermissions.fromString(OWNER_ONLY_FILE)));
-        try (Writer writer = Files.newBufferedWriter(fresh)) {
-            passwords.store(writer, "Roles of the embedded PostgreSQL");
-        }
-        Files.move(fresh, file);
-        return passwords;
     }
 
     private void createRolesAndDatabase() {

@@ -1,18 +1,14 @@
 package apidrive.app.postgres;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import javax.sql.DataSource;
 
 import apidrive.common.job.Threads;
@@ -24,18 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /** The process of an embedded PostgreSQL. If it crashes or is killed, it is restarted on the same port. */
 final class EmbeddedServer implements AutoCloseable {
-    static final String SUPERUSER = "postgres";
-
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedServer.class);
-    /** The major version of the bundled binaries. Each major version has its own data folder. */
-    private static final int MAJOR = 15;
-    private static final String HOST = "127.0.0.1";
-    private static final String HBA = "host all all 127.0.0.1/32 scram-sha-256\n";
-    private static final String SETTINGS = "-c fsync=on -c synchronous_commit=on -c full_page_writes=on "
-            + "-c listen_addresses=" + HOST + " -c unix_socket_directories= -c timezone=UTC -c shared_buffers=128MB";
-    private static final int WAL_DIVISOR = 8;  // the write-ahead log may use an eighth of the free space
-    private static final long MIN_WAL_MIB = 32;  // PostgreSQL's minimum
-    private static final long MAX_WAL_MIB = 2_048;
     private static final Duration START_TIMEOUT = Duration.ofHours(1);  // for crash recovery on a slow disk
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration ORPHAN_TIMEOUT = Duration.ofSeconds(30);
@@ -43,27 +28,31 @@ final class EmbeddedServer implements AutoCloseable {
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);  // lets old backends release shared memory
     private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
 
+    private final ServerPlan plan;
     private final Path folder;
     private final String password;
-    private final int connections;
+    private final ServerSetup setup;
     private final PostgresPrograms programs;
     private final DiskReserve reserve;
     private final Thread watcher = Threads.named("apidrive-database").newThread(this::watch);
     private int port;
 
-    private EmbeddedServer(Path folder, String password, int connections) throws IOException {
-        this.folder = folder;
+    private EmbeddedServer(ServerPlan plan, String password) throws IOException {
+        this.plan = plan;
+        this.folder = plan.folder();
         this.password = password;
-        this.connections = connections;
-        this.programs = PostgresPrograms.unpack(folder.resolve("postgresql"));
-        this.reserve = new DiskReserve(folder);
+        this.setup = new ServerSetup(plan);
+        this.programs = PostgresPrograms.unpack(plan.home().resolve("postgresql"));
+        this.reserve = new DiskReserve(plan.home());
     }
 
-    /** Starts the server whose data is in {@code folder}. The first start sets the superuser's password. */
-    static EmbeddedServer start(Path folder, String password, int connections) throws IOException {
-        EmbeddedServer server = new EmbeddedServer(folder, password, connections);
-        server.initialize();
-        server.port = freePort();
+    /** Starts a server. The first start sets the superuser's password. */
+    static EmbeddedServer start(ServerPlan plan, String password) throws IOException {
+        EmbeddedServer server = new EmbeddedServer(plan, password);
+        server.reserve.releaseForStart();
+        server.setup.prepare(server.programs, password);
+        server.stopOrphan();
+        server.port = server.setup.choosePort();
         server.launch();
         server.watcher.start();
         return server;
@@ -71,7 +60,7 @@ final class EmbeddedServer implements AutoCloseable {
 
     /** Returns the file whose first line is the process id. */
     static Path pidFile(Path folder) {
-        return data(folder).resolve("postmaster.pid");
+        return ServerSetup.data(folder).resolve("postmaster.pid");
     }
 
     /** Returns the port, which stays the same after a crash. */
@@ -119,49 +108,29 @@ final class EmbeddedServer implements AutoCloseable {
 
     private DataSource superuser(String database) {
         PGSimpleDataSource source = new PGSimpleDataSource();
-        source.setServerNames(new String[] {HOST});
+        source.setServerNames(new String[] {ServerSetup.LOCAL_HOST});
         source.setPortNumbers(new int[] {port});
         source.setDatabaseName(database);
-        source.setUser(SUPERUSER);
+        source.setUser(ServerSetup.SUPERUSER);
         source.setPassword(password);
         return source;
     }
 
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
-    }
-
-    /** Creates the data folder at the first start. */
-    private void initialize() throws IOException {
-        if (Files.exists(data(folder).resolve("postgresql.conf"))) {
-            return;
-        }
-        Path passwordFile = Files.createTempFile(folder, "initdb", null);
-        try {
-            Files.writeString(passwordFile, password);
-            programs.run("initdb", "--pgdata=" + data(folder), "--encoding=UTF-8", "--username=" + SUPERUSER,
-                    "--auth=scram-sha-256", "--pwfile=" + passwordFile);
-        } finally {
-            Files.delete(passwordFile);
-        }
-        Files.writeString(data(folder).resolve("pg_hba.conf"), HBA, StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.SYNC);
-    }
-
     private void launch() throws IOException {
-        reserve.releaseForStart();
-        stopOrphan();
-        long walMib = Math.min(MAX_WAL_MIB, reserve.freeBytes() / DiskReserve.MIB / WAL_DIVISOR);
-        control("start", START_TIMEOUT, "--options=" + SETTINGS + " -p " + port + " -c max_connections=" + connections
-                + " -c max_wal_size=" + Math.max(MIN_WAL_MIB, walMib) + "MB");
-        reserve.adjust();
+        control("start", START_TIMEOUT, "--options=" + setup.options(port, reserve.freeBytes()));
+        adjustReserve();
+    }
+
+    /** The server for chunks looks after the reserve of the disk that both are on. */
+    private void adjustReserve() {
+        if (!plan.isSmall()) {
+            reserve.adjust();
+        }
     }
 
     private void control(String action, Duration timeout, String option) throws IOException {
-        programs.run("pg_ctl", action, "--pgdata=" + data(folder), "--silent", "--timeout=" + timeout.toSeconds(),
-                option);
+        programs.run("pg_ctl", action, "--pgdata=" + ServerSetup.data(folder), "--silent",
+                "--timeout=" + timeout.toSeconds(), option);
     }
 
     /** Adjusts the reserve, and restarts the process whenever it ends. Polls, because it is not a child process. */
@@ -169,7 +138,7 @@ final class EmbeddedServer implements AutoCloseable {
         try {
             while (true) {
                 Thread.sleep(POLL_INTERVAL.toMillis());
-                reserve.adjust();
+                adjustReserve();
                 if (process().isEmpty() && !watcher.isInterrupted()) {
                     restart();
                 }
@@ -185,6 +154,8 @@ final class EmbeddedServer implements AutoCloseable {
         for (Duration pause = FIRST_PAUSE; ; pause = backOff(pause)) {
             Thread.sleep(pause.toMillis());
             try {
+                reserve.releaseForStart();
+                stopOrphan();
                 launch();
                 LOG.info("the embedded PostgreSQL runs again");
                 return;
@@ -214,20 +185,14 @@ final class EmbeddedServer implements AutoCloseable {
             return;  // otherwise PostgreSQL needs the file to detect remaining backends of the last server
         }
         LOG.info("stopping the PostgreSQL that an earlier node left pid={}", orphan.get().pid());
-        orphan.get().destroy();
         try {
-            orphan.get().onExit().get(ORPHAN_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-        } catch (TimeoutException e) {
+            control("stop", ORPHAN_TIMEOUT, "--mode=fast");  // other nodes may still be connected
+        } catch (InterruptedIOException e) {
+            throw e;
+        } catch (IOException e) {
             orphan.get().destroyForcibly();
             orphan.get().onExit().join();
-        } catch (InterruptedException | ExecutionException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while stopping an earlier PostgreSQL", e);
         }
-    }
-
-    private static Path data(Path folder) {
-        return folder.resolve("pgdata-" + MAJOR);
     }
 
     private static long pidOf(Path pidFile) throws IOException {
@@ -244,7 +209,7 @@ final class EmbeddedServer implements AutoCloseable {
     }
 
     private boolean isOurs(ProcessHandle process) {
-        String data = data(folder).toString();
+        String data = ServerSetup.data(folder).toString();
         try {
             return Files.readString(Path.of("/proc", Long.toString(process.pid()), "cmdline")).contains(data);
         } catch (IOException e) {

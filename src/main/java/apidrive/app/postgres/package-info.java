@@ -1,5 +1,5 @@
 /**
  * The embedded PostgreSQL, which a node starts when it was given no database. {@link EmbeddedDatabase} is the entry
- * point.
+ * point. The node that creates a drive also starts {@link EmbeddedDirectory}, a second server for the names.
  */
 package apidrive.app.postgres;

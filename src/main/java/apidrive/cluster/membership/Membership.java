@@ -13,6 +13,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import apidrive.cluster.membership.exchange.MemberExchange;
 import apidrive.cluster.membership.member.AnnouncedState;
@@ -64,6 +65,7 @@ public final class Membership implements AutoCloseable {
     private final SwimSettings settings;
     private final Swim swim;
     private final MemberExchange exchange;
+    private final Seeds seeds;  // apart from the joiner's, which must see each change of the file
     private final Joiner joiner;
     private final MembershipPersister persister;
     private final DuplicateNodeDetector duplicates;
@@ -121,6 +123,7 @@ public final class Membership implements AutoCloseable {
         this.swim = new Swim(settings, self, table, policy, rejections, new SplittableRandom(), () -> loadReport,
                 System.nanoTime());
         this.exchange = new MemberExchange(swim, table, policy, rejections);
+        this.seeds = new Seeds(network.join(), network.joinFile(), addresses);
         this.joiner = new Joiner(exchange, client, new Seeds(network.join(), network.joinFile(), addresses),
                 () -> store.randomUrls(network.name(), SAVED_SEEDS), this::isAlone,
                 () -> declared == AnnouncedState.LEFT, settings.exchange(), rejections, blockingWorkers);
@@ -150,6 +153,17 @@ public final class Membership implements AutoCloseable {
                 joiner.start();
             }
         });
+    }
+
+    /** Returns the URLs of the seeds and of a few saved members, without this node's. Works before {@link #start}. */
+    public List<URI> contacts() {
+        List<URI> seedUrls;
+        synchronized (seeds) {
+            seeds.refresh();
+            seedUrls = seeds.urls();
+        }
+        return Stream.concat(seedUrls.stream(), store.randomUrls(network.name(), SAVED_SEEDS).stream())
+                .filter(url -> !url.equals(self().profile().url())).distinct().toList();
     }
 
     /** The membership routes that peers call. */

@@ -90,7 +90,8 @@ public final class ConfigReader {
         URI url = url(port);
         NodeConfig.Serve serve = new NodeConfig.Serve(settings.text(HOST), port, optionalPath(ACCESS_LOG));
         NodeConfig.Postgres postgres =
-                new NodeConfig.Postgres(jdbc(), duration(DATABASE_WAIT, Duration.ZERO, Duration.ofHours(1)), pool);
+                new NodeConfig.Postgres(jdbc(), duration(DATABASE_WAIT, Duration.ZERO, Duration.ofHours(1)), pool,
+                        optionalPort(Setting.DIRECTORY_PORT));
         NodeConfig.Chunks chunks = new NodeConfig.Chunks(slots,
                 duration(LIFETIME, Duration.ofMinutes(1), Duration.ofDays(3_650)), size(CACHE_BYTES, 1L << 40), store,
                 readers(pool - store.writers() - 1));

@@ -27,11 +27,12 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
     /**
      * The node's database.
      *
-     * @param jdbc         an external database; empty for JNDI or the embedded PostgreSQL
-     * @param startTimeout how long to wait for the database at startup
-     * @param pool         the number of connections
+     * @param jdbc          an external database; empty for JNDI or the embedded PostgreSQL
+     * @param startTimeout  how long to wait for the database at startup
+     * @param pool          the number of connections
+     * @param directoryPort on which an embedded directory listens for other nodes; empty to let the node choose
      */
-    public record Postgres(Optional<Jdbc> jdbc, Duration startTimeout, int pool) {
+    public record Postgres(Optional<Jdbc> jdbc, Duration startTimeout, int pool, Optional<Integer> directoryPort) {
     }
 
     /**

@@ -32,6 +32,8 @@ public enum Setting {
     DIRECTORY_JDBC_PASSWORD_FILE("", "File with the password of DIRECTORY_JDBC_USER"),
     DIRECTORY_JDBC_OWNER("", "Role that owns the directory's tables and migrates them; empty: DIRECTORY_JDBC_USER"),
     DIRECTORY_JDBC_OWNER_PASSWORD_FILE("", "File with the password of DIRECTORY_JDBC_OWNER"),
+    DIRECTORY_PORT("", "Port on which an embedded directory listens, with TLS, once a second full node has joined; "
+            + "empty: PORT + 10000, or any free port if that is taken"),
     DIRECTORY_POOL("8", "Connections to the directory, 2 to 200, plus one for heartbeats; a directory in the node's "
             + "own database uses POOL"),
     RESTORE_WINDOW("P2D", "How long the bytes of deleted files are kept, so that a backup up to this age can be "

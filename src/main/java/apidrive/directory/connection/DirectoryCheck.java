@@ -1,5 +1,13 @@
 package apidrive.directory.connection;
 
+import static apidrive.directory.connection.DirectoryState.BEHIND;
+import static apidrive.directory.connection.DirectoryState.EMPTY;
+import static apidrive.directory.connection.DirectoryState.FOREIGN;
+import static apidrive.directory.connection.DirectoryState.UNKNOWN_SCHEMA;
+import static apidrive.directory.connection.DirectoryState.UNREACHABLE;
+import static apidrive.directory.connection.DirectoryState.UP;
+import static apidrive.directory.connection.DirectoryState.WRONG_KEY;
+
 import java.security.SecureRandom;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -7,7 +15,6 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
 
 import apidrive.cluster.membership.KnownDirectory;
 import apidrive.cluster.membership.KnownDirectory.Position;
@@ -48,20 +55,6 @@ public final class DirectoryCheck {
     record Passed(DirectoryIdentity identity, Instant server, boolean isShared, DirectoryCopies copies) {
     }
 
-    /** The directory must not be used. */
-    static final class Refused extends RuntimeException {
-        private final DirectoryState state;
-
-        private Refused(DirectoryState state, String detail) {
-            super(detail, null, false, false);
-            this.state = state;
-        }
-
-        DirectoryState state() {
-            return state;
-        }
-    }
-
     private record Row(Position position, String encryptedKey, boolean isBehind, int version, boolean hasOtherNodes,
             Instant server) {
         static Row of(ResultSet row) throws SQLException {
@@ -75,22 +68,33 @@ public final class DirectoryCheck {
     private final NodeId self;
     private final KnownDirectory known;
     private final MasterKey masterKey;
-    private final BooleanSupplier mayCreate;
+    private Optional<DirectoryState> last = Optional.empty();
     private int version;  // of the schema; 0 until it is migrated
 
-    /** {@code mayCreate} says whether this node may start a new drive; it is asked only if the node knows none. */
-    public DirectoryCheck(DirectorySource source, NodeId self, KnownDirectory known, MasterKey masterKey,
-            BooleanSupplier mayCreate) {
+    public DirectoryCheck(DirectorySource source, NodeId self, KnownDirectory known, MasterKey masterKey) {
         this.source = source;
-        this.database = new Database(source.heartbeat().orElse(source.pool()));
+        this.database = Database.of(source::openForCheck);
         this.self = self;
         this.known = known;
         this.masterKey = masterKey;
-        this.mayCreate = mayCreate;
     }
 
-    /** Throws {@link Refused}, or {@link SqlFailure} if a database does not answer. */
+    /** Throws {@link DirectoryRefusal}, or {@link SqlFailure} if a database does not answer. */
     Passed run() {
+        try {
+            if (!last.equals(Optional.of(UP)) && source.find(last)) {
+                version = 0;
+            }
+            Passed passed = check();
+            last = Optional.of(UP);
+            return passed;
+        } catch (RuntimeException e) {
+            last = Optional.of(e instanceof DirectoryRefusal refusal ? refusal.state() : UNREACHABLE);
+            throw e;
+        }
+    }
+
+    private Passed check() {
         if (version == 0) {
             migrate();
         }
@@ -98,7 +102,7 @@ public final class DirectoryCheck {
         requireKnown(row);
         requireVersion(row.version());
         NodeKey key = masterKey.decrypt(row.encryptedKey()).map(HexFormat.of()::parseHex).map(NodeKey::ofEncoded)
-                .orElseThrow(() -> new Refused(DirectoryState.WRONG_KEY, "the directory's key cannot be decrypted"));
+                .orElseThrow(() -> new DirectoryRefusal(WRONG_KEY, "the directory's key cannot be decrypted"));
         requireCurrent(row);
         DirectoryCopies copies = DirectoryCopies.read(database);
         boolean isShared = source.isRemote() || row.hasOtherNodes();
@@ -113,10 +117,9 @@ public final class DirectoryCheck {
             requireNewDrive();
         }
         try {
-            version = source.migration().getAsInt();
+            version = source.migrate();
         } catch (IllegalStateException e) {
-            throw new Refused(SqlFailure.isUnavailable(e) ? DirectoryState.UNREACHABLE : DirectoryState.UNKNOWN_SCHEMA,
-                    e.getMessage());
+            throw SqlFailure.isUnavailable(e) ? e : new DirectoryRefusal(UNKNOWN_SCHEMA, e.getMessage());
         }
     }
 
@@ -128,7 +131,7 @@ public final class DirectoryCheck {
                 throw failure;
             }
             version = 0;
-            throw new Refused(DirectoryState.EMPTY, failure.getMessage());
+            throw new DirectoryRefusal(EMPTY, failure.getMessage());
         }
     }
 
@@ -142,17 +145,17 @@ public final class DirectoryCheck {
 
     private void requireNewDrive() {
         if (known.position().isPresent()) {
-            throw new Refused(DirectoryState.EMPTY, "expected the directory " + known.position().get().directory());
+            throw new DirectoryRefusal(EMPTY, "expected the directory " + known.position().get().directory());
         }
-        if (!mayCreate.getAsBoolean()) {
-            throw new Refused(DirectoryState.EMPTY, "this node joins an existing drive");
+        if (!source.mayCreate()) {
+            throw new DirectoryRefusal(EMPTY, "this node joins an existing drive");
         }
     }
 
     private void requireKnown(Row row) {
         UUID found = row.position().directory();
         known.position().map(Position::directory).filter(expected -> !expected.equals(found)).ifPresent(expected -> {
-            throw new Refused(DirectoryState.FOREIGN, "expected the directory " + expected + ", found " + found);
+            throw new DirectoryRefusal(FOREIGN, "expected the directory " + expected + ", found " + found);
         });
     }
 
@@ -160,21 +163,21 @@ public final class DirectoryCheck {
         if (found != version) {
             String detail = "expected migration " + version + ", found " + found;
             version = found < version ? 0 : version;  // a restored backup of an earlier build is migrated
-            throw new Refused(DirectoryState.UNKNOWN_SCHEMA, detail);
+            throw new DirectoryRefusal(UNKNOWN_SCHEMA, detail);
         }
     }
 
     /** Marks a directory that is behind, so that nodes which remember less refuse it too. */
     private void requireCurrent(Row row) {
         if (row.isBehind()) {
-            throw new Refused(DirectoryState.BEHIND, "a node remembers a later state than " + row.position());
+            throw new DirectoryRefusal(BEHIND, "a node remembers a later state than " + row.position());
         }
         known.position().filter(row.position()::isBefore).ifPresent(later -> {
             database.run(connection -> {
                 Sql.run(connection, LOCK_TIMEOUT);
                 Sql.run(connection, MARK_BEHIND, row.position().epoch());
             });
-            throw new Refused(DirectoryState.BEHIND, "expected at least " + later + ", found " + row.position());
+            throw new DirectoryRefusal(BEHIND, "expected at least " + later + ", found " + row.position());
         });
     }
 
@@ -186,7 +189,7 @@ public final class DirectoryCheck {
             Sql.first(connection, READ, Row::of, self.uuid(), self.uuid())
                     .filter(row -> row.server().equals(checked.server())
                             && row.position().epoch() == checked.position().epoch())
-                    .orElseThrow(() -> new Refused(DirectoryState.UNREACHABLE, "the server changed during the check"));
+                    .orElseThrow(() -> new DirectoryRefusal(UNREACHABLE, "the server changed during the check"));
             return number;
         });
     }

@@ -49,7 +49,7 @@ public final class DirectoryConnection implements AutoCloseable {
     public DirectoryConnection(DirectorySource source, DirectoryCheck check) {
         this.source = source;
         this.check = check;
-        this.connections = new ServerConnections(source.pool());
+        this.connections = new ServerConnections(source::open);
     }
 
     /** Returns after the first check, whatever its result: a node serves chunks without the directory. */
@@ -107,7 +107,7 @@ public final class DirectoryConnection implements AutoCloseable {
         if (passed.copies().isSynchronous()) {
             UnconfirmedReads.recordRead(passed.server());
         }
-        return isLeased(passed) ? connections.open(passed.server()) : source.pool().getConnection();
+        return isLeased(passed) ? connections.open(passed.server()) : source.open();
     }
 
     private Passed awaitPassed() {
@@ -139,7 +139,7 @@ public final class DirectoryConnection implements AutoCloseable {
         try {
             accept(new Verdict(DirectoryState.UP, Optional.of(check.run()), begin));
             log(DirectoryState.UP, "");
-        } catch (DirectoryCheck.Refused refused) {
+        } catch (DirectoryRefusal refused) {
             accept(new Verdict(refused.state(), Optional.empty(), begin));
             log(refused.state(), refused.getMessage());
             pause = refused.state() == DirectoryState.UNKNOWN_SCHEMA ? MIGRATION_RETRY : INTERVAL;
@@ -178,7 +178,7 @@ public final class DirectoryConnection implements AutoCloseable {
 
     /** A directory in the node's own database fails with that database, and its pool also serves the chunks. */
     private boolean isLeased(Passed passed) {
-        return passed.isShared() && source.heartbeat().isPresent();
+        return passed.isShared() && !source.isInNodeDatabase();
     }
 
     private void log(DirectoryState state, String cause) {

@@ -1,17 +1,33 @@
 package apidrive.directory.connection;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Optional;
-import java.util.function.IntSupplier;
-import javax.sql.DataSource;
 
-/**
- * How a node reaches the database of the directory.
- *
- * @param pool      the connections for requests and jobs
- * @param heartbeat a connection that no request can occupy; empty if the directory is in the node's own database
- * @param isRemote  whether the database is not this node's to start, back up and restore
- * @param migration runs {@link apidrive.common.sql.Schema#migrate} for the directory, and returns its result
- */
-public record DirectorySource(DataSource pool, Optional<DataSource> heartbeat, boolean isRemote,
-        IntSupplier migration) {
+/** How a node reaches the database of the directory, which may move. Thread-safe. */
+public interface DirectorySource {
+    /**
+     * Looks for the database, before the first check and after each that failed. Returns whether connections now lead
+     * to another place. Throws {@link DirectoryRefusal} if it knows no place.
+     *
+     * @param last the result of the last check; empty before the first
+     */
+    boolean find(Optional<DirectoryState> last);
+
+    /** Whether this node, which knows no drive, may start one in the empty database. */
+    boolean mayCreate();
+
+    /** Lends a connection for a request or a job. */
+    Connection open() throws SQLException;
+
+    /** Lends a connection that no request can occupy, unless the directory {@link #isInNodeDatabase}. */
+    Connection openForCheck() throws SQLException;
+
+    boolean isInNodeDatabase();
+
+    /** Whether the database can be restored or fail over without this node. */
+    boolean isRemote();
+
+    /** Runs {@link apidrive.common.sql.Schema#migrate} for the directory, and returns its result. */
+    int migrate();
 }

@@ -13,6 +13,9 @@ public enum DirectoryState {
     UNREACHABLE("The database of the directory does not answer, or cannot confirm a commit.",
             "Check the database servers of the directory and the log of this server. If the directory is lost for "
             + "good, 'apidrive directory restore' brings back its last dump."),
+    NOT_FOUND("No other server has told this one where the directory is.",
+            "Check that a server of APIDRIVE_JOIN runs and can use the directory, or set APIDRIVE_DIRECTORY_JDBC_URL. "
+            + "If the directory is lost for good, 'apidrive directory restore' brings back its last dump."),
     EMPTY("The database has no directory, and this server does not start a new drive in place of an existing one.",
             "Check APIDRIVE_DIRECTORY_JDBC_URL and that the disk of the directory is mounted. If the directory is "
             + "lost for good, restore a backup, or run 'apidrive directory restore'."),

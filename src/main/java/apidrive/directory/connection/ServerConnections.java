@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
-import javax.sql.DataSource;
 
+import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import org.postgresql.core.BaseConnection;
@@ -25,18 +25,18 @@ final class ServerConnections {
     private static final String SERVER = "SELECT pg_postmaster_start_time()";
     private static final int MAX_ATTEMPTS = 256;  // more than a pool has connections, which may all be aborted
 
-    private final DataSource pool;
+    private final Database.Connections pool;
     /** The server of each physical connection, whether it is lent or idle. */
     private final Map<Connection, Instant> servers = new WeakHashMap<>();
 
-    ServerConnections(DataSource pool) {
+    ServerConnections(Database.Connections pool) {
         this.pool = pool;
     }
 
     /** Returns a connection to the server that started at {@code server}. */
     Connection open(Instant server) throws SQLException {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            Connection connection = pool.getConnection();
+            Connection connection = pool.open();
             Optional<Instant> found = serverOf(connection);
             if (found.equals(Optional.of(server))) {
                 return connection;

@@ -1,0 +1,153 @@
+package apidrive.app;
+
+import java.net.URI;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+import apidrive.app.DirectoryAddressRoute.Answer;
+import apidrive.app.DirectoryLocation.Kind;
+import apidrive.cluster.membership.KnownDirectory;
+import apidrive.cluster.membership.KnownDirectory.Position;
+import apidrive.cluster.transport.PeerClient;
+import apidrive.cluster.transport.PeerFailure;
+import apidrive.common.problem.ProblemException;
+import apidrive.directory.connection.DirectoryRefusal;
+import apidrive.directory.connection.DirectorySource;
+import apidrive.directory.connection.DirectoryState;
+import apidrive.directory.secret.MasterKey;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the directory for a running full node. While the node cannot use it, this asks the peers where it is, and so
+ * follows new passwords and a restore on another machine. It starts a new drive only if no peer belongs to one.
+ */
+final class DirectoryFinder implements DirectorySource {
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryFinder.class);
+    private static final int MAX_PEERS = 5;  // per search; the next one asks others
+
+    /** The nodes to ask: the seeds and known members of a closed network. */
+    record Peers(PeerClient client, Supplier<List<URI>> urls) {
+    }
+
+    private final DirectoryLocation location;
+    private final KnownDirectory known;
+    private final MasterKey masterKey;
+    private final boolean startsDrive;
+    private volatile Optional<Peers> peers = Optional.empty();
+
+    /** {@code startsDrive} says whether the settings let this node start a drive. */
+    DirectoryFinder(DirectoryLocation location, KnownDirectory known, MasterKey masterKey, boolean startsDrive) {
+        this.location = location;
+        this.known = known;
+        this.masterKey = masterKey;
+        this.startsDrive = startsDrive;
+    }
+
+    void setPeers(Peers others) {
+        peers = Optional.of(others);
+    }
+
+    @Override
+    public boolean find(Optional<DirectoryState> last) {
+        if (location.refresh()) {
+            return true;
+        }
+        if (location.kind().isPresent() && !mayHaveMoved(last)) {
+            return false;
+        }
+        List<Answer> answers = ask();
+        Optional<DirectoryAddress> address = answers.stream().filter(this::isCurrent)
+                .flatMap(answer -> answer.address().stream()).findFirst();
+        if (address.isPresent() && location.moveTo(address.get())) {
+            return true;
+        }
+        if (location.kind().isPresent()) {
+            return false;
+        }
+        if (answers.stream().anyMatch(Answer::isWrongKey)) {
+            throw new DirectoryRefusal(DirectoryState.WRONG_KEY, "a peer cannot decrypt what this node encrypts");
+        }
+        if (known.position().isPresent() || !mayCreate(answers)) {
+            throw new DirectoryRefusal(address.isPresent() || answers.isEmpty() && startsDrive ? DirectoryState.EMPTY
+                    : DirectoryState.NOT_FOUND, answers.size() + " peers answered, none with a usable address");
+        }
+        return location.createHere();
+    }
+
+    @Override
+    public boolean mayCreate() {
+        return mayCreate(ask());
+    }
+
+    @Override
+    public Connection open() throws SQLException {
+        return location.pools().runner().getConnection();
+    }
+
+    @Override
+    public Connection openForCheck() throws SQLException {
+        return location.pools().heartbeat().getConnection();
+    }
+
+    @Override
+    public boolean isInNodeDatabase() {
+        return location.kind().equals(Optional.of(Kind.NODE_DATABASE));
+    }
+
+    @Override
+    public boolean isRemote() {
+        return location.kind().filter(kind -> kind == Kind.CONFIGURED || kind == Kind.FROM_PEER).isPresent();
+    }
+
+    @Override
+    public int migrate() {
+        return location.migrate();
+    }
+
+    /** A directory on this machine is given up only if it is proven to be out of date. */
+    private boolean mayHaveMoved(Optional<DirectoryState> last) {
+        return switch (location.kind().orElseThrow()) {
+            case CONFIGURED -> false;
+            case FROM_PEER -> last.isPresent();
+            case EMBEDDED, NODE_DATABASE ->
+                    last.filter(state -> state == DirectoryState.BEHIND || state == DirectoryState.EMPTY).isPresent();
+        };
+    }
+
+    private boolean mayCreate(List<Answer> answers) {
+        Optional<Kind> kind = location.kind();
+        return (startsDrive || kind.equals(Optional.of(Kind.CONFIGURED))) && !kind.equals(Optional.of(Kind.FROM_PEER))
+                && answers.stream().allMatch(answer -> answer.drive().isEmpty());
+    }
+
+    /** Whether the peer uses this node's directory, in the latest epoch that this node has seen or a later one. */
+    private boolean isCurrent(Answer answer) {
+        Optional<Position> own = known.position();
+        return own.isEmpty() || answer.drive().filter(theirs -> theirs.directory().equals(own.get().directory())
+                && theirs.epoch() >= own.get().epoch()).isPresent();
+    }
+
+    private List<Answer> ask() {
+        List<URI> urls = new ArrayList<>(peers.map(others -> others.urls().get()).orElse(List.of()));
+        Collections.shuffle(urls);
+        List<Answer> answers = new ArrayList<>();
+        for (URI url : urls.subList(0, Math.min(urls.size(), MAX_PEERS))) {
+            try {
+                Answer answer = DirectoryAddressRoute.ask(peers.orElseThrow().client(), url, masterKey);
+                answers.add(answer);
+                if (answer.address().isPresent() && isCurrent(answer)) {
+                    break;
+                }
+            } catch (ProblemException | PeerFailure | IllegalArgumentException e) {
+                LOG.debug("peer did not say where the directory is url={} cause={}", url, e.getMessage());
+            }
+        }
+        return answers;
+    }
+}

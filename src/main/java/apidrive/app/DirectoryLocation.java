@@ -1,0 +1,257 @@
+package apidrive.app;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import javax.sql.DataSource;
+
+import apidrive.app.postgres.EmbeddedDirectory;
+import apidrive.cluster.membership.PeerTable;
+import apidrive.cluster.membership.member.NodeKey;
+import apidrive.common.config.NodeConfig;
+import apidrive.common.config.SecretFile;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Schema;
+import apidrive.common.sql.SqlFailure;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Where the directory is, as far as this machine knows, and the connections to it. The first that applies counts: the
+ * setting; the address that a peer told, in {@code DATA/directory.address}; a directory on this machine, which is
+ * embedded if the node's database is, and otherwise in that database. Nothing here checks the directory: a node does
+ * that through {@link DirectoryModule}. Methods throw {@link IllegalStateException} with a message for the operator.
+ * Thread-safe.
+ */
+final class DirectoryLocation implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryLocation.class);
+    private static final String IDENTITY = "SELECT FROM directory.identity";
+
+    enum Kind { CONFIGURED, FROM_PEER, EMBEDDED, NODE_DATABASE }
+
+    private record Place(Kind kind, ConnectionPools pools) {
+    }
+
+    private final NodeConfig config;
+    private final ConnectionPools own;
+    private final Path addressFile;
+    private final DirectoryPort port;
+    private final Optional<EmbeddedDirectory> embedded;
+    private final boolean isCommand;
+    private volatile Optional<Place> place = Optional.empty();
+    private boolean isClosed;
+
+    /**
+     * @param own       the node's database
+     * @param isCommand whether the node may be running in another process
+     */
+    DirectoryLocation(NodeConfig config, ConnectionPools own, boolean isEmbedded, boolean isCommand) {
+        this.config = config;
+        this.own = own;
+        this.addressFile = config.data().resolve("directory.address");
+        this.port = new DirectoryPort(config, this::nodeKey);
+        this.embedded = isEmbedded ? Optional.of(new EmbeddedDirectory(config.data(), port::exposure))
+                : Optional.empty();
+        this.isCommand = isCommand;
+    }
+
+    /** Returns how the place in use was found, at once; empty if there is none. */
+    Optional<Kind> kind() {
+        return place.map(Place::kind);
+    }
+
+    synchronized boolean isKnown() {
+        return place.isPresent() || refresh();
+    }
+
+    /** Whether the directory is on this machine, and so is lost with it. */
+    boolean isHere() {
+        return (isCommand ? isKnown() : place.isPresent())
+                && kind().filter(kind -> kind == Kind.EMBEDDED || kind == Kind.NODE_DATABASE).isPresent();
+    }
+
+    /** Returns the pools. Waits while the place changes. */
+    synchronized ConnectionPools pools() {
+        if (!isKnown()) {
+            throw new IllegalStateException("This node does not know where the directory is. Start it once while "
+                    + "another server runs, or set APIDRIVE_DIRECTORY_JDBC_URL.");
+        }
+        return place.orElseThrow().pools();
+    }
+
+    Database database() {
+        return Database.of(() -> pools().runner().getConnection());
+    }
+
+    /** See {@link ConnectionPools#asOwner}. */
+    <T> T asOwner(Function<DataSource, T> work) {
+        return pools().asOwner(work);
+    }
+
+    /** See {@link Schema#migrate}. */
+    int migrate() {
+        return pools().migrate(Schema.DIRECTORY);
+    }
+
+    /** Looks at the files of this machine again, which a command may have changed; returns whether the place is new. */
+    synchronized boolean refresh() {
+        Optional<DirectoryAddress> saved = savedAddress();
+        if (config.directory().jdbc().isEmpty() && saved.isPresent()) {
+            embedded.ifPresent(EmbeddedDirectory::close);
+            return use(Kind.FROM_PEER, saved.get().jdbc());
+        }
+        return (config.directory().jdbc().isPresent() || existsHere()) && createHere();
+    }
+
+    /**
+     * Uses the configured directory, or else the one on this machine, which may be new and empty. Returns whether the
+     * place is new. Later starts prefer a peer's address until {@link #keepHere}.
+     */
+    synchronized boolean createHere() {
+        requireOpen();
+        if (config.directory().jdbc().isPresent()) {
+            return use(Kind.CONFIGURED, config.directory().jdbc().get());
+        }
+        if (embedded.isPresent()) {
+            return use(Kind.EMBEDDED, isCommand ? embedded.get().attach() : embedded.get().start());
+        }
+        return !kind().equals(Optional.of(Kind.NODE_DATABASE)) && switchTo(new Place(Kind.NODE_DATABASE, own));
+    }
+
+    /** Forgets the address that a peer told. */
+    synchronized void keepHere() {
+        try {
+            Files.deleteIfExists(addressFile);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Saves and uses an address that a peer told, unless it leads here; returns whether the place is new. */
+    synchronized boolean moveTo(DirectoryAddress address) {
+        if (address.host().equals(self()) || savedAddress().equals(Optional.of(address))) {
+            return false;
+        }
+        try {
+            SecretFile.replace(addressFile, address.text().lines().toList());
+        } catch (IOException e) {
+            throw new IllegalStateException("The address of the directory cannot be saved in " + addressFile
+                    + ". Let APIDRIVE_DATA name a folder that this server may write to: " + e, e);
+        }
+        return refresh();
+    }
+
+    /**
+     * Returns the address for another full node; empty if the container does not tell it. The first call restarts an
+     * embedded directory, while requests wait. Of a DBA's roles, only the one without privileges is passed on.
+     */
+    synchronized Optional<DirectoryAddress> addressForPeers() {
+        Optional<NodeConfig.Jdbc> external = pools().address()
+                .map(jdbc -> new NodeConfig.Jdbc(port.forOtherMachines(jdbc.url()), jdbc.runner(), jdbc.runner()));
+        return switch (kind().orElseThrow()) {
+            case CONFIGURED -> external.map(jdbc -> new DirectoryAddress(jdbc, Optional.empty()));
+            case NODE_DATABASE -> external.map(jdbc -> new DirectoryAddress(jdbc, self()));
+            case FROM_PEER -> savedAddress();
+            case EMBEDDED -> Optional.of(new DirectoryAddress(
+                    exposed(embedded.orElseThrow()).address(port.host(), port.tlsParameters()), self()));
+        };
+    }
+
+    /** Returns the embedded directory if it is the one in use. */
+    Optional<EmbeddedDirectory> embedded() {
+        return embedded.filter(server -> isKnown() && kind().orElseThrow() == Kind.EMBEDDED);
+    }
+
+    /** Deletes the directory on this machine. */
+    synchronized void deleteHere() {
+        closePlace();
+        embedded.ifPresentOrElse(EmbeddedDirectory::delete, () -> own.asOwner(owner ->
+                new Database(owner).update("DROP SCHEMA directory CASCADE")));
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        closePlace();
+        embedded.ifPresent(EmbeddedDirectory::close);
+    }
+
+    private EmbeddedDirectory exposed(EmbeddedDirectory server) {
+        if (!server.isExposed()) {
+            pools().awaitIdle();
+            try {
+                server.expose();
+            } finally {
+                use(Kind.EMBEDDED, server.start());
+            }
+        }
+        return server;
+    }
+
+    private boolean existsHere() {
+        if (embedded.isPresent()) {
+            return embedded.get().exists();
+        }
+        Database database = new Database(own.runner());
+        try {
+            return Schema.DIRECTORY.existsIn(database) && database.first(IDENTITY, row -> true).isPresent();
+        } catch (SqlFailure failure) {
+            if (failure.isOutage()) {
+                throw failure;
+            }
+            return !failure.is(SqlFailure.UNDEFINED_TABLE);  // a new role gets its privileges from the migration
+        }
+    }
+
+    private boolean use(Kind kind, NodeConfig.Jdbc jdbc) {
+        requireOpen();
+        if (place.filter(old -> old.kind() == kind && old.pools().address().equals(Optional.of(jdbc))).isPresent()) {
+            return false;
+        }
+        if (kind != Kind.EMBEDDED) {
+            LOG.info("directory {} as {}", jdbc.url().replaceAll("\\?.*", ""), jdbc.runner());
+        }
+        return switchTo(new Place(kind, ConnectionPools.ofDirectory(jdbc, config.directory().pool())));
+    }
+
+    private boolean switchTo(Place next) {
+        Optional<ConnectionPools> old = place.map(Place::pools).filter(pools -> pools != own);
+        old.ifPresent(ConnectionPools::awaitIdle);
+        place = Optional.of(next);
+        old.ifPresent(ConnectionPools::close);
+        return true;
+    }
+
+    private void closePlace() {
+        place.map(Place::pools).filter(pools -> pools != own).ifPresent(ConnectionPools::close);
+        place = Optional.empty();
+    }
+
+    private void requireOpen() {
+        if (isClosed) {
+            throw new IllegalStateException("the node has stopped");
+        }
+    }
+
+    private Optional<DirectoryAddress> savedAddress() {
+        try {
+            return Files.exists(addressFile) ? Optional.of(DirectoryAddress.parse(Files.readString(addressFile)))
+                    : Optional.empty();
+        } catch (IOException | IllegalArgumentException e) {
+            throw new IllegalStateException(addressFile + " cannot be read. Delete it, and the node asks its peers "
+                    + "again: " + e, e);
+        }
+    }
+
+    private Optional<UUID> self() {
+        return Optional.of(nodeKey().id().uuid());
+    }
+
+    private NodeKey nodeKey() {
+        return new PeerTable(new Database(own.runner())).own().key();
+    }
+}

@@ -1,0 +1,68 @@
+package apidrive.app.postgres;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Properties;
+
+import apidrive.common.config.SecretFile;
+
+/** The passwords of an embedded PostgreSQL, in a file of its folder. Methods throw {@link UncheckedIOException}. */
+final class Passwords {
+    /** The roles that own the tables and run the node. */
+    static final String OWNER = "apidrive_owner";
+    static final String RUNNER = "apidrive";
+    private static final int BYTES = 24;
+
+    private final Path file;
+    private final Properties passwords = new Properties();
+
+    private Passwords(Path folder) {
+        this.file = folder.resolve("database.passwords");
+    }
+
+    /** Reads the file, or creates it with random passwords. */
+    static Passwords load(Path folder) {
+        Passwords all = new Passwords(folder);
+        if (!Files.exists(all.file)) {
+            all.generate(List.of(ServerSetup.SUPERUSER, OWNER, RUNNER));
+            all.save();
+        }
+        try (Reader reader = Files.newBufferedReader(all.file)) {
+            all.passwords.load(reader);
+            return all;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the password of a role: hexadecimal digits, which need no escaping in SQL. */
+    String of(String role) {
+        return passwords.getProperty(role);
+    }
+
+    /** Chooses new passwords, without saving them. */
+    void generate(List<String> roles) {
+        for (String role : roles) {
+            byte[] random = new byte[BYTES];
+            new SecureRandom().nextBytes(random);
+            passwords.setProperty(role, HexFormat.of().formatHex(random));
+        }
+    }
+
+    void save() {
+        try {
+            StringWriter text = new StringWriter();
+            passwords.store(text, "Roles of the embedded PostgreSQL");
+            SecretFile.replace(file, text.toString().lines().toList());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package apidrive.app.postgres;
+
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+import apidrive.common.config.SecretFile;
+
+/** The files, port and options with which an embedded PostgreSQL starts. */
+final class ServerSetup {
+    static final String SUPERUSER = "postgres";
+    static final String LOCAL_HOST = "127.0.0.1";
+    private static final String DATA_PREFIX = "pgdata-";
+    /** The major version of the bundled binaries. Each major version has its own data folder. */
+    private static final int MAJOR = 15;
+    private static final String LOCAL_CLIENTS = "host all all 127.0.0.1/32 scram-sha-256\n";
+    /** The superuser cannot connect from another machine. */
+    private static final String REMOTE_CLIENTS = "hostssl apidrive apidrive,apidrive_owner all scram-sha-256\n";
+    private static final String SETTINGS = "-c fsync=on -c synchronous_commit=on -c full_page_writes=on "
+            + "-c unix_socket_directories= -c timezone=UTC -c shared_buffers=128MB";
+    /** The keepalives end the sessions of a machine that has died within a minute, not after two hours. */
+    private static final String EXPOSED_SETTINGS = "-c ssl=on -c ssl_min_protocol_version=TLSv1.3 "
+            + "-c tcp_keepalives_idle=30 -c tcp_keepalives_interval=10 -c tcp_keepalives_count=3";
+    private static final int WAL_DIVISOR = 8;  // the write-ahead log may use an eighth of the free space
+    private static final int SEGMENT_MIB = 16;  // PostgreSQL's default size of a file of that log
+    private static final int SMALL_SEGMENT_MIB = 2;
+    private static final int MIN_SEGMENTS = 2;  // PostgreSQL's minimum
+    private static final int MAX_SEGMENTS = 128;
+
+    private final ServerPlan plan;
+    private final Path data;
+
+    ServerSetup(ServerPlan plan) {
+        this.plan = plan;
+        this.data = data(plan.folder());
+    }
+
+    /** Returns the folder with the tables of the server in {@code folder}. */
+    static Path data(Path folder) {
+        return folder.resolve(DATA_PREFIX + MAJOR);
+    }
+
+    /** Creates the data folder at the first start, and writes who may connect. */
+    void prepare(PostgresPrograms programs, String password) throws IOException {
+        if (!Files.exists(data.resolve("postgresql.conf"))) {
+            refuseOtherVersion();
+            initialize(programs, password);
+        }
+        writeIfChanged("pg_hba.conf", LOCAL_CLIENTS + (plan.exposure().isPresent() ? REMOTE_CLIENTS : ""));
+        if (plan.exposure().isPresent()) {
+            writeIfChanged("server.crt", plan.exposure().get().certificate());
+            writeIfChanged("server.key", plan.exposure().get().key());
+        }
+    }
+
+    /** Returns the first free port of the plan; throws if all are in use. */
+    int choosePort() throws IOException {
+        List<Integer> ports = plan.exposure().map(ServerPlan.Exposure::ports).orElse(List.of(0));
+        String address = plan.exposure().map(ServerPlan.Exposure::address).orElse(LOCAL_HOST);
+        for (int port : ports) {
+            try (ServerSocket socket =
+                    new ServerSocket(port, 1, address.equals("*") ? null : InetAddress.getByName(address))) {
+                return socket.getLocalPort();
+            } catch (BindException e) {
+                continue;
+            }
+        }
+        throw new IOException("the port " + ports.get(0) + " of " + address + " cannot be opened");
+    }
+
+    /** Returns the options of {@code postgres}. */
+    String options(int port, long freeBytes) {
+        long walSegments = Math.min(MAX_SEGMENTS, freeBytes / DiskReserve.MIB / WAL_DIVISOR / SEGMENT_MIB);
+        String addresses = plan.exposure().map(ServerPlan.Exposure::address).filter(other -> !other.equals(LOCAL_HOST))
+                .map(other -> other.equals("*") ? other : LOCAL_HOST + "," + other).orElse(LOCAL_HOST);
+        return SETTINGS + " -p " + port + " -c 'listen_addresses=" + addresses + "' -c max_connections="
+                + plan.connections() + " -c max_wal_size=" + Math.max(MIN_SEGMENTS, walSegments) * segmentMib() + "MB"
+                + (plan.exposure().isPresent() ? " " + EXPOSED_SETTINGS : "");
+    }
+
+    /** An empty database beside the files of another version would look like the loss of everything. */
+    private void refuseOtherVersion() throws IOException {
+        try (DirectoryStream<Path> folders = Files.newDirectoryStream(plan.folder(), DATA_PREFIX + "*")) {
+            for (Path other : folders) {
+                if (!other.equals(data) && Files.exists(other.resolve("PG_VERSION"))) {
+                    throw new IOException(other + " is from another major version of PostgreSQL than " + MAJOR
+                            + ". Run 'apidrive backup' with the WAR that wrote it, and 'apidrive restore-backup' with "
+                            + "this one and a new folder");
+                }
+            }
+        }
+    }
+
+    private void initialize(PostgresPrograms programs, String password) throws IOException {
+        Path passwordFile = Files.createTempFile(plan.folder(), "initdb", null);
+        try {
+            Files.writeString(passwordFile, password);
+            programs.run("initdb", "--pgdata=" + data, "--encoding=UTF-8", "--username=" + SUPERUSER,
+                    "--auth=scram-sha-256", "--pwfile=" + passwordFile, "--wal-segsize=" + segmentMib());
+        } finally {
+            Files.delete(passwordFile);
+        }
+    }
+
+    /** A server must start on a full disk too. */
+    private void writeIfChanged(String name, String text) throws IOException {
+        Path file = data.resolve(name);
+        if (!Files.exists(file) || !Files.readString(file).equals(text)) {
+            SecretFile.replace(file, text.lines().toList());
+        }
+    }
+
+    private int segmentMib() {
+        return plan.isSmall() ? SMALL_SEGMENT_MIB : SEGMENT_MIB;
+    }
+}
