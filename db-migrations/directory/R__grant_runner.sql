@@ -17,8 +17,9 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON directory.space, directory.space_key, di
 GRANT SELECT, INSERT, DELETE ON directory.change, directory.deleted_key TO "${runner}";
 GRANT USAGE ON SEQUENCE directory.entry_entry_seq TO "${runner}";
 
-GRANT SELECT, INSERT, UPDATE, DELETE ON directory.pending_release, directory.unknown_pin, directory.deletion_pause
-      TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON directory.pending_release, directory.unknown_pin, directory.deletion_pause,
+      directory.released_pin, directory.running_time TO "${runner}";
+GRANT EXECUTE ON FUNCTION directory.claim_pin(uuid) TO "${runner}";
 
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.object_pin, directory.upload TO "${runner}";
 

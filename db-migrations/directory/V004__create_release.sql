@@ -9,22 +9,72 @@ CREATE TABLE directory.pending_release (
 CREATE INDEX pending_release_by_time ON directory.pending_release (due_at);
 
 COMMENT ON TABLE directory.pending_release IS
-    'One row per pin whose file or object was deleted on this node; its chunks stay until due_at';
+    'One row per pin whose file or object was deleted; its chunks stay until due_at';
 COMMENT ON COLUMN directory.pending_release.pin IS 'Id of the pin';
 COMMENT ON COLUMN directory.pending_release.due_at IS
-    'When this node releases the pin, so that all nodes delete its chunks';
+    'When the directory releases the pin, so that all nodes delete its chunks';
 
--- Other nodes ask this one about the pins that begin with its id. A pin is unknown if its upload is unfinished or was
--- interrupted by a crash, or if the database was restored from a backup that is older than the file.
-CREATE TABLE directory.unknown_pin (
-    pin   uuid        NOT NULL PRIMARY KEY,
-    since timestamptz NOT NULL
+-- The clock for the periods of the next two tables. The node that runs the jobs adds the time that it has measured,
+-- about once a minute. So neither an absence nor a wrong clock shortens a period.
+CREATE TABLE directory.running_time (
+    only_one   boolean     NOT NULL PRIMARY KEY DEFAULT true CHECK (only_one),
+    seconds    bigint      NOT NULL,
+    counted_at timestamptz NOT NULL
 );
 
+COMMENT ON TABLE directory.running_time IS 'At most one row: for how long the jobs of the directory have run';
+COMMENT ON COLUMN directory.running_time.only_one IS 'Always true, so that the table has at most one row';
+COMMENT ON COLUMN directory.running_time.seconds IS 'The running time; without a row it is 0';
+COMMENT ON COLUMN directory.running_time.counted_at IS 'When a node last added to it';
+
+-- Nodes ask the directory about the pins that begin with its id. A pin is unknown if its upload is unfinished or was
+-- interrupted by a crash, or if the database was restored from a backup that is older than the file.
+CREATE TABLE directory.unknown_pin (
+    pin   uuid   NOT NULL PRIMARY KEY,
+    since bigint NOT NULL
+);
+
+-- Finds the pins that have been unknown for 30 days.
+CREATE INDEX unknown_pin_by_age ON directory.unknown_pin (since);
+
 COMMENT ON TABLE directory.unknown_pin IS
-    'One row per pin that a node asked about and this node does not know; it is released after 30 days';
+    'One row per pin that a node asked about and the directory does not know; it is released after 30 days';
 COMMENT ON COLUMN directory.unknown_pin.pin IS 'Id of the pin';
-COMMENT ON COLUMN directory.unknown_pin.since IS 'Running time at which a node first asked about the pin';
+COMMENT ON COLUMN directory.unknown_pin.since IS 'Running time in seconds at which a node first asked about the pin';
+
+-- A node that missed a release asks for it. After 60 days the row is deleted, and the pin is unknown again.
+CREATE TABLE directory.released_pin (
+    pin     uuid    NOT NULL PRIMARY KEY,
+    since   bigint  NOT NULL,
+    is_sent boolean NOT NULL DEFAULT false
+);
+
+-- Finds the pins that are still to be sent, and those that the directory no longer has to remember.
+CREATE INDEX released_pin_unsent ON directory.released_pin (since) WHERE NOT is_sent;
+CREATE INDEX released_pin_by_age ON directory.released_pin (since) WHERE is_sent;
+
+COMMENT ON TABLE directory.released_pin IS 'One row per released pin: all nodes may delete its chunks';
+COMMENT ON COLUMN directory.released_pin.pin IS 'Id of the pin';
+COMMENT ON COLUMN directory.released_pin.since IS 'Running time in seconds at which the pin was released';
+COMMENT ON COLUMN directory.released_pin.is_sent IS 'False until the release was sent to the reachable nodes';
+
+-- The DELETE waits for a transaction that is releasing the pin as unknown, and the next statement then sees that
+-- release. Both tables are often empty, and a plan from that time would go on scanning them.
+CREATE FUNCTION directory.claim_pin(claimed uuid) RETURNS uuid
+    LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET enable_seqscan = off AS $$
+BEGIN
+    DELETE FROM directory.unknown_pin WHERE pin = claimed;
+    IF EXISTS (SELECT FROM directory.released_pin WHERE pin = claimed) THEN
+        RAISE check_violation USING MESSAGE = 'the upload took so long that its chunks were released';
+    END IF;
+    RETURN claimed;
+END
+$$;
+
+REVOKE ALL ON FUNCTION directory.claim_pin(uuid) FROM PUBLIC;
+
+COMMENT ON FUNCTION directory.claim_pin(uuid) IS
+    'Returns the pin of a file, part or object that is being committed; fails if the pin is released';
 
 CREATE TABLE directory.deletion_pause (
     pause   uuid        NOT NULL PRIMARY KEY,

@@ -10,6 +10,7 @@ GRANT EXECUTE ON FUNCTION apidrive.create_expiry_partition(timestamptz, timestam
 
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.pin, apidrive.released_pin, apidrive.unreachable_owner TO
       "${runner}";
+GRANT SELECT, INSERT, UPDATE ON apidrive.directory_epoch TO "${runner}";
 
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.client_usage, apidrive.client_limit TO "${runner}";
 

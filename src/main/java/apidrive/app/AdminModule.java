@@ -34,7 +34,6 @@ import apidrive.api.node.NodeResource;
 import apidrive.chunk.LeaseClock;
 import apidrive.chunk.postgres.PinCheck;
 import apidrive.chunk.postgres.PostgresPins;
-import apidrive.chunk.postgres.PostgresReleases;
 import apidrive.chunk.postgres.SlotCheck;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.job.JobRunner;
@@ -169,7 +168,7 @@ final class AdminModule implements AutoCloseable {
     }
 
     private List<Object> maintenanceResources() {
-        return List.of(fsckResource(), new ReleaseResource(database, new PostgresReleases(directory), clock, audit));
+        return List.of(fsckResource(), new ReleaseResource(database, directory, clock, audit));
     }
 
     private FsckResource fsckResource() {

@@ -82,8 +82,8 @@ final class DriveModule implements AutoCloseable {
         this.context = context;
         this.access = access;
         this.responder = objects.responder();
-        this.directory = new Directory(database, context.clock(), config.directory().restoreWindow(),
-                network::requireUniqueIdentity);
+        this.directory = new Directory(database, () -> context.directory().connection().identity().id(),
+                context.clock(), config.directory().restoreWindow(), network::requireUniqueIdentity);
         this.listing = new Listing(database);
         this.drives = new Drives(new Services(directory, listing, new Trash(directory, database), chunks,
                 objects.writer(), objects.pinner(), objects.reader(), pieces.reader(), objects.downloadLimit()),

@@ -67,7 +67,7 @@ final class PieceModule implements AutoCloseable {
                 new StoreProblemsResource(problems));
         jobs.add(new ServerListJob(tables, stores::servers, network::isReachable));
         jobs.addAll(new PieceJobs(tables, connector, stripes, writer, transfers, clock)
-                .create(mover, delays, network::isReplaced, storage.replication().isLowOnSpace()));
+                .create(mover, delays, network::isReplaced, storage.replication().release()::isLowOnSpace));
         jobs.add(problems);
     }
 

@@ -1,26 +1,18 @@
 package apidrive.app;
 
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
 
 import apidrive.chunk.ChunkService;
 import apidrive.chunk.Lease;
 import apidrive.chunk.LeaseClock;
-import apidrive.chunk.Slots;
-import apidrive.chunk.postgres.PostgresPins;
-import apidrive.chunk.postgres.PostgresReleases;
-import apidrive.cluster.release.PinCollectorJob;
-import apidrive.cluster.release.PinReleaseJob;
 import apidrive.cluster.repair.RepairJobs;
 import apidrive.cluster.repair.RepairRequests;
 import apidrive.cluster.repair.ScrubCursor;
@@ -31,7 +23,6 @@ import apidrive.cluster.replication.read.ReplicaLocator;
 import apidrive.cluster.replication.replica.LocalReplicaStore;
 import apidrive.cluster.replication.replica.MemberClusterView;
 import apidrive.cluster.replication.replica.PostgresHealQueue;
-import apidrive.cluster.replication.replica.ReplicaStores;
 import apidrive.cluster.replication.rpc.RemoteReplicaStores;
 import apidrive.cluster.replication.rpc.ReplicaRpc;
 import apidrive.cluster.replication.write.ReplicatedWriter;
@@ -47,9 +38,6 @@ import apidrive.common.job.DelayedExecutor;
 import apidrive.common.job.JobRunner;
 import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Disk;
-import apidrive.common.wire.Chunk;
-import apidrive.common.wire.ChunkId;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 
@@ -59,7 +47,6 @@ final class ReplicationModule implements AutoCloseable {
     private static final Duration IDLE = Duration.ofSeconds(30);
     private static final double MEDIAN = 0.5;
     private static final int PEER_CACHE_DIVISOR = 4;  // a quarter of the cache is for chunks from peers
-    private static final int LOW_SPACE_DIVISOR = 20;  // below 1/20 free slots, deleted files are released immediately
 
     private final ExecutorService calls = threads();
     private final DelayedExecutor delayedCopies = new DelayedExecutor(ReplicatedWriter.LINGER);
@@ -69,9 +56,8 @@ final class ReplicationModule implements AutoCloseable {
     private final RepairJobs repair;
     private final ReplicatedWriter writer;
     private final LocalReplicaStore replicaStore;
-    private final BooleanSupplier isLowOnSpace;
-    private final PinReleaseJob releaseJob;
-    private final PinCollectorJob collector;
+    private final RemoteReplicaStores peers;
+    private final ReleaseModule release;
     private final ReplicationStatusCollector statusCollector;
     private final ReplicaLocator locator;
     private final RepairRequests repairRequests;
@@ -87,7 +73,7 @@ final class ReplicationModule implements AutoCloseable {
         Lease lease = local.lease();
         MemberClusterView network = membership.view();
         this.clock = context.leaseClock();
-        RemoteReplicaStores peers = new RemoteReplicaStores(membership.client(), network);
+        this.peers = new RemoteReplicaStores(membership.client(), network);
         NodeConfig.Network settings = config.network();
         PostgresHealQueue queue = new PostgresHealQueue(database, network.self());
         this.writer = new ReplicatedWriter(network, localChunks, peers, queue, lease, clock, Runnable::run,
@@ -99,22 +85,8 @@ final class ReplicationModule implements AutoCloseable {
                 config.chunks().cacheBytes() / PEER_CACHE_DIVISOR);
         this.repair = new RepairJobs(network, peers, localChunks, queue, lease, local.store()::get,
                 new ScrubCursor(database), settings.repairRate(), latency(context.metrics()));
-        PostgresReleases releases = new PostgresReleases(database);
-        ReplicaStores receivers = peer -> {
-            membership.requireNoSuccessor(peer);  // a node that was replaced must not release pins
-            return peers.replicaStore(peer);
-        };
-        Disk disk = context.disk();
-        Consumer<Collection<ChunkId>> onDeleted = ids -> {
-            localChunks.evict(ids);
-            disk.recordChange((long) ids.size() * Chunk.MAX_BYTES);
-        };
-        this.isLowOnSpace = () -> isLowOnSpace(localChunks.slots(), disk);
-        this.releaseJob = new PinReleaseJob(releases, network, receivers, onDeleted, isLowOnSpace, context.clock(),
-                clock, calls);
-        this.collector = new PinCollectorJob(network, peers, new PostgresPins(database), releaseJob,
-                repair.heal()::pollMissedRelease);
-        this.replicaStore = new LocalReplicaStore(localChunks, network, queue, releaseJob, lease, clock);
+        this.release = new ReleaseModule(context, localChunks, membership);
+        this.replicaStore = new LocalReplicaStore(localChunks, network, queue, release.releases(), lease, clock);
         this.locator = new ReplicaLocator(network, peers, replicaStore, calls);
         this.repairRequests = new RepairRequests(network, queue, clock);
         this.blocker = new ChunkBlocker(network, peers, localChunks.blocks(), clock);
@@ -124,9 +96,8 @@ final class ReplicationModule implements AutoCloseable {
         this.statusMetrics = new ReplicationMetrics(context.metrics(), clock);
     }
 
-    /** Tests whether this node has so little room that it does not wait for the restore window. */
-    BooleanSupplier isLowOnSpace() {
-        return isLowOnSpace;
+    ReleaseModule release() {
+        return release;
     }
 
     ReplicatedChunks chunks() {
@@ -164,8 +135,7 @@ final class ReplicationModule implements AutoCloseable {
 
     void start(JobRunner jobs) {
         jobs.start(writer.hintAckJob(), clock);
-        jobs.start(releaseJob);
-        jobs.start(collector, clock);
+        release.start(jobs, peers, calls, repair.heal()::pollMissedRelease);
         repair.jobs().forEach(job -> jobs.start(job, clock));
         jobs.start(new ReplicationStatusJob(statusCollector, this::publish), clock);
     }
@@ -176,10 +146,6 @@ final class ReplicationModule implements AutoCloseable {
         hedgedWrites.close();
         hedgedReads.close();
         calls.shutdownNow();
-    }
-
-    private static boolean isLowOnSpace(Slots slots, Disk disk) {
-        return slots.free() * LOW_SPACE_DIVISOR < slots.total() || disk.state().isLowOrFull();
     }
 
     private void publish(ReplicationStatus replicationStatus) {

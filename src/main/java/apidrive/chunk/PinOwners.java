@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The pins on this node, and their owners: the nodes that release them. Thread-safe; each method is one transaction.
+ * The pins on this node, and their owners: the directories that release them. Thread-safe; each method is one
+ * transaction.
  */
 public interface PinOwners {
     /** Returns at most {@code limit} distinct pins above {@code after}, in PostgreSQL's sort order. */
@@ -15,6 +16,9 @@ public interface PinOwners {
     /** Records that the owner of this pin is unreachable; returns when this was first recorded. */
     Instant markUnreachable(UUID pin, Instant now);
 
-    /** Records that these nodes are reachable. */
+    /** Returns the owners that are recorded as unreachable, each as the lowest possible of its pins. */
+    List<UUID> unreachable();
+
+    /** Records that these owners are reachable. */
     void markReachable(Collection<UUID> owners);
 }

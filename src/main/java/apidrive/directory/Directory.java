@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.release.PinId;
@@ -28,13 +29,11 @@ import apidrive.directory.right.Right;
  * from the precondition.
  */
 public final class Directory {
-    private static final String OWNER = "SELECT id FROM apidrive.node";
-
     private final Database database;
+    private final Supplier<NodeId> id;
     private final InstantSource clock;
     private final Duration restoreWindow;
     private final Runnable beforeChange;
-    private volatile NodeId owner;
 
     /** What a transaction does. */
     @FunctionalInterface
@@ -49,22 +48,22 @@ public final class Directory {
     }
 
     /**
+     * @param id            returns the id of the directory, which owns the pins
      * @param restoreWindow how long nodes keep the bytes of deleted files, in case a backup is restored
      * @param beforeChange  throws if this node may not change files
      */
-    public Directory(Database database, InstantSource clock, Duration restoreWindow, Runnable beforeChange) {
+    public Directory(Database database, Supplier<NodeId> id, InstantSource clock, Duration restoreWindow,
+            Runnable beforeChange) {
+        this.id = id;
         this.beforeChange = beforeChange;
         this.database = database;
         this.clock = clock;
         this.restoreWindow = restoreWindow;
     }
 
-    /** Returns a pin for the chunks of a new file. It belongs to the node whose database this is. */
+    /** Returns a pin for the chunks of a new file. */
     public UUID newPin() {
-        if (owner == null) {
-            owner = database.first(OWNER, row -> new NodeId(row.getObject(1, UUID.class))).orElseThrow();
-        }
-        return PinId.create(owner);
+        return PinId.create(id.get());
     }
 
     /** Releases a pin that no file needs. */

@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import apidrive.chunk.postgres.PostgresReleases;
+import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.release.PinId;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
@@ -27,7 +27,8 @@ public final class ObjectPins implements PinnedObjects {
     private static final String NODE = "0".repeat(64);
     private static final String UPLOADS = "SELECT count(DISTINCT root) FROM directory.object_pin WHERE uploader <> ?";
     private static final String INSERT = """
-            INSERT INTO directory.object_pin (pin, root, uploader, stored_at, ends_at) VALUES (?, ?, ?, ?, ?)""";
+            INSERT INTO directory.object_pin (pin, root, uploader, stored_at, ends_at)
+            VALUES (directory.claim_pin(?), ?, ?, ?, ?)""";
     private static final String AFTER = """
             SELECT pin, root, stored_at FROM directory.object_pin WHERE pin > ? ORDER BY pin LIMIT ?""";
     private static final String ROOT = "SELECT root FROM directory.object_pin WHERE pin = ?";
@@ -39,7 +40,9 @@ public final class ObjectPins implements PinnedObjects {
     private static final String RETENTION = """
             SELECT count(*), CASE WHEN count(ends_at) = count(*) THEN max(ends_at) END
               FROM directory.object_pin WHERE root = ?""";
-    private static final String UNSETTLED = "SELECT count(*) FROM directory.pending_release";
+    private static final String UNSETTLED = """
+            SELECT (SELECT count(*) FROM directory.pending_release)
+                 + (SELECT count(*) FROM directory.released_pin WHERE NOT is_sent)""";
     private static final String DELETE_ONE = "DELETE FROM directory.object_pin WHERE pin = ? RETURNING pin";
     private static final String DELETE_DUE = """
             DELETE FROM directory.object_pin
@@ -93,7 +96,7 @@ public final class ObjectPins implements PinnedObjects {
 
             @Override
             public void release(UUID pin) {
-                new PostgresReleases(database).schedule(List.of(pin), clock.instant());
+                PendingReleases.schedule(database, List.of(pin), clock.instant());
             }
         };
     }
@@ -163,7 +166,7 @@ public final class ObjectPins implements PinnedObjects {
     private int delete(String sql, Object... values) {
         return database.inTransactionByIndex(connection -> {
             List<UUID> pins = Sql.rows(connection, sql, row -> row.getObject(1, UUID.class), values);
-            PostgresReleases.schedule(connection, pins, clock.instant());
+            PendingReleases.schedule(connection, pins, clock.instant());
             return pins.size();
         });
     }

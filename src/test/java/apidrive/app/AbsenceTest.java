@@ -31,7 +31,7 @@ class AbsenceTest {
             letYearPass(database);
             try (TestNode node = TestNode.start(database, Map.of())) {
                 TestClient admin = adminSession(node);
-                for (String job : List.of("expiry", "objects", "trash", "pins", "releases")) {
+                for (String job : List.of("expiry", "objects", "trash", "pins", "releases", "pin-deletion")) {
                     assertThat(admin.post("jobs/" + job + "/run").status()).isEqualTo(204);
                 }
                 String end = call(node, "HEAD", chunk, new byte[0]).headers().firstValue("Lease-Expires")

@@ -218,6 +218,11 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
             }
 
             @Override
+            public List<UUID> unreachable() {
+                return silentOwners.keySet().stream().map(owner -> new UUID(owner, 0)).toList();
+            }
+
+            @Override
             public void markReachable(Collection<UUID> owners) {
                 silentOwners.keySet().removeAll(owners.stream()
                         .map(UUID::getMostSignificantBits).collect(Collectors.toSet()));

@@ -127,15 +127,8 @@ class StoreModelTest {
             }
             case 1 -> {
                 List<UUID> pins = List.of(pin());
-                Instant at = now.plus(Duration.ofHours(random.nextInt(100)));
-                for (Releases both : List.of(releases, model.releases())) {
-                    if (at.toEpochMilli() % 2 == 0) {
-                        both.add(pins, now);
-                    } else {
-                        both.schedule(pins, at);
-                        both.releaseDue(now, ALL);
-                    }
-                }
+                releases.add(pins, now);
+                model.releases().add(pins, now);
             }
             default -> {
                 List<UUID> due = releases.due(now, ALL);
@@ -143,13 +136,10 @@ class StoreModelTest {
                 int limit = 1 + random.nextInt(30);
                 due.forEach(pin -> assertThat(releases.free(pin, limit, now)).as(step)
                         .isEqualTo(model.releases().free(pin, limit, now)));
-                releases.markSent(due);
-                model.releases().markSent(due);
                 assertThat(releases.purge(now, ALL)).as(step).isEqualTo(model.releases().purge(now, ALL));
             }
         }
         compareLists(inventory, now, step);
-        assertThat(releases.unsent(ALL)).as(step).containsExactlyInAnyOrderElementsOf(model.releases().unsent(ALL));
     }
 
     private void compareGet(ChunkStore store, Instant now, String step) {

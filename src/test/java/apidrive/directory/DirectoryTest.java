@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
+import apidrive.cluster.replication.SmallNetwork;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -43,7 +44,8 @@ class DirectoryTest {
 
     private final TestDatabase database = TestDatabase.migrated();
     private final Database runner = new Database(database.runner());
-    private final Directory directory = new Directory(runner, () -> NOON, Duration.ZERO, () -> { });
+    private final Directory directory =
+            new Directory(runner, () -> SmallNetwork.SELF, () -> NOON, Duration.ZERO, () -> { });
     private final Listing listing = new Listing(runner);
     private final Trash trash = new Trash(directory, runner);
     private final TrashCleanupJob cleanup = new TrashCleanupJob(runner, Duration.ZERO);

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
+import apidrive.cluster.replication.SmallNetwork;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -43,7 +44,8 @@ class EncryptionRuleTest {
 
     private final TestDatabase database = TestDatabase.migrated();
     private final Database runner = new Database(database.runner());
-    private final Directory directory = new Directory(runner, Instant::now, Duration.ZERO, () -> { });
+    private final Directory directory =
+            new Directory(runner, () -> SmallNetwork.SELF, Instant::now, Duration.ZERO, () -> { });
 
     @BeforeEach
     void createEncryptedSpace() {

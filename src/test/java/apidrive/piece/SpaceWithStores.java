@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 
 import apidrive.chunk.GetResult;
 import apidrive.chunk.StoredChunk;
+import apidrive.cluster.replication.SmallNetwork;
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
 import apidrive.common.tree.Label;
@@ -65,7 +66,8 @@ final class SpaceWithStores implements AutoCloseable {
     boolean isLowOnSpace;
     private List<Job> jobs;
     private final Database runner = new Database(database.runner());
-    private final Directory directory = new Directory(runner, () -> now, RESTORE_WINDOW, () -> { });
+    private final Directory directory =
+            new Directory(runner, () -> SmallNetwork.SELF, () -> now, RESTORE_WINDOW, () -> { });
     private final Stores registry = new Stores(runner, new MasterKey(new byte[32]));
     private final PieceTables tables = PieceTables.of(runner, RESTORE_WINDOW);
     private final Map<ChunkId, Chunk> chunks = new HashMap<>();

@@ -3,7 +3,8 @@ package apidrive.api.admin;
 import java.time.InstantSource;
 import java.util.List;
 
-import apidrive.chunk.Releases;
+import apidrive.cluster.release.DeletionPause;
+import apidrive.cluster.release.PendingReleases;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.wire.Document;
@@ -17,7 +18,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 
-/** Releases the chunks of deleted files early, and lists unreachable servers that have chunks pinned here. */
+/** Releases the chunks of deleted files early, and lists unreachable directories that have chunks pinned here. */
 @Path("/api/admin/network")
 @Produces(Format.JSON_TYPE)
 public final class ReleaseResource {
@@ -26,29 +27,33 @@ public final class ReleaseResource {
              WHERE chunks > 0 ORDER BY since""";
 
     private final Database database;
-    private final Releases releases;
+    private final Database directory;
     private final InstantSource clock;
     private final Audit audit;
     private final CachedQuery<List<Document>> unreachableOwners;
 
-    /** {@code database} is this node's database; {@code releases} come from the directory's database. */
-    public ReleaseResource(Database database, Releases releases, InstantSource clock, Audit audit) {
+    /** {@code database} is this node's database, and {@code directory} is the directory's. */
+    public ReleaseResource(Database database, Database directory, InstantSource clock, Audit audit) {
         this.database = database;
-        this.releases = releases;
+        this.directory = directory;
         this.clock = clock;
         this.audit = audit;
         this.unreachableOwners = new CachedQuery<>(this::countChunks);
     }
 
-    /** Deletes the bytes of deleted files now, even though restoring a recent backup may still need them. */
+    /**
+     * Deletes the bytes of deleted files now, even though restoring a recent backup may still need them. While a backup
+     * runs, they are deleted when it ends.
+     */
     @POST
     @Path("release")
     public void release(@Context HttpServletRequest request) {
-        releases.expedite(clock.instant());
+        new DeletionPause(directory).endAfterRestore();
+        PendingReleases.expedite(directory, clock.instant());
         audit.add(AccessFilter.actor(request), "release-now", "network", Audit.DONE);
     }
 
-    /** Returns the unreachable servers whose files and objects still have chunks pinned on this node. */
+    /** Returns the unreachable directories whose files and objects still have chunks pinned on this node. */
     @GET
     @Path("unreachable-owners")
     public List<Document> unreachableOwners() {

@@ -30,6 +30,7 @@ public final class PostgresPins implements PinOwners {
     private static final String MARK_UNREACHABLE =
             "INSERT INTO apidrive.unreachable_owner (owner, since) VALUES (?, ?) ON CONFLICT DO NOTHING";
     private static final String UNREACHABLE_SINCE = "SELECT since FROM apidrive.unreachable_owner WHERE owner = ?";
+    private static final String UNREACHABLE = "SELECT owner FROM apidrive.unreachable_owner";
     private static final String MARK_REACHABLE = "DELETE FROM apidrive.unreachable_owner WHERE owner = ANY (?)";
 
     private final Database database;
@@ -59,13 +60,18 @@ public final class PostgresPins implements PinOwners {
     }
 
     @Override
+    public List<UUID> unreachable() {
+        return database.rows(UNREACHABLE, row -> row.getObject(1, UUID.class));
+    }
+
+    @Override
     public void markReachable(Collection<UUID> owners) {
         database.autocommit(connection -> Sql.run(connection, MARK_REACHABLE,
                 connection.createArrayOf("uuid", owners.stream().map(PostgresPins::owner).toArray())));
     }
 
-    /** Returns the owner prefix: the first 8 bytes, which a node's id shares with all of its pins. */
-    private static UUID owner(UUID pinOrNode) {
-        return new UUID(pinOrNode.getMostSignificantBits(), 0);
+    /** Returns the owner prefix: the first 8 bytes, which a directory's id shares with all of its pins. */
+    private static UUID owner(UUID pinOrOwner) {
+        return new UUID(pinOrOwner.getMostSignificantBits(), 0);
     }
 }

@@ -19,59 +19,20 @@ import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.ChunkId;
 
-/**
- * Stores releases in {@code released_pin}, {@code pending_release} and {@code unknown_pin}, and deletes the
- * {@code pin} and {@code chunk} rows of released pins.
- */
+/** Stores released pins in {@code released_pin}, and deletes their {@code pin} and {@code chunk} rows. */
 public final class PostgresReleases implements Releases {
     /** Time between the release and the second search for rows: more than most transactions take. */
     public static final Duration SEARCH_SOON = Duration.ofSeconds(5);
     /** Time between the release and the last search: more than any transaction may take. */
     public static final Duration SEARCH_AGAIN = Duration.ofMinutes(2);
 
-    private static final String SCHEDULE = """
-            INSERT INTO directory.pending_release (pin, due_at) SELECT pin, ? FROM unnest(?) AS given (pin)
-                ON CONFLICT (pin) DO UPDATE SET due_at = least(pending_release.due_at, excluded.due_at)""";
-    private static final String EXPEDITE = "UPDATE directory.pending_release SET due_at = ? WHERE due_at > ?";
-    private static final String POSTPONE = "UPDATE directory.pending_release SET due_at = ? WHERE due_at < ?";
-    private static final String RELEASE_DUE = """
-            WITH due AS (
-                SELECT pin FROM directory.pending_release WHERE due_at <= ?
-                   AND NOT EXISTS (SELECT FROM directory.deletion_pause WHERE ends_at > now())
-                ORDER BY due_at LIMIT ? FOR UPDATE SKIP LOCKED),
-            moved AS (DELETE FROM directory.pending_release AS pending USING due WHERE pending.pin = due.pin),
-            known AS (DELETE FROM directory.unknown_pin USING due WHERE unknown_pin.pin = due.pin)
-            INSERT INTO apidrive.released_pin (pin, released_at, search_at, is_sent)
-            SELECT pin, ?, ?, false FROM due
-                ON CONFLICT DO NOTHING""";
     private static final String ADD = """
-            INSERT INTO apidrive.released_pin (pin, released_at, search_at, is_sent)
-            SELECT pin, ?, ?, true FROM unnest(?) AS given (pin)
+            INSERT INTO apidrive.released_pin (pin, released_at, search_at)
+            SELECT pin, ?, ? FROM unnest(?) AS given (pin)
                 ON CONFLICT DO NOTHING""";
-    /**
-     * Finds the pins still in use; a content that has moved to stores needs none. Each branch uses an index, except
-     * for the small {@code upload} table.
-     */
-    private static final String NEEDED = """
-            SELECT pin FROM (SELECT space, content AS pin FROM directory.content WHERE content = ANY (?)
-                              UNION ALL SELECT space, pin FROM directory.part WHERE pin = ANY (?)) AS file
-             WHERE NOT EXISTS (SELECT FROM directory.piece_set WHERE (space, pin) = (file.space, file.pin)
-                                  AND state = 'active' AND release_at IS NULL)
-             UNION ALL SELECT pin FROM directory.object_pin WHERE pin = ANY (?)
-             UNION ALL SELECT pin FROM directory.upload WHERE pin = ANY (?)
-             UNION ALL SELECT pin FROM directory.pending_release WHERE pin = ANY (?)""";
-    private static final String DELETE_UNKNOWN = "DELETE FROM directory.unknown_pin WHERE pin = ANY (?)";
-    private static final String INSERT_UNKNOWN = """
-            INSERT INTO directory.unknown_pin (pin, since) SELECT pin, ? FROM unnest(?) AS given (pin)
-            ON CONFLICT DO NOTHING""";
-    private static final String DELETE_EXPIRED_UNKNOWN =
-            "DELETE FROM directory.unknown_pin WHERE pin = ANY (?) AND since <= ? RETURNING pin";
     private static final String DUE = """
             SELECT pin FROM apidrive.released_pin WHERE NOT is_settled AND search_at <= ?
             ORDER BY search_at LIMIT ?""";
-    private static final String UNSENT =
-            "SELECT pin FROM apidrive.released_pin WHERE NOT is_sent ORDER BY released_at LIMIT ?";
-    private static final String SENT = "UPDATE apidrive.released_pin SET is_sent = true WHERE pin = ANY (?)";
     private static final String SEARCHED = """
             UPDATE apidrive.released_pin
             SET search_at = released_at + make_interval(secs => CASE WHEN released_at > ? THEN ? ELSE ? END),
@@ -99,35 +60,6 @@ public final class PostgresReleases implements Releases {
         this.database = database;
     }
 
-    /** Schedules releases like {@link #schedule(Collection, Instant)}, within the caller's transaction. */
-    public static void schedule(Connection connection, Collection<UUID> pins, Instant at) throws SQLException {
-        if (!pins.isEmpty()) {
-            Sql.run(connection, SCHEDULE, at, pins(connection, new TreeSet<>(pins)));
-        }
-    }
-
-    @Override
-    public void schedule(Collection<UUID> pins, Instant at) {
-        database.run(connection -> {
-            schedule(connection, pins, at);
-        });
-    }
-
-    @Override
-    public void expedite(Instant now) {
-        database.inTransaction(connection -> Sql.run(connection, EXPEDITE, now, now));
-    }
-
-    @Override
-    public void postpone(Instant until) {
-        database.inTransaction(connection -> Sql.run(connection, POSTPONE, until, until));
-    }
-
-    @Override
-    public void releaseDue(Instant now, int limit) {
-        database.inTransaction(connection -> Sql.run(connection, RELEASE_DUE, now, limit, now, now));
-    }
-
     @Override
     public void add(Collection<UUID> pins, Instant now) {
         if (!pins.isEmpty()) {
@@ -137,35 +69,8 @@ public final class PostgresReleases implements Releases {
     }
 
     @Override
-    public Set<UUID> released(Collection<UUID> pins, Instant now, Instant runningTime) {
-        return database.inTransactionByIndex(connection -> {
-            Set<UUID> released = PinRows.released(connection, pins);
-            Array requested = pins(connection, pins);
-            Set<UUID> unknown = new TreeSet<>(pins);
-            unknown.removeAll(released);
-            List<UUID> needed = rows(connection, NEEDED, requested, requested, requested, requested, requested);
-            needed.forEach(unknown::remove);
-            Sql.run(connection, DELETE_UNKNOWN, pins(connection, needed));
-            Sql.run(connection, INSERT_UNKNOWN, runningTime, pins(connection, unknown));
-            schedule(connection, rows(connection, DELETE_EXPIRED_UNKNOWN, pins(connection, unknown),
-                    runningTime.minus(UNKNOWN_PIN_RETENTION)), now);
-            return released;
-        });
-    }
-
-    @Override
     public List<UUID> due(Instant now, int limit) {
         return database.autocommit(connection -> rows(connection, DUE, now, limit));
-    }
-
-    @Override
-    public List<UUID> unsent(int limit) {
-        return database.autocommit(connection -> rows(connection, UNSENT, limit));
-    }
-
-    @Override
-    public void markSent(Collection<UUID> pins) {
-        database.inTransaction(connection -> Sql.run(connection, SENT, pins(connection, pins)));
     }
 
     @Override

@@ -1,16 +1,15 @@
 package apidrive.cluster.release;
 
+import static apidrive.common.problem.Problem.FORBIDDEN;
+
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 
 import apidrive.chunk.PinOwners;
 import apidrive.cluster.replication.replica.ClusterView;
@@ -23,10 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Catches up on missed releases by asking the owner of each local pin whether it has been released. It asks once a
- * month, at startup, when an owner becomes reachable again, and when a peer reports that an object is deleted. The
- * pins of an unreachable owner are kept, except in an open network, where any node can store chunks and leave: there
- * they are released after 60 days. All periods are measured in this node's running time.
+ * Catches up on missed releases by asking the owner of each local pin, a directory, whether it has been released. A
+ * full node asks its own directory itself; for any other, it asks a node that serves it. It asks once a month, at
+ * startup, when an owner becomes reachable again, and when a peer reports that an object is deleted. The pins of an
+ * unreachable owner are kept, except in an open network, where any node can store chunks and leave: there those of
+ * other drives are released after 60 days. All periods are measured in this node's running time.
  */
 public final class PinCollectorJob implements Job {
     public static final Duration INTERVAL = Duration.ofDays(30);
@@ -39,22 +39,23 @@ public final class PinCollectorJob implements Job {
     private final ClusterView network;
     private final ReplicaStores peers;
     private final PinOwners pins;
-    private final PinReleaseJob releaseJob;
+    private final NodeReleases releases;
     private final BooleanSupplier hasMissedRelease;
     /** When each owner was last asked about all of its pins, by the first 8 bytes of its id. */
     private final Map<Long, Instant> checkedAt = new HashMap<>();
     private UUID after = PinId.LOWEST;
     private int failures;  // consecutive failures of the current page
+    private int turn;  // raised after each failure, so that the next attempt asks another node
 
     /**
      * {@code hasMissedRelease} is called once a round: {@link apidrive.cluster.repair.HealJob#pollMissedRelease}.
      */
-    public PinCollectorJob(ClusterView network, ReplicaStores peers, PinOwners pins, PinReleaseJob releaseJob,
+    public PinCollectorJob(ClusterView network, ReplicaStores peers, PinOwners pins, NodeReleases releases,
             BooleanSupplier hasMissedRelease) {
         this.network = network;
         this.peers = peers;
         this.pins = pins;
-        this.releaseJob = releaseJob;
+        this.releases = releases;
         this.hasMissedRelease = hasMissedRelease;
     }
 
@@ -65,7 +66,7 @@ public final class PinCollectorJob implements Job {
 
     @Override
     public String description() {
-        return "Asks other servers whether chunks here are still needed for their files and objects";
+        return "Asks the directory whether the chunks here are still needed for its files and objects";
     }
 
     /** Asks one owner about at most {@link ReplicaStore#MAX_IDS} pins. */
@@ -73,7 +74,7 @@ public final class PinCollectorJob implements Job {
     public Duration step(Instant now) {
         List<UUID> next = pins.after(after, 1);
         if (next.isEmpty()) {
-            pins.markReachable(network.reachable().stream().map(NodeId::uuid).toList());
+            pins.markReachable(pins.unreachable().stream().filter(owner -> node(owner).isPresent()).toList());
             after = PinId.LOWEST;
             if (hasMissedRelease.getAsBoolean()) {
                 checkedAt.clear();
@@ -82,7 +83,7 @@ public final class PinCollectorJob implements Job {
         }
         UUID first = next.get(0);
         long owner = first.getMostSignificantBits();
-        Optional<NodeId> node = node(owner);
+        Optional<NodeId> node = node(first);
         if (node.isEmpty()) {
             checkedAt.remove(owner);
         }
@@ -104,9 +105,10 @@ public final class PinCollectorJob implements Job {
                 .filter(pin -> pin.getMostSignificantBits() == owner).toList();
         List<UUID> batch = page.subList(0, Math.min(page.size(), ReplicaStore.MAX_IDS));
         try {
-            releaseJob.applyReleases(node.isPresent() ? released(node.get(), batch) : batch);
+            node.ifPresentOrElse(server -> ask(server, batch), () -> releases.abandon(batch));
         } catch (ProblemException e) {
-            LOG.debug("server {} did not say which of its pins are released: {}", node, e.problem().title());
+            turn++;
+            LOG.debug("server {} did not say which pins are released: {}", node, e.problem().title());
             failures = (failures + 1) % MAX_ATTEMPTS;
             return failures == 0 ? PinId.last(first) : after;
         }
@@ -118,9 +120,13 @@ public final class PinCollectorJob implements Job {
         return PinId.last(first);
     }
 
-    private Collection<UUID> released(NodeId owner, List<UUID> batch) {
-        return owner.equals(network.self()) ? releaseJob.released(batch)
-                : peers.replicaStore(owner).released(batch).stream().filter(Set.copyOf(batch)::contains).toList();
+    private void ask(NodeId server, List<UUID> batch) {
+        Release answer = server.equals(network.self()) ? releases.released(batch)
+                : peers.replicaStore(server).released(batch);
+        if (!PinId.isOwnedBy(batch.get(0), answer.signature().directory())) {
+            throw FORBIDDEN.because("the answer is from another directory");
+        }
+        releases.accept(answer);
     }
 
     private boolean canCollect(UUID pin, Optional<NodeId> owner, Instant now) {
@@ -132,12 +138,17 @@ public final class PinCollectorJob implements Job {
         return before == null || !now.isBefore(before.plus(INTERVAL));
     }
 
-    private Optional<NodeId> node(long owner) {
-        return Stream.concat(Stream.of(network.self()), network.reachable().stream())
-                .filter(node -> node.high() == owner).findFirst();
+    /** Returns a node that can ask the owner of the pin; empty if the owner is unreachable. */
+    private Optional<NodeId> node(UUID pin) {
+        if (releases.serves(pin)) {
+            return Optional.of(network.self());
+        }
+        List<NodeId> serving = network.servingPin(pin);
+        return serving.isEmpty() ? Optional.empty() : Optional.of(serving.get(Math.floorMod(turn, serving.size())));
     }
 
     private boolean isAbandoned(UUID pin, Instant now) {
-        return !now.isBefore(pins.markUnreachable(pin, now).plus(UNREACHABLE_RETENTION)) && !network.isClosed();
+        Instant since = pins.markUnreachable(pin, now);
+        return !network.isClosed() && !releases.isOfOwnDrive(pin) && !now.isBefore(since.plus(UNREACHABLE_RETENTION));
     }
 }

@@ -6,7 +6,7 @@ import apidrive.common.wire.NodeId;
 
 /**
  * Creates ids of pins: UUIDs of version 8 (RFC 9562 §5.8). A pin begins with the first 8 bytes of the id of its owner,
- * the only node that may release it. The other 62 bits are random.
+ * the only directory that may release it. The other 62 bits are random.
  */
 public final class PinId {
     /** Sorts before every pin, so paging starts here. */

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 
+import apidrive.cluster.release.DeletionPause;
 import apidrive.common.sql.Sql;
 import apidrive.directory.account.Audit;
 import apidrive.directory.store.PieceDeletions;
@@ -25,8 +26,6 @@ public final class Adoption {
              WHERE relnamespace = 'directory'::regnamespace AND relkind = 'r' AND attidentity <> ''""";
     private static final String ADVANCE_SEQUENCE = """
             SELECT setval(pg_get_serial_sequence('%1$s', '%2$s'), (SELECT COALESCE(max(%2$s), 0) + ? FROM %1$s))""";
-    private static final String POSTPONE_RELEASES =
-            "UPDATE directory.pending_release SET due_at = now() + make_interval(secs => ?)";
     private static final String CHECK_ALL_PINS = """
             INSERT INTO directory.revived_pin (pin)
             SELECT content FROM directory.content
@@ -59,7 +58,7 @@ public final class Adoption {
             Sql.run(connection, "DELETE FROM " + DirectoryTables.qualified(table));
         }
         advanceSequences(connection, epoch - old);
-        Sql.run(connection, POSTPONE_RELEASES, restoreWindow.toSeconds());
+        DeletionPause.afterRestore(connection, restoreWindow);
         PieceDeletions.postponeRestored(connection);
         Sql.run(connection, CHECK_ALL_PINS);
         Audit.recordSuccess(connection, COMMAND_LINE, "adopt directory", source + " as epoch " + epoch);

@@ -32,7 +32,8 @@ final class PartRows {
     private static final String INSERT = """
             INSERT INTO directory.part
                    (space, upload, number, root, size, aes_key, deflated, md5, checksum, stored_at, pin)
-            SELECT ?, ?, ?, ?, ?, ?, ?, decode(?, 'hex'), ?::jsonb, ?, given.pin FROM (SELECT ?::uuid) AS given (pin)
+            SELECT ?, ?, ?, ?, ?, ?, ?, decode(?, 'hex'), ?::jsonb, ?, directory.claim_pin(given.pin)
+              FROM (SELECT ?::uuid) AS given (pin)
              WHERE NOT EXISTS (SELECT FROM directory.content WHERE content = given.pin)
                AND NOT EXISTS (SELECT FROM directory.part WHERE pin = given.pin)""";
     private static final String MOVE =

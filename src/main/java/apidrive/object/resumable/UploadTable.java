@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 
-import apidrive.chunk.postgres.PostgresReleases;
+import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -166,7 +166,7 @@ final class UploadTable {
         return database.inTransaction(connection -> {
             List<Optional<UUID>> pins =
                     Sql.rows(connection, sql, row -> Optional.ofNullable(row.getObject(1, UUID.class)), values);
-            PostgresReleases.schedule(connection, pins.stream().flatMap(Optional::stream).toList(), now);
+            PendingReleases.schedule(connection, pins.stream().flatMap(Optional::stream).toList(), now);
             return pins.size();
         });
     }

@@ -33,8 +33,8 @@ import apidrive.object.read.OpenObject;
 /** Stores objects of any size from streams. Thread-safe. */
 public final class ObjectWriter {
     /**
-     * Less than {@link apidrive.chunk.Releases#UNKNOWN_PIN_RETENTION}, after which nodes release the pin of an
-     * unfinished upload.
+     * Less than {@link apidrive.cluster.release.DirectoryPins#UNKNOWN_PIN_RETENTION}, after which the directory
+     * releases the pin of an unfinished upload.
      */
     private static final Duration MAX_DURATION = Duration.ofDays(20);
 

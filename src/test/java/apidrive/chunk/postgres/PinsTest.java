@@ -280,46 +280,13 @@ class PinsTest {
     }
 
     @Test
-    void releases_are_scheduled_sent_once_and_forgotten_after_60_days() {
-        releases.schedule(List.of(ONE, OTHER), NOON.plusSeconds(9));
-        releases.schedule(List.of(ONE), NOON);
-        releases.releaseDue(NOON, PAGE);
-        assertThat(releases.unsent(PAGE)).containsExactly(ONE);
-        releases.markSent(List.of(ONE));
-        releases.expedite(NOON);
-        releases.releaseDue(NOON, PAGE);
-        assertThat(releases.unsent(PAGE)).containsExactly(OTHER);
+    void released_pins_are_forgotten_after_60_days() {
+        releases.add(List.of(ONE, OTHER), NOON);
 
         Instant later = NOON.plus(Duration.ofDays(60));
         assertThat(releases.purge(later, PAGE)).as("before their rows were searched for").isZero();
         List.of(ONE, OTHER).forEach(pin -> releases.free(pin, PAGE, later));
         assertThat(releases.purge(later, PAGE)).isEqualTo(2);
-    }
-
-    @Test
-    void releases_an_unknown_pin_after_30_days() {
-        tenant.execute(
-        "INSERT INTO directory.object_pin (pin, root, uploader, stored_at) VALUES ('%s', '%s', '', now())"
-                .formatted(OTHER, A.id()));
-        Set<UUID> both = Set.of(ONE, OTHER);
-        assertThat(releases.released(both, NOON, NOON)).isEmpty();
-        assertThat(releases.released(both, NOON, NOON.plus(Duration.ofDays(30)).minusSeconds(1))).isEmpty();
-        releases.releaseDue(NOON, PAGE);
-        assertThat(releases.unsent(PAGE)).isEmpty();
-
-        assertThat(releases.released(both, NOON, NOON.plus(Duration.ofDays(30)))).isEmpty();
-        releases.releaseDue(NOON, PAGE);
-        assertThat(releases.unsent(PAGE)).containsExactly(ONE);
-        assertThat(releases.released(both, NOON, NOON)).containsExactly(ONE);
-    }
-
-    @Test
-    void releasing_a_pin_removes_it_from_the_unknown_pins() {
-        releases.released(Set.of(ONE), NOON, NOON);
-        releases.schedule(List.of(ONE), NOON);
-        releases.releaseDue(NOON, PAGE);
-
-        assertThat(tenant.number("SELECT count(*) FROM directory.unknown_pin")).isZero();
     }
 
     @Test

@@ -3,9 +3,11 @@ package apidrive.cluster.release;
 import static apidrive.common.problem.Problem.PEER_FAILED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,31 +19,33 @@ import java.util.stream.IntStream;
 import apidrive.chunk.Lease;
 import apidrive.chunk.MemoryChunkStore;
 import apidrive.chunk.Put;
+import apidrive.cluster.membership.member.NodeKey;
 import apidrive.cluster.replication.Buffers;
 import apidrive.cluster.replication.SmallNetwork;
-import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.cluster.replication.replica.LocalReplicaStore;
 import apidrive.cluster.replication.replica.ReplicaStore;
 import apidrive.cluster.replication.replica.ReplicaStores;
 import apidrive.cluster.replication.rpc.RemoteReplicaStore;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.NodeId;
+import apidrive.directory.connection.DirectoryIdentity;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A node asks another one, the owner of pins, which of them are released. */
+/** A node asks another one, which serves the directory of its pins, which of them are released. */
 class PinCollectorJobTest {
     private static final Instant NOON = Instant.parse("2030-01-01T12:00:00Z");
     private static final NodeId OWNER = SmallNetwork.node(1);
+    private static final DirectorySigner DIRECTORY = new DirectoryIdentity(NodeKey.generate(new SecureRandom()), 1);
     private static final UUID KEPT = pin(1);
     private static final UUID DELETED = pin(2);
     private static final Chunk CHUNK = Chunk.of(new byte[] {1});
 
     private final SmallNetwork network = new SmallNetwork();
     private final MemoryChunkStore here = new MemoryChunkStore(10);
-    private final MemoryChunkStore there = new MemoryChunkStore(10);
-    private final LocalReplicaStore owner = new LocalReplicaStore(null, null, null,
-            releaseJob(there, new SmallNetwork(OWNER)), null, () -> NOON);
+    private final MemoryDirectory there = new MemoryDirectory();
+    private final Map<NodeId, Optional<DirectorySigner>> signers = new HashMap<>(Map.of(OWNER, Optional.of(DIRECTORY)));
+    private MemoryEpochs epochs = new MemoryEpochs(SmallNetwork.SELF);
     private PinCollectorJob collector = collector();
     private int calls;
     private int failures;
@@ -52,8 +56,9 @@ class PinCollectorJobTest {
         here.put(List.of(Put.pinned(CHUNK, 3, List.of(), KEPT, Optional.empty())),
                 new Lease(Duration.ofDays(30)).from(NOON));
         here.pin(Map.of(CHUNK.id(), Set.of(DELETED)));
-        there.releases().objects().add(KEPT);
-        there.releases().add(List.of(DELETED), NOON);
+        network.directories.put(OWNER, DIRECTORY.key().id());
+        there.objects().add(KEPT);
+        release(List.of(DELETED));
     }
 
     @Test
@@ -136,13 +141,69 @@ class PinCollectorJobTest {
     void asks_in_batches_and_retries_after_a_failure() {
         List<UUID> many = IntStream.range(3, 2 * ReplicaStore.MAX_IDS + 1).mapToObj(PinCollectorJobTest::pin).toList();
         here.pin(Map.of(CHUNK.id(), many.stream().collect(Collectors.toSet())));
-        there.releases().add(many, NOON);
+        release(many);
         failures = 2;
         round(0);
         round(1);
 
         assertThat(released()).hasSize(many.size() + 1).containsAll(many);
         assertThat(calls).isEqualTo(4);
+    }
+
+    @Test
+    void a_full_node_asks_its_own_directory_itself() {
+        signers.put(SmallNetwork.SELF, Optional.of(DIRECTORY));
+        round(0);
+
+        assertThat(released()).containsExactly(DELETED);
+        assertThat(calls).isZero();
+    }
+
+    @Test
+    void keeps_all_pins_while_the_directory_is_away() {
+        signers.remove(OWNER);
+        round(0);
+        assertThat(released()).isEmpty();
+
+        signers.put(OWNER, Optional.of(DIRECTORY));
+        round(0);
+        assertThat(released()).containsExactly(DELETED);
+    }
+
+    @Test
+    void never_abandons_the_pins_of_its_own_drive() {
+        network.isClosed = false;
+        network.unreachable.add(OWNER);
+        epochs = new MemoryEpochs(DIRECTORY.key().id());
+        collector = collector();
+        round(0);
+        round(1_000);
+
+        assertThat(released()).isEmpty();
+    }
+
+    @Test
+    void asks_the_next_node_if_one_answers_for_another_directory() {
+        NodeId honest = SmallNetwork.node(2);
+        network.directories.put(honest, DIRECTORY.key().id());
+        signers.put(honest, Optional.of(DIRECTORY));
+        signers.put(OWNER, Optional.of(new DirectoryIdentity(NodeKey.generate(new SecureRandom()), 1)));
+        round(0);
+
+        assertThat(released()).containsExactly(DELETED);
+    }
+
+    @Test
+    void ignores_the_answer_of_an_old_epoch() {
+        epochs.raise(DIRECTORY.key().id(), 2);
+        round(0);
+
+        assertThat(released()).isEmpty();
+    }
+
+    private void release(List<UUID> pins) {
+        pins.forEach(pin -> there.delete(pin, NOON));
+        there.releaseDue(NOON, pins.size());
     }
 
     private Collection<UUID> released() {
@@ -162,17 +223,18 @@ class PinCollectorJobTest {
             if (failures-- > 0) {
                 throw PEER_FAILED.because("simulated");
             }
-            return Buffers.join(route.answer(owner, SmallNetwork.SELF, Buffers.join(body)));
+            ReplicaStore server = new LocalReplicaStore(null, null, null, releases(node), null, () -> NOON);
+            return Buffers.join(route.answer(server, Buffers.join(body)));
         });
-        return new PinCollectorJob(network, peers, here.owners(), releaseJob(here, network), () -> hasMissedRelease);
+        return new PinCollectorJob(network, peers, here.owners(), releases(SmallNetwork.SELF), () -> hasMissedRelease);
     }
 
-    private static PinReleaseJob releaseJob(MemoryChunkStore store, ClusterView network) {
-        return new PinReleaseJob(store.releases(), network, null, chunks -> { }, () -> false,
-                () -> NOON, () -> NOON, Runnable::run);
+    private NodeReleases releases(NodeId node) {
+        return new NodeReleases(here.releases(), epochs,
+                new NodeReleases.Served(there, () -> signers.getOrDefault(node, Optional.empty())), () -> NOON);
     }
 
     private static UUID pin(int number) {
-        return new UUID(OWNER.high(), number);
+        return new UUID(DIRECTORY.key().id().high(), number);
     }
 }

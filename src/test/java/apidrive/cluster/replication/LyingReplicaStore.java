@@ -12,6 +12,8 @@ import java.util.stream.Collectors;
 
 import apidrive.chunk.BlockList;
 import apidrive.chunk.Summary;
+import apidrive.cluster.release.DirectorySigner;
+import apidrive.cluster.release.Release;
 import apidrive.cluster.replication.replica.HintAck;
 import apidrive.cluster.replication.replica.LeaseInfo;
 import apidrive.cluster.replication.replica.Replica;
@@ -27,8 +29,10 @@ final class LyingReplicaStore implements ReplicaStore {
 
     private final ReplicaStore honest;
     private final Timeline timeline;
+    private final DirectorySigner signer;
 
-    LyingReplicaStore(ReplicaStore honest, Timeline timeline) {
+    LyingReplicaStore(ReplicaStore honest, Timeline timeline, DirectorySigner signer) {
+        this.signer = signer;
         this.honest = honest;
         this.timeline = timeline;
     }
@@ -96,11 +100,11 @@ final class LyingReplicaStore implements ReplicaStore {
     }
 
     @Override
-    public void release(List<UUID> pins) {
+    public void release(Release release) {
     }
 
     @Override
-    public Set<UUID> released(List<UUID> pins) {
-        return timeline.chance(0.5) ? Set.of() : Set.copyOf(pins);
+    public Release released(List<UUID> pins) {
+        return Release.sign(signer, timeline.chance(0.5) ? List.of() : pins);
     }
 }

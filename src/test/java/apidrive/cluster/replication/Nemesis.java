@@ -99,7 +99,8 @@ final class Nemesis {
             timeline.log(node + " loses its disk");
             world.oracle.beforeLoss(node);
             node.stop();
-            node.disk = new SimulatedDisk();
+            node.disk = new SimulatedDisk(node.id);
+            node.epoch++;
             restart(node, durationMillis);
         }
     }
@@ -209,6 +210,7 @@ final class Nemesis {
             world.oracle.beforeLoss(node);
             node.stop();
             node.disk = found.get().disk().copy();
+            node.epoch++;
             world.oracle.onRestore(node);
             restart(node, durationMillis);
         }

@@ -19,8 +19,13 @@ import apidrive.chunk.GetResult;
 import apidrive.chunk.Lease;
 import apidrive.chunk.PinOwners;
 import apidrive.chunk.Releases;
+import apidrive.cluster.release.DirectoryEpochs;
+import apidrive.cluster.release.DirectoryPins;
+import apidrive.cluster.release.NodeReleases;
 import apidrive.cluster.release.PinCollectorJob;
+import apidrive.cluster.release.PinDeletionJob;
 import apidrive.cluster.release.PinReleaseJob;
+import apidrive.cluster.release.ReleaseSender;
 import apidrive.cluster.repair.HandoffJob;
 import apidrive.cluster.repair.HealJob;
 import apidrive.cluster.repair.ScrubJob;
@@ -61,8 +66,6 @@ final class NodeProcess {
     private final OtherReplicas others;
     private final ChunkBlocker blocker;
     private final LocalReplicaStore replicaStore;
-    private final Releases releases;
-    private final PinReleaseJob releaseJob;
     private final HealQueue queue;
     private final List<Job> jobs;
     private boolean isStopped;
@@ -78,10 +81,11 @@ final class NodeProcess {
         this.queue = crashable(HealQueue.class, disk.heals);
         Random random = new Random(world.timeline.random.nextLong());
         Throttle throttle = new Throttle(world.bytesPerSecond(), () -> Double.NaN);
-        this.releases = crashable(Releases.class, disk.chunks.releases());
-        this.releaseJob = new PinReleaseJob(releases, view, peers, disk::forget, () -> false, node, node,
-                Runnable::run);
-        this.replicaStore = new LocalReplicaStore(own, view, queue, releaseJob, lease, node);
+        Releases released = crashable(Releases.class, disk.chunks.releases());
+        DirectoryPins directory = crashable(DirectoryPins.class, disk.directory);
+        NodeReleases releases = new NodeReleases(released, crashable(DirectoryEpochs.class, disk.epochs),
+                new NodeReleases.Served(directory, () -> Optional.of(node.signer())), node);
+        this.replicaStore = new LocalReplicaStore(own, view, queue, releases, lease, node);
         this.writer = new ReplicatedWriter(view, own, peers, queue, lease, node, this::soon,
                 task -> later(ReplicatedWriter.LINGER.toMillis(), task),
                 task -> later(ReplicatedWriter.HEDGE_DELAY.toMillis(), task));
@@ -97,8 +101,10 @@ final class NodeProcess {
         this.jobs = new ArrayList<>(List.of(sync, heal, handoff, scrub, writer.hintAckJob(),
                 new Expiry()));
         if (world.hasObjects()) {
-            jobs.add(releaseJob);
-            jobs.add(new PinCollectorJob(view, peers, crashable(PinOwners.class, disk.chunks.owners()), releaseJob,
+            jobs.add(new PinReleaseJob(new PinReleaseJob.Locked(directory, node::signer, this::maybeCrash),
+                    new ReleaseSender(view, peers, releases, Runnable::run), () -> false, node));
+            jobs.add(new PinDeletionJob(released, disk::forget));
+            jobs.add(new PinCollectorJob(view, peers, crashable(PinOwners.class, disk.chunks.owners()), releases,
                     heal::pollMissedRelease));
         }
     }
@@ -137,7 +143,7 @@ final class NodeProcess {
     }
 
     ReplicaStore replicaStore() {
-        return node.isLying ? new LyingReplicaStore(replicaStore, world.timeline) : replicaStore;
+        return node.isLying ? new LyingReplicaStore(replicaStore, world.timeline, node.signer()) : replicaStore;
     }
 
     View view() {
@@ -188,14 +194,14 @@ final class NodeProcess {
     /** Records an object that this node owns, as a row of its database. */
     void commitObject(UUID pin) {
         maybeCrash();
-        disk.chunks.releases().objects().add(pin);
+        disk.directory.objects().add(pin);
         maybeCrash();
     }
 
     /** Deletes an object of this node, or a failed upload. Its pin is released after the restore window. */
     void delete(UUID pin, Duration window) {
-        releases.schedule(List.of(pin), node.instant().plus(window));
-        disk.chunks.releases().objects().remove(pin);
+        maybeCrash();
+        disk.directory.delete(pin, node.instant().plus(window));
         maybeCrash();
     }
 

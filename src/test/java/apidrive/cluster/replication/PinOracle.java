@@ -146,12 +146,13 @@ final class PinOracle {
 
     /** Whether the owner has the object. If the owner is permanently gone, only a closed network keeps its objects. */
     private boolean isOwned(ObjectHistory history) {
-        return history.owner.disk.chunks.releases().objects().contains(history.pin)
+        return history.owner.disk.directory.objects().contains(history.pin)
                 && (world.isClosed() || !history.owner.isGone);
     }
 
     private boolean isReleased(ObjectHistory history) {
-        return world.nodes.stream().anyMatch(node -> node.disk.knowsRelease(history.pin));
+        return history.owner.disk.directory.isReleased(history.pin)
+                || world.nodes.stream().anyMatch(node -> node.disk.knowsRelease(history.pin));
     }
 
     /**
@@ -161,7 +162,7 @@ final class PinOracle {
     boolean hasMissedRelease(SimulatedNode node) {
         return histories.values().stream()
                 .anyMatch(history -> isReleased(history)
-                        && (history.owner.isGone || !history.owner.disk.knowsRelease(history.pin))
+                        && (history.owner.isGone || !history.owner.disk.directory.isReleased(history.pin))
                 && history.chunks.stream().anyMatch(chunk -> node.disk.pins(chunk.id()).contains(history.pin)));
     }
 

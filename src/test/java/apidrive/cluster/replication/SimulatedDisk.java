@@ -20,12 +20,18 @@ import apidrive.chunk.MemoryChunkStore;
 import apidrive.chunk.Put;
 import apidrive.chunk.PutResult;
 import apidrive.chunk.Summary;
+import apidrive.cluster.release.MemoryDirectory;
+import apidrive.cluster.release.MemoryEpochs;
 import apidrive.cluster.release.PinId;
 import apidrive.cluster.repair.ScrubJob;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.IdPrefix;
+import apidrive.common.wire.NodeId;
 
-/** The state that survives a crash: chunks, the block list, released pins, the heal queue and the scrub position. */
+/**
+ * The state that survives a crash: chunks, the block list, released pins, the heal queue, the scrub position, and the
+ * node's directory.
+ */
 final class SimulatedDisk implements ScrubJob.Cursor {
     private static final int ALL = 10_000;
     private static final ChunkId BEFORE_ALL = new ChunkId(new UUID(0, 0));
@@ -33,17 +39,23 @@ final class SimulatedDisk implements ScrubJob.Cursor {
     final MemoryChunkStore chunks;
     final MemoryHealQueue heals;
     final MemoryBlockList blocks;
+    final MemoryDirectory directory;
+    final MemoryEpochs epochs;
     final Set<ChunkId> damaged = new TreeSet<>();
     boolean isFull;
     private Optional<ScrubJob.Position> place = Optional.empty();
 
-    SimulatedDisk() {
+    SimulatedDisk(NodeId drive) {
+        this.directory = new MemoryDirectory();
+        this.epochs = new MemoryEpochs(drive);
         this.heals = new MemoryHealQueue();
         this.blocks = new MemoryBlockList();
         this.chunks = new MemoryChunkStore(ALL, heals);
     }
 
     private SimulatedDisk(SimulatedDisk other) {
+        this.directory = other.directory.copy();
+        this.epochs = other.epochs.copy();
         this.heals = other.heals.copy();
         this.blocks = other.blocks.copy();
         this.chunks = other.chunks.copy(heals);

@@ -7,10 +7,15 @@ import java.util.List;
 
 import apidrive.cluster.membership.member.Member;
 import apidrive.cluster.membership.member.NodeKey;
+import apidrive.cluster.release.DirectorySigner;
 import apidrive.common.placement.Placement;
 import apidrive.common.wire.NodeId;
+import apidrive.directory.connection.DirectoryIdentity;
 
-/** A simulated node: its disk and clock, which survive restarts, and its process while it is running. */
+/**
+ * A simulated node: its disk and clock, which survive restarts, and its process while it is running. Each has a
+ * directory of its own on that disk, with the node's key.
+ */
 final class SimulatedNode implements InstantSource {
     final int number;
     final NodeKey key;
@@ -19,7 +24,8 @@ final class SimulatedNode implements InstantSource {
     private final World world;
     List<Member> known = List.of();
     long sequence;
-    SimulatedDisk disk = new SimulatedDisk();
+    SimulatedDisk disk;
+    long epoch = 1;
     NodeProcess process;
     boolean isDraining;
     boolean isGone;
@@ -38,6 +44,7 @@ final class SimulatedNode implements InstantSource {
         this.world = world;
         this.key = GossipView.key(key);
         this.id = this.key.id();
+        this.disk = new SimulatedDisk(id);
         this.server = new Placement.Server(id, zone, weight);
         this.joined = world.timeline.millis() == 0 ? Long.MIN_VALUE / 2 : world.timeline.millis();
         this.rateSetAt = world.timeline.time();
@@ -58,6 +65,10 @@ final class SimulatedNode implements InstantSource {
         rateSetAt = world.timeline.time();
         ahead = Duration.between(rateSetAt, shown).plus(jump);
         rate = newRate;
+    }
+
+    DirectorySigner signer() {
+        return new DirectoryIdentity(key, epoch);
     }
 
     double rate() {

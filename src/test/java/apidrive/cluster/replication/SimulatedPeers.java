@@ -42,7 +42,7 @@ final class SimulatedPeers implements ReplicaStores {
         return new RemoteReplicaStore((route, body, maxBytes) -> {
             byte[] joined = Buffers.join(body);
             return post(world.node(node),
-                    new Request(route.name(), process -> route.answer(process.replicaStore(), caller.node.id, joined)),
+                    new Request(route.name(), process -> route.answer(process.replicaStore(), joined)),
                     maxBytes);
         });
     }

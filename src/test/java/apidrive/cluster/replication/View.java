@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.cluster.release.PinId;
 import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.common.wire.NodeId;
 
@@ -15,14 +16,14 @@ interface View extends ClusterView {
     /** Updates the view now, as far as possible. Called when the faults end. */
     void refresh();
 
-    /** Simulated nodes announce no directory. */
+    /** Each simulated node has a directory of its own, with the node's id. */
     @Override
     default Optional<NodeId> directoryOf(NodeId node) {
-        return Optional.empty();
+        return Optional.of(node);
     }
 
     @Override
     default List<NodeId> servingPin(UUID pin) {
-        return List.of();
+        return reachable().stream().filter(node -> PinId.isOwnedBy(pin, node)).toList();
     }
 }

@@ -13,8 +13,8 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-import apidrive.chunk.Releases;
-import apidrive.chunk.postgres.PostgresReleases;
+import apidrive.cluster.release.PostgresDirectoryPins;
+import apidrive.cluster.replication.SmallNetwork;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -52,7 +52,8 @@ class MultipartsTest {
     private final TestDatabase database = TestDatabase.migrated();
     private final Database runner = new Database(database.runner());
     private Instant now = NOON;
-    private final Directory directory = new Directory(runner, () -> now, RESTORE_WINDOW, () -> { });
+    private final Directory directory =
+            new Directory(runner, () -> SmallNetwork.SELF, () -> now, RESTORE_WINDOW, () -> { });
     private final Multiparts uploads = new Multiparts(directory, runner);
     private final MultipartCleanupJob cleanup = new MultipartCleanupJob(runner, RESTORE_WINDOW);
     private final Spaces spaces = new Spaces(runner);
@@ -184,11 +185,9 @@ class MultipartsTest {
         UUID unknown = directory.newPin();
         List<UUID> pins = List.of(ofFile.pin(), put(start(), 1, 10).pin(), unknown);
 
-        for (Instant time : List.of(NOON, NOON.plus(Releases.UNKNOWN_PIN_RETENTION))) {
-            new PostgresReleases(runner).released(pins, time, time);
-        }
+        new PostgresDirectoryPins(runner).released(pins);
 
-        assertThat(released()).containsOnly(unknown);
+        assertThat(database.texts("SELECT pin::text FROM directory.unknown_pin")).containsOnly(unknown.toString());
         Contents contents = new Contents(runner);
         assertThat(contents.after(new UUID(0, 0), 10)).map(object -> contents.name(object.pin()))
                 .containsExactlyInAnyOrder("ada/bucket/file", "ada/bucket/file",

@@ -59,6 +59,6 @@ public interface ClusterView {
     /** Whether the network is closed: its nodes share a key and trust each other. */
     boolean isClosed();
 
-    /** Whether another database with this node's key, such as a restored directory, has taken over from this one. */
+    /** Whether another database with this node's key, such as the original of a copy, runs in its place. */
     boolean isReplaced();
 }

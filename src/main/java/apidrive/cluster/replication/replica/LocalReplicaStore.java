@@ -22,8 +22,9 @@ import apidrive.chunk.LocalChunks;
 import apidrive.chunk.PutResult;
 import apidrive.chunk.StoredChunk;
 import apidrive.chunk.Summary;
+import apidrive.cluster.release.NodeReleases;
 import apidrive.cluster.release.PinId;
-import apidrive.cluster.release.PinReleaseJob;
+import apidrive.cluster.release.Release;
 import apidrive.common.job.Futures;
 import apidrive.common.placement.Placement;
 import apidrive.common.problem.Problem;
@@ -41,9 +42,9 @@ public final class LocalReplicaStore implements ReplicaStore {
     private final Lease lease;
     private final InstantSource clock;
     private final HealQueue queue;
-    private final PinReleaseJob releases;
+    private final NodeReleases releases;
 
-    public LocalReplicaStore(LocalChunks local, ClusterView network, HealQueue queue, PinReleaseJob releases,
+    public LocalReplicaStore(LocalChunks local, ClusterView network, HealQueue queue, NodeReleases releases,
             Lease lease, InstantSource clock) {
         this.local = local;
         this.queue = queue;
@@ -166,12 +167,12 @@ public final class LocalReplicaStore implements ReplicaStore {
     }
 
     @Override
-    public void release(List<UUID> pins) {
-        releases.applyReleases(pins);
+    public void release(Release release) {
+        releases.accept(release);
     }
 
     @Override
-    public Set<UUID> released(List<UUID> pins) {
+    public Release released(List<UUID> pins) {
         return releases.released(pins);
     }
 

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 
 import apidrive.chunk.BlockList;
 import apidrive.chunk.Summary;
+import apidrive.cluster.release.Release;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.ChunkId;
@@ -104,9 +105,15 @@ public interface ReplicaStore {
     /** Returns at most {@link #MAX_IDS} entries of the node's block list with ids above {@code after}, ascending. */
     List<BlockList.Entry> blocks(ChunkId after);
 
-    /** Releases at most {@link #MAX_IDS} of the caller's pins. The called node soon deletes their chunks. */
-    void release(List<UUID> pins);
+    /**
+     * Releases at most {@link #MAX_IDS} pins; the called node soon deletes their chunks. It refuses (FORBIDDEN) a
+     * release that the directory of the pins has not signed, or has signed in an earlier epoch.
+     */
+    void release(Release release);
 
-    /** Returns which of these pins, at most {@link #MAX_IDS}, the called node owns and has released. */
-    Set<UUID> released(List<UUID> pins);
+    /**
+     * Returns which of these pins, at most {@link #MAX_IDS}, the directory of the called node has released. The caller
+     * must verify the answer.
+     */
+    Release released(List<UUID> pins);
 }

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 
 import apidrive.chunk.BlockList;
 import apidrive.chunk.Summary;
+import apidrive.cluster.release.Release;
 import apidrive.cluster.replication.replica.HintAck;
 import apidrive.cluster.replication.replica.LeaseInfo;
 import apidrive.cluster.replication.replica.Replica;
@@ -137,15 +138,15 @@ public final class RemoteReplicaStore implements ReplicaStore {
     }
 
     @Override
-    public void release(List<UUID> pins) {
-        call.post(ReplicaRpc.RELEASE, new ReplicaEncoder().pins(pins).parts(), FRAME);
+    public void release(Release release) {
+        call.post(ReplicaRpc.RELEASE, new ReplicaEncoder().release(release).parts(), FRAME);
     }
 
     @Override
-    public Set<UUID> released(List<UUID> pins) {
+    public Release released(List<UUID> pins) {
         byte[] answer = call.post(ReplicaRpc.RELEASED, new ReplicaEncoder().pins(pins).parts(),
                 pins.size() * ENTRY + FRAME);
-        return new HashSet<>(new ReplicaDecoder(answer).pins(pins.size()));
+        return new ReplicaDecoder(answer).release(pins.size());
     }
 
     private static Map<ChunkId, Replica> decodeRequested(Collection<ChunkId> ids, byte[] answer) {

@@ -3,7 +3,6 @@ package apidrive.cluster.replication.rpc;
 import static apidrive.cluster.replication.rpc.ReplicaEncoder.CONTINUES;
 import static apidrive.cluster.replication.rpc.ReplicaEncoder.VARINT_BITS;
 import static apidrive.cluster.replication.rpc.ReplicaEncoder.VERSION;
-import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -23,7 +22,8 @@ import java.util.function.Function;
 import apidrive.chunk.BlockList;
 import apidrive.chunk.Put;
 import apidrive.chunk.Summary;
-import apidrive.cluster.release.PinId;
+import apidrive.cluster.release.DirectorySignature;
+import apidrive.cluster.release.Release;
 import apidrive.cluster.replication.replica.HintAck;
 import apidrive.cluster.replication.replica.LeaseInfo;
 import apidrive.cluster.replication.replica.Replica;
@@ -49,16 +49,8 @@ final class ReplicaDecoder {
     private static final long MAX_MILLIS = Duration.ofDays(36_500).toMillis();
 
     private final ByteBuffer bytes;
-    private final Optional<NodeId> sender;
 
-    /** Reads the answer to a call. */
     ReplicaDecoder(byte[] body) {
-        this(body, Optional.empty());
-    }
-
-    /** Reads a call from {@code sender}, or an answer. */
-    ReplicaDecoder(byte[] body, Optional<NodeId> sender) {
-        this.sender = sender;
         bytes = ByteBuffer.wrap(body);
         if (number() != VERSION) {
             throw MALFORMED.because("the version of the body is not " + VERSION);
@@ -118,13 +110,9 @@ final class ReplicaDecoder {
         return items(max, ReplicaDecoder::uuid);
     }
 
-    /** Reads pins. Throws FORBIDDEN if one of them does not belong to the sender. */
-    List<UUID> pinsOfSender(int max) {
-        List<UUID> pins = pins(max);
-        if (!pins.stream().allMatch(pin -> PinId.isOwnedBy(pin, sender.orElseThrow()))) {
-            throw FORBIDDEN.because("only the node that created a pin may release it");
-        }
-        return pins;
+    /** Reads a release without verifying it. */
+    Release release(int max) {
+        return new Release(pins(max), DirectorySignature.decode(bytes(DirectorySignature.BYTES)));
     }
 
     List<BlockList.Entry> blocks(int max) {

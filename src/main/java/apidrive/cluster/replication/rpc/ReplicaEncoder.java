@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 
 import apidrive.chunk.BlockList;
 import apidrive.chunk.Summary;
+import apidrive.cluster.release.Release;
 import apidrive.cluster.replication.replica.HintAck;
 import apidrive.cluster.replication.replica.LeaseInfo;
 import apidrive.cluster.replication.replica.Replica;
@@ -97,6 +98,12 @@ final class ReplicaEncoder {
 
     ReplicaEncoder pins(Collection<UUID> pins) {
         return items(pins, this::uuid);
+    }
+
+    ReplicaEncoder release(Release release) {
+        pins(release.pins());
+        bytes.writeBytes(release.signature().encoded());
+        return this;
     }
 
     ReplicaEncoder blocks(Collection<BlockList.Entry> entries) {

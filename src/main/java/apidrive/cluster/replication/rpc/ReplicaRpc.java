@@ -6,13 +6,13 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 import apidrive.chunk.BlockList;
+import apidrive.cluster.release.Release;
 import apidrive.cluster.replication.replica.HintAck;
 import apidrive.cluster.replication.replica.LeaseInfo;
 import apidrive.cluster.replication.replica.Replica;
@@ -20,7 +20,6 @@ import apidrive.cluster.replication.replica.ReplicaStore;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.IdPrefix;
-import apidrive.common.wire.NodeId;
 
 /**
  * The calls of {@link ReplicaStore} as routes below {@code /api/peer/}. Each reads the body of a request, and writes
@@ -76,12 +75,12 @@ public enum ReplicaRpc {
         return replicaStore -> new ReplicaEncoder().blocks(replicaStore.blocks(after));
     }),
     RELEASE(256 * 1024, body -> {
-        List<UUID> pins = body.pinsOfSender(ReplicaStore.MAX_IDS);
-        return withEmptyAnswer(replicaStore -> replicaStore.release(pins));
+        Release release = body.release(ReplicaStore.MAX_IDS);
+        return withEmptyAnswer(replicaStore -> replicaStore.release(release));
     }),
     RELEASED(256 * 1024, body -> {
         List<UUID> pins = body.pins(ReplicaStore.MAX_IDS);
-        return replicaStore -> new ReplicaEncoder().pins(replicaStore.released(pins));
+        return replicaStore -> new ReplicaEncoder().release(replicaStore.released(pins));
     }),
     ACKNOWLEDGE(256 * 1024, body -> {
         List<HintAck> acks = body.hintAcks(ReplicaStore.MAX_IDS);
@@ -103,15 +102,15 @@ public enum ReplicaRpc {
 
     /** Returns the route through which peers call {@code replicaStore}. */
     public PeerRoute route(ReplicaStore replicaStore) {
-        return new PeerRoute.Of(path(), maxBytes, true, (sender, body) -> answer(replicaStore, sender, body));
+        return new PeerRoute.Of(path(), maxBytes, true, (sender, body) -> answer(replicaStore, body));
     }
 
     /**
      * Decodes a request, runs it on {@code replicaStore} and encodes the answer. Throws MALFORMED for a bad body, and
      * passes on the store's exceptions.
      */
-    public List<ByteBuffer> answer(ReplicaStore replicaStore, NodeId sender, byte[] body) {
-        ReplicaDecoder reader = new ReplicaDecoder(body, Optional.of(sender));
+    public List<ByteBuffer> answer(ReplicaStore replicaStore, byte[] body) {
+        ReplicaDecoder reader = new ReplicaDecoder(body);
         Function<ReplicaStore, ReplicaEncoder> request = call.apply(reader);
         reader.requireEnd();
         return request.apply(replicaStore).parts();

@@ -18,7 +18,6 @@ import java.util.function.Consumer;
 
 import apidrive.chunk.BlockList;
 import apidrive.chunk.Summary;
-import apidrive.cluster.release.PinId;
 import apidrive.cluster.replication.Buffers;
 import apidrive.cluster.replication.replica.HintAck;
 import apidrive.cluster.replication.replica.LeaseInfo;
@@ -114,16 +113,6 @@ class ReplicaCodecTest {
             reader.ids(2);
             reader.requireEnd();
         });
-    }
-
-    @Test
-    void only_the_owner_of_a_pin_may_release_it() {
-        NodeId owner = new NodeId(uuid());
-        byte[] body = Buffers.join(new ReplicaEncoder().pins(List.of(PinId.create(owner), uuid())).parts());
-
-        assertThatThrownBy(() -> ReplicaRpc.RELEASE.answer(null, owner, body))
-                .isInstanceOfSatisfying(ProblemException.class,
-                e -> assertThat(e.problem()).isEqualTo(Problem.FORBIDDEN));
     }
 
     @Test
