@@ -18,6 +18,7 @@ CREATE TABLE directory.store (
     error          text,
     created_at     timestamptz      NOT NULL DEFAULT now(),
     allows_sign_in boolean          NOT NULL DEFAULT false,
+    recheck        text             NOT NULL DEFAULT 'none' CHECK (recheck IN ('none', 'due', 'running')),
     CHECK ((failing_since IS NULL) = (error IS NULL)),
     CHECK (kind <> 'server' OR space IS NULL)
 );
@@ -45,6 +46,7 @@ COMMENT ON COLUMN directory.store.failing_since IS 'Time of the first failed hea
 COMMENT ON COLUMN directory.store.error IS 'Why the last health check failed';
 COMMENT ON COLUMN directory.store.created_at IS 'When the store was added';
 COMMENT ON COLUMN directory.store.allows_sign_in IS 'Whether the cloud account signs in as the owner of the space';
+COMMENT ON COLUMN directory.store.recheck IS 'State of the check of all its pieces that follows a damaged piece';
 
 CREATE TABLE directory.storage_policy (
     space           integer  NOT NULL PRIMARY KEY REFERENCES directory.space ON DELETE CASCADE,

@@ -25,15 +25,16 @@ const NEARLY_FULL = 0.9;
  */
 export function storeList(stores, owner) {
   const servers = stores.filter(({ Kind, Pieces }) => Kind === 'server' && Pieces > 0);
-  return el('ul', { class: 'rows stores' }, servers.length > 0 && serversRow(servers),
+  return el('ul', { class: 'rows stores' }, servers.length > 0 && serversRow(servers, owner),
     stores.filter(({ Kind }) => Kind !== 'server').map((store) => storeRow(store, stores, owner)));
 }
 
-function serversRow(servers) {
+function serversRow(servers, owner) {
   const failing = servers.filter(({ State }) => State === 'failing').length;
   return row('server', plural(servers.length, 'server'),
     failing > 0 ? ['warn', `${failing} not reachable`] : ['good', 'Working'],
-    [`${bytes(servers.reduce((sum, { Bytes }) => sum + Bytes, 0))} stored`]);
+    [`${bytes(totalBytes(servers))} stored`], null,
+    failing < servers.length && button('Check', () => verify('the servers', servers, owner), 'quiet', 'the servers'));
 }
 
 function storeRow(store, stores, owner) {
@@ -48,7 +49,8 @@ function storeRow(store, stores, owner) {
   return row(picture, store.Name, stateOf(store), facts, failure, isOwn && [
     store.FailingSince && canReconnect(store, owner)
       && button('Sign in again', () => reconnect(store, owner), 'quiet', store.Name),
-    store.State === 'working' && store.Pieces > 0 && button('Check', () => verify(store, owner), 'quiet', store.Name),
+    store.State === 'working' && store.Pieces > 0
+      && button('Check', () => verify(`“${store.Name}”`, [store], owner), 'quiet', store.Name),
     store.State !== 'removing' && iconButton('delete', 'Remove', store.Name, () => remove(store, stores, owner))]);
 }
 
@@ -67,12 +69,16 @@ function stateOf({ State, Capacity, Used }) {
   return ['good', 'Working'];
 }
 
-function verify({ Id, Name, Bytes }, { url }) {
-  const dialog = openDialog(`Check “${Name}”?`);
-  dialog.show(form([el('p', {}, `The server reads all ${bytes(Bytes)} from there, and repairs what is missing or `
-    + 'damaged. It also does this regularly by itself.')], [button('Cancel', dialog.close), submit('Check now')],
-  async () => {
-    await send('POST', `${url}/${Id}/verify`);
+const totalBytes = (stores) => stores.reduce((sum, { Bytes }) => sum + Bytes, 0);
+
+function verify(name, stores, { url }) {
+  const dialog = openDialog(`Check ${name}?`);
+  const text = `The server reads all ${bytes(totalBytes(stores))} from there, and repairs what is missing or damaged. `
+    + 'It also does this regularly by itself.';
+  dialog.show(form([el('p', {}, text)], [button('Cancel', dialog.close), submit('Check now')], async () => {
+    for (const { Id } of stores) {
+      await send('POST', `${url}/${Id}/verify`);
+    }
     dialog.show(el('p', {}, 'The check has started. If it finds damage, this page shows the repair.'),
       el('div', { class: 'buttons' }, button('Done', dialog.close)));
   }));

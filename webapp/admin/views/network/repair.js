@@ -88,7 +88,8 @@ export function scrubbing({ Scrub: scrub }, job) {
     facts([['Verified since startup', scrub.Checked ? plural(scrub.Checked, 'chunk', 'chunks') : null],
       ['Found damaged', scrub.Damaged ? el('span', { class: 'pill bad' }, count(scrub.Damaged)) : null]]),
     el('p', { class: 'hint' },
-      'Every chunk is verified every three weeks. A damaged chunk is fetched again from another server.'),
+      'Every chunk is verified every three weeks. A damaged chunk is fetched again from another server. '
+      + 'While the directory is up, a scrub that you start on a full node also verifies the pieces on all servers.'),
   ];
 }
 

@@ -100,9 +100,9 @@ final class AdminModule implements AutoCloseable {
     }
 
     /** The resources and providers of {@code /api/admin}. */
-    List<Object> resources(Authenticator authenticator, ClientTraffic traffic, DriveModule drive) {
-        return Stream.of(authResources(authenticator), nodeResources(traffic), networkResources(),
-                maintenanceResources(), drive.adminResources(audit)).flatMap(List::stream).toList();
+    List<Object> resources(Authenticator authenticator, ClientTraffic traffic, DriveModule drive, PieceModule stored) {
+        return Stream.of(authResources(authenticator), nodeResources(traffic), networkResources(stored),
+                maintenanceResources(stored), drive.adminResources(audit)).flatMap(List::stream).toList();
     }
 
     /** Starts the jobs. For a new drive, logs a link to the admin page. */
@@ -150,7 +150,7 @@ final class AdminModule implements AutoCloseable {
                 new AuditResource(audit));
     }
 
-    private List<Object> networkResources() {
+    private List<Object> networkResources(PieceModule stored) {
         MembershipModule network = storage.network();
         ReplicationModule replication = storage.replication();
         ObjectModule objects = storage.objects();
@@ -161,17 +161,18 @@ final class AdminModule implements AutoCloseable {
                 new NetworkResource(config.network().name(), network.isClosed(), network.membership(), hasFiles,
                         audit),
                 new RepairResource(network.view(), replication.repair(), unsettled, pieces::count,
-                        replication.statusCollector(), storage.local().inventory(), jobs, audit, leaseClock, copies),
+                        stored::scrubServers, replication.statusCollector(), storage.local().inventory(), jobs,
+                        audit, leaseClock, copies),
                 new HealResource(new HealTable(database), replication.statusCollector(), leaseClock),
                 new ObjectAdminResource(objects.reader(), objects.peers(), objects.pins(), replication.locator(),
                         copies, audit));
     }
 
-    private List<Object> maintenanceResources() {
-        return List.of(fsckResource(), new ReleaseResource(database, directory, clock, audit));
+    private List<Object> maintenanceResources(PieceModule stored) {
+        return List.of(fsckResource(stored), new ReleaseResource(database, directory, clock, audit));
     }
 
-    private FsckResource fsckResource() {
+    private FsckResource fsckResource(PieceModule stored) {
         ReplicationModule replication = storage.replication();
         TreeFindings findings =
                 new TreeFindings(replication.chunks(), replication.repairRequests(), new PostgresPins(database));
@@ -179,6 +180,7 @@ final class AdminModule implements AutoCloseable {
         return new FsckResource(Map.of(
                 "files", new TreeCheck(new Contents(directory), reader, replication.locator(), findings, clock),
                 "objects", new TreeCheck(storage.objects().pins(), reader, replication.locator(), findings, clock),
+                "pieces", stored.check(),
                 "chunks", new PinCheck(database, storage.local().lease(), leaseClock),
                 "slots", new SlotCheck(database)), audit);
     }

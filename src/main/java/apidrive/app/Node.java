@@ -227,7 +227,7 @@ public final class Node implements AutoCloseable {
                 new NetworkInfoResource(settings.name(), settings.partitionBits(), settings.copies(), settings.ack(),
                         network.isClosed()),
                 new HealthResource(readiness, context.disk(), context.metrics())));
-        all.addAll(admin.resources(access.authenticator(), traffic, drive));
+        all.addAll(admin.resources(access.authenticator(), traffic, drive, pieces));
         all.addAll(objects.resources());
         all.addAll(stores.resources());
         all.addAll(pieces.resources());

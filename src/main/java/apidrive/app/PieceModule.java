@@ -12,13 +12,17 @@ import apidrive.api.storage.SharedStoreResource;
 import apidrive.api.storage.SpaceStorageResource;
 import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.fsck.Check;
 import apidrive.common.job.Job;
 import apidrive.common.job.JobRunner;
 import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
+import apidrive.directory.connection.DirectoryConnection;
+import apidrive.directory.store.ServerStripes;
 import apidrive.directory.store.StoreProblemsJob;
 import apidrive.directory.store.StoreVerification;
 import apidrive.directory.store.Stores;
+import apidrive.piece.PieceCheck;
 import apidrive.piece.PieceJobs;
 import apidrive.piece.PieceMover;
 import apidrive.piece.PieceReader;
@@ -40,6 +44,9 @@ final class PieceModule implements AutoCloseable {
     private final PieceMover mover;
     private final SpaceStorage spaces;
     private final StoreProblemsJob problems;
+    private final Check check;
+    private final StoreVerification verification;
+    private final DirectoryConnection directoryConnection;
     private final List<Object> resources;
     private final List<Job> jobs = new ArrayList<>();
 
@@ -61,7 +68,9 @@ final class PieceModule implements AutoCloseable {
                 () -> storage.replication().statusCollector().lacking(context.leaseClock().instant()).chunks() > 0));
         this.problems = new StoreProblemsJob(database);
         Stores rows = access.stores(database);
-        StoreVerification verification = new StoreVerification(database, rows, tables.pieces(), clock);
+        this.verification = new StoreVerification(database, tables.pieces(), clock);
+        this.check = new PieceCheck(new ServerStripes(database), tables.pieces(), stripes);
+        this.directoryConnection = context.directory().connection();
         this.resources = List.of(new SpaceStorageResource(access.authenticator(), spaces, rows, verification),
                 new SharedStoreResource(access.authenticator(), rows, verification),
                 new StoreProblemsResource(problems));
@@ -85,6 +94,18 @@ final class PieceModule implements AutoCloseable {
 
     StoreProblemsJob problems() {
         return problems;
+    }
+
+    /** The part of fsck for pieces on servers. */
+    Check check() {
+        return check;
+    }
+
+    /** Makes the pieces on all servers due for the scrub. Only the directory has their hashes, so it must be up. */
+    void scrubServers() {
+        if (directoryConnection.isUp()) {
+            verification.requestForServers();
+        }
     }
 
     /** The JAX-RS resources that show and change where files are stored. */

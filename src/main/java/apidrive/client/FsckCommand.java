@@ -23,12 +23,13 @@ import picocli.CommandLine.Option;
 
 /** {@code fsck}: asks a server to check its files and objects, and prints what is wrong. */
 @Command(name = "fsck", description = {"Checks that the network has all chunks of a server's files and "
-        + "objects, and that the server counts its chunks and slots correctly. Prints a line for each fault.",
+        + "objects, that the pieces on servers are intact, and that the server counts its chunks and slots correctly. "
+        + "Prints a line for each fault.",
         "Exit code 0: no fault is left; 3: faults are left, or a server did not answer."},
         mixinStandardHelpOptions = true)
 final class FsckCommand extends Subcommand {
     /** The order matters: repairing files and objects changes pins, which "chunks" then checks. */
-    private static final List<String> PARTS = List.of("files", "objects", "chunks", "slots");
+    private static final List<String> PARTS = List.of("files", "objects", "pieces", "chunks", "slots");
     private static final Duration TIMEOUT = Duration.ofMinutes(10);  // enough to repair every item of a page
 
     @Mixin

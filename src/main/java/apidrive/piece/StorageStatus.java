@@ -25,7 +25,7 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
         SAFE,
         /** Nothing is missing, but some files have no spare copy or piece. */
         UNPROTECTED,
-        /** Copies or pieces are missing. */
+        /** Copies or pieces are missing, or are in a store whose damage is not fully known yet. */
         DEGRADED,
         /** Too many pieces of some files are missing. */
         UNREADABLE
@@ -35,7 +35,7 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
         if (report.unreadable() > 0) {
             return State.UNREADABLE;
         }
-        if (report.degraded() > 0 || areChunksLacking && report.chunkBytes() > 0) {
+        if (isIncomplete() || isRechecked()) {
             return State.DEGRADED;
         }
         return survivedLosses() > 0 ? State.SAFE : State.UNPROTECTED;
@@ -62,6 +62,15 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
                 + "s are reachable and have free space: " + ready + " of the " + required + " that the files need");
     }
 
+    private boolean isIncomplete() {
+        return report.degraded() > 0 || areChunksLacking && report.chunkBytes() > 0;
+    }
+
+    private boolean isRechecked() {
+        return report.stores().stream()
+                .anyMatch(share -> share.pieces() > 0 && share.store().recheck() != Store.Recheck.NONE);
+    }
+
     private String subject() {
         if (report.waitingBytes() > 0) {
             return "Files are moving to";
@@ -77,7 +86,9 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
     private String safety() {
         return switch (state()) {
             case UNREADABLE -> "Some cannot be read until the storage that failed works again.";
-            case DEGRADED -> "Some lack a copy or piece until the storage that failed is back or replaced.";
+            case DEGRADED -> isIncomplete()
+                    ? "Some lack a copy or piece until the storage that failed is back or replaced."
+                    : "A damaged piece was found, so all pieces in the same storage are being checked.";
             case UNPROTECTED -> unprotected();
             case SAFE -> (haveOldFilesFewerCopies() ? "All files" : "They") + " survive the loss of any "
                     + (survivedLosses() == 1 ? "one " + noun() : survivedLosses() + " " + noun() + "s") + ".";

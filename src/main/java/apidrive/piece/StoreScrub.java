@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds the pieces that one store has lost or changed, and keys that no piece refers to. It reads each piece once a
  * month. It lists the store when it starts and then once a day; if keys are missing, it reads all pieces at once.
+ * It also does so when the store has returned a damaged piece: see {@link Store.Recheck}.
  */
 final class StoreScrub implements ParallelJob.Task {
     static final Duration VERIFY_INTERVAL = Duration.ofDays(30);
@@ -48,13 +49,24 @@ final class StoreScrub implements ParallelJob.Task {
     @Override
     public Duration step(Instant now) {
         try {
-            Optional<Store> toList = tables.stores().find(id).filter(store -> needsListing(store, now));
+            Optional<Store> found = tables.stores().find(id);
+            Optional<Store> toList = found.filter(store -> needsListing(store, now));
             if (toList.isPresent()) {
                 list(toList.get(), now);
                 return Duration.ZERO;
             }
+            Store.Recheck recheck = found.map(Store::recheck).orElse(Store.Recheck.NONE);
+            if (recheck == Store.Recheck.DUE) {
+                LOG.warn("a store has a damaged piece, so all are verified store={}", id);
+                tables.pieces().verifySoon(id, now);
+                tables.stores().setRecheck(id, Store.Recheck.RUNNING);
+                return Duration.ZERO;
+            }
             Optional<Piece> next = tables.pieces().nextToVerify(id, now.minus(VERIFY_INTERVAL));
             next.ifPresent(piece -> tables.pieces().recordCheck(piece.place().orElseThrow(), isIntact(piece), now));
+            if (next.isEmpty() && recheck == Store.Recheck.RUNNING) {
+                tables.stores().setRecheck(id, Store.Recheck.NONE);
+            }
             return next.isPresent() ? PAUSE : IDLE;
         } catch (ProblemException e) {
             LOG.debug("a store was not scrubbed: {}", e.problem().title());

@@ -80,6 +80,25 @@ class PieceJobsIT {
     }
 
     @Test
+    void one_damaged_piece_has_its_whole_store_verified_at_once() {
+        FileVersion file = moved(2, TWO_COPIES, bytes(2 * MIB + 1));
+        space.pass(MINUTE);
+        FaultyStore damaged = space.storeOfFirstPiece();
+        damaged.damageAll();
+
+        space.read(file, 0, 1);
+        space.finish(space.job("piece-repair"));
+        assertThat(space.report().degraded()).isZero();
+        assertThat(space.status().state()).isEqualTo(StorageStatus.State.DEGRADED);
+        space.restartJobs();
+        space.pass(MINUTE);
+
+        assertThat(space.status().state()).isEqualTo(StorageStatus.State.SAFE);
+        space.stores.forEach(store -> store.isOff = store != damaged);
+        assertThat(space.read(file)).isEqualTo(bytes(2 * MIB + 1));
+    }
+
+    @Test
     void the_daily_listing_finds_an_emptied_store() {
         FileVersion file = moved(2, TWO_COPIES, SMALL);
         space.stores.get(0).loseAll();

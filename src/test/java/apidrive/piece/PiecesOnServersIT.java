@@ -15,7 +15,9 @@ import java.util.stream.Stream;
 
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
+import apidrive.client.Computer;
 import apidrive.testing.TestClient;
+import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +54,39 @@ class PiecesOnServersIT {
             administrator(drained).ok("PUT", "/api/admin/network/state", "State", "draining");
             await().until(() -> drained.database().number(PIECES) == 0);
             files.assertAllReadable();
+        }
+    }
+
+    @Test
+    void verify_scrub_and_fsck_each_find_a_piece_that_a_server_has_changed(@TempDir Path folder) throws IOException {
+        Path key = Files.writeString(folder.resolve("key"), "0123456789abcdef0123456789abcdef");
+        try (TestNetwork network = TestNetwork.startWithDirectory(3, key)) {
+            TestClient admin = administrator(network.node(0));
+            TestDatabase directory = network.directory();
+            StoredFiles files = new StoredFiles(invite(admin, "ada"), "ada");
+            Computer ada = Computer.login(folder, network.node(1).uri(""), "ada");
+            await().until(() -> directory.number("SELECT count(*) FROM directory.store") == 3);
+            files.setPolicy("Location", "servers", "DataPieces", 2, "ParityPieces", 1, "MinAge", "PT0S");
+            files.put("film", random(MIB));
+            files.awaitNoChunks(network.node(0));
+            TestNode server = network.node(2);
+            String id = server.database().texts("SELECT id FROM apidrive.node").get(0);
+            Runnable fsck = () -> assertThat(admin.json("POST", "/api/admin/fsck", "Part", "pieces", "Repair", true)
+                    .text()).contains("\"Checked\":3", "piece-damaged", server.uri("").toString(), "\"Repaired\":true");
+
+            for (Runnable check : List.of(fsck, () -> ada.ok("storage", "verify", server.uri("")),
+                    () -> admin.ok("POST", "/api/drive/storage/shared/" + id + "/verify"),
+                    () -> admin.ok("POST", "/api/admin/network/scrub"))) {
+                String keyOfPiece = "SELECT key FROM directory.piece WHERE store = '" + id + "'";
+                List<String> damaged = directory.texts(keyOfPiece);
+                server.database().execute("UPDATE apidrive.piece_data SET data = set_byte(data, 0, "
+                        + "255 - get_byte(data, 0)) WHERE key = '" + damaged.get(0) + "'");
+
+                check.run();
+
+                await().until(() -> !directory.texts(keyOfPiece).equals(damaged)
+                        && admin.read("/api/drive/storage/spaces/ada").contains("\"State\":\"safe\""));
+            }
         }
     }
 }

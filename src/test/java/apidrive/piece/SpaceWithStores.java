@@ -121,6 +121,16 @@ final class SpaceWithStores implements AutoCloseable {
         return StorageReport.of(runner, NAME, CALLER);
     }
 
+    StorageStatus status() {
+        return new StorageStatus(StoragePolicy.DEFAULT, report(), 1, 1, false);
+    }
+
+    /** The store that a read of the first byte of the only file asks first. */
+    FaultyStore storeOfFirstPiece() {
+        List<String> ids = database.texts("SELECT store FROM directory.piece WHERE stripe = 0 AND number = 0");
+        return stores.stream().filter(store -> ids.contains(store.id.toString())).findFirst().orElseThrow();
+    }
+
     /** Replaces the jobs by new ones, as a restart of the node does. */
     void restartJobs() {
         RepairDelays delays = new RepairDelays(REPAIR_DELAY, REPAIR_DELAY);
@@ -140,12 +150,15 @@ final class SpaceWithStores implements AutoCloseable {
     /** Advances the clock, and runs each job until it is idle. */
     void pass(Duration time) {
         now = now.plus(time);
-        for (Job job : jobs) {
-            int steps = 0;
-            while (job.step(now).toSeconds() < 1) {
-                if (++steps == MAX_STEPS) {
-                    throw new AssertionError(job.name() + " never becomes idle");
-                }
+        jobs.forEach(this::finish);
+    }
+
+    /** Runs a job until it is idle. */
+    void finish(Job job) {
+        int steps = 0;
+        while (job.step(now).toSeconds() < 1) {
+            if (++steps == MAX_STEPS) {
+                throw new AssertionError(job.name() + " never becomes idle");
             }
         }
     }

@@ -21,7 +21,7 @@ import jakarta.ws.rs.core.Context;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Checks files, objects, chunks and slots, one page per call, and repairs what it can. */
+/** Checks files, objects, pieces, chunks and slots, one page per call, and repairs what it can. */
 @Path("/api/admin/fsck")
 @Produces(Format.JSON_TYPE)
 public final class FsckResource {

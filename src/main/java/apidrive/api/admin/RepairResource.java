@@ -46,6 +46,7 @@ public final class RepairResource {
     private final RepairJobs repair;
     private final LongSupplier unsettled;
     private final LongSupplier pieces;
+    private final Runnable pieceScrub;
     private final ReplicationStatusCollector statusCollector;
     private final Inventory inventory;
     private final JobRunner jobs;
@@ -54,17 +55,19 @@ public final class RepairResource {
     private final int copies;
 
     /**
-     * @param unsettled counts the releases that a directory on this machine has not sent yet
-     * @param pieces    counts the pieces on this node
-     * @param copies    the default number of copies per chunk
+     * @param unsettled  counts the releases that a directory on this machine has not sent yet
+     * @param pieces     counts the pieces on this node
+     * @param pieceScrub makes the pieces on all servers due for their scrub
+     * @param copies     the default number of copies per chunk
      */
     public RepairResource(MemberClusterView network, RepairJobs repair, LongSupplier unsettled, LongSupplier pieces,
-            ReplicationStatusCollector statusCollector, Inventory inventory, JobRunner jobs, Audit audit,
-            LeaseClock clock, int copies) {
+            Runnable pieceScrub, ReplicationStatusCollector statusCollector, Inventory inventory, JobRunner jobs,
+            Audit audit, LeaseClock clock, int copies) {
         this.network = network;
         this.repair = repair;
         this.unsettled = unsettled;
         this.pieces = pieces;
+        this.pieceScrub = pieceScrub;
         this.statusCollector = statusCollector;
         this.inventory = inventory;
         this.jobs = jobs;
@@ -171,12 +174,13 @@ public final class RepairResource {
         audit.add(AccessFilter.actor(request), "sync-now", "network", Audit.DONE);
     }
 
-    /** Restarts the scrub from the first chunk. */
+    /** Restarts the scrub of this node from the first chunk, and has the pieces on all servers verified. */
     @POST
     @Path("scrub")
     public void scrub(@Context HttpServletRequest request) {
         repair.scrub().requestPass();
         jobs.runNow(repair.scrub().name());
+        pieceScrub.run();
         audit.add(AccessFilter.actor(request), "scrub-now", "network", Audit.DONE);
     }
 

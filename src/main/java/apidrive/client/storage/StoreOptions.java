@@ -1,10 +1,13 @@
 package apidrive.client.storage;
 
 import java.net.URI;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
+import apidrive.client.http.ServerPage;
 import apidrive.client.http.ServerResponse;
 import apidrive.client.http.ServerUrl;
 import apidrive.common.wire.Document;
@@ -14,6 +17,7 @@ import picocli.CommandLine.Option;
 /** The options that say whose stores a command works on: those of a space, or the shared ones. */
 final class StoreOptions extends SpaceOptions {
     private static final String SHARED = "storage/shared";
+    private static final String VERIFY = "/verify";
 
     @Option(names = "--shared", description = "For administrators: the stores that all spaces may use.")
     private boolean isShared;
@@ -46,6 +50,24 @@ final class StoreOptions extends SpaceOptions {
                 .findFirst().flatMap(store -> store.text("Id")).map(ServerUrl::encoded)
                 .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, "you have no store '" + name
                         + "', or it is being removed; apidrive storage lists the stores"));
-        return isShared ? server().api(SHARED + "/" + id + suffix) : spaceUrl("/stores/" + id + suffix);
+        return url(id, suffix);
+    }
+
+    /** Returns the URL that verifies a store, or a server if {@code name} is a URL. Throws a {@link CommandFailure}. */
+    URI verifyUrl(String name) throws InterruptedException {
+        Optional<ServerUrl> wanted = ServerUrl.tryParse(name);
+        if (wanted.isEmpty()) {
+            return storeUrl(name, VERIFY);
+        }
+        String id = authenticated().get(ServerPage.first(server(), ""), ServerPage::of).servers().stream()
+                .filter(node -> node.text("Url").flatMap(ServerUrl::tryParse).equals(wanted))
+                .min(Comparator.comparing(node -> !node.text("State").orElse("").equalsIgnoreCase("active")))
+                .flatMap(node -> node.text("Id")).map(ServerUrl::encoded).orElseThrow(() -> new CommandFailure(
+                        ExitCode.FAILED, "the network has no server " + name + "; apidrive servers lists them"));
+        return url(id, VERIFY);
+    }
+
+    private URI url(String id, String suffix) throws InterruptedException {
+        return isShared() ? server().api(SHARED + "/" + id + suffix) : spaceUrl("/stores/" + id + suffix);
     }
 }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "verify", mixinStandardHelpOptions = true,
     description = "Tells the server to read all pieces of a store now, and to repair damaged ones.")
 final class VerifyStoreCommand extends Subcommand {
-    @Parameters(paramLabel = "NAME", description = "The name of the store.")
+    @Parameters(paramLabel = "NAME", description = "The name of the store, or the URL of a server.")
     private String name;
 
     @Mixin
@@ -19,7 +19,7 @@ final class VerifyStoreCommand extends Subcommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        options.authenticated().send("POST", options.storeUrl(name, "/verify"), new Document());
+        options.authenticated().send("POST", options.verifyUrl(name), new Document());
         out().println("Verifying " + name + " in the background. apidrive storage shows what "
                 + "needs repair.");
         return ExitCode.DONE;

@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * A fault that a check found.
  *
- * @param subject id of the faulty chunk, or name of the faulty counter
+ * @param subject id of the faulty chunk or piece, or name of the faulty counter
  * @param detail  human-readable description
  * @param repair  corrects the fault if it still exists, or lets a job do so; throws ProblemException if that failed.
  *                Empty if the fault cannot be repaired here
@@ -27,6 +27,8 @@ public record Finding(Kind kind, String subject, String detail, Optional<Runnabl
         TREE_BROKEN,
         /** A chunk of an object is stored on this node, but lacks the object's pin. */
         PIN_MISSING,
+        /** A server has lost or changed a piece. */
+        PIECE_DAMAGED,
         /** A chunk's pin flag or pin checksum does not match its pins. */
         PIN_MARK_WRONG,
         /** The counts of slots and bytes do not match the chunks. */

@@ -33,6 +33,10 @@ public final class Pieces {
              WHERE space = ? AND piece_set = ? AND stripe = ? AND number = ?""";
     private static final String MARK =
             "UPDATE directory.piece SET is_damaged = ?, verified_at = ? WHERE store = ? AND key = ?";
+    private static final String RECHECK = """
+            UPDATE directory.store SET recheck = 'due' WHERE store = ? AND recheck = 'none'
+               AND EXISTS (SELECT FROM directory.piece
+                            WHERE piece.store = store.store AND key = ? AND NOT is_damaged)""";
     private static final String SPACES_TO_REPAIR = """
             SELECT space FROM directory.space
              WHERE EXISTS (SELECT FROM directory.piece WHERE piece.space = space.space AND is_damaged)
@@ -53,7 +57,8 @@ public final class Pieces {
     private static final String EXPIRE = """
             UPDATE directory.piece SET verified_at = 'epoch'
              WHERE (store, key) IN (SELECT store, key FROM directory.piece
-                                     WHERE store = ? AND verified_at > 'epoch' AND verified_at <= ? LIMIT ?)""";
+                                     WHERE store = ? AND space = COALESCE(?, space)
+                                       AND verified_at > 'epoch' AND verified_at <= ? LIMIT ?)""";
     private static final String EXPIRE_ONE =
             "UPDATE directory.piece SET verified_at = 'epoch' WHERE store = ? AND key = ? AND verified_at > 'epoch'";
     private static final int EXPIRE_BATCH = 10_000;  // rows per transaction
@@ -123,8 +128,11 @@ public final class Pieces {
         });
     }
 
-    /** Records the result of comparing a piece with its hash. */
+    /** Records the result of comparing a piece with its hash. New damage makes a recheck of its store due. */
     public void recordCheck(Piece.Place place, boolean isIntact, Instant now) {
+        if (!isIntact) {
+            database.update(RECHECK, place.store().id(), place.key());
+        }
         database.update(MARK, !isIntact, now, place.store().id(), place.key());
     }
 
@@ -140,9 +148,14 @@ public final class Pieces {
 
     /** Makes all pieces of a store due for verification. */
     public void verifySoon(UUID store, Instant now) {
+        verifySoon(store, Optional.empty(), now);
+    }
+
+    /** Makes the pieces that one space has in a store due for verification; with no space, those of all spaces. */
+    void verifySoon(UUID store, Optional<Integer> space, Instant now) {
         int changed;
         do {
-            changed = database.update(EXPIRE, store, now, EXPIRE_BATCH);
+            changed = database.update(EXPIRE, store, space.orElse(null), now, EXPIRE_BATCH);
         } while (changed == EXPIRE_BATCH);
     }
 

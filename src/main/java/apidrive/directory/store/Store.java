@@ -14,7 +14,16 @@ import java.util.UUID;
  * @param failure    empty if the last health check passed
  */
 public record Store(StoreAddress address, Optional<Integer> space, String name, String zone, boolean isDraining,
-        StoreUsage usage, Optional<Failure> failure) {
+        StoreUsage usage, Optional<Failure> failure, Recheck recheck) {
+
+    /** A store that has lost or changed one piece has probably lost more, so the scrub then reads all of them. */
+    public enum Recheck {
+        NONE,
+        /** The store has returned a damaged piece, and the scrub has not noticed that yet. */
+        DUE,
+        /** The scrub reads the pieces. Further damaged pieces do not make it begin again. */
+        RUNNING
+    }
     /** Since when the health checks fail, and why the last one did. */
     public record Failure(Instant since, String error) {
     }

@@ -8,6 +8,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -21,9 +22,9 @@ import apidrive.directory.right.Caller;
 /** Reads rows of {@code store}. The calling method owns the transaction. */
 public final class StoreRows {
     /** The columns that {@link #store} reads. */
-    static final String COLUMNS =
-            "store, kind, settings::text, store.space, name, zone, is_draining, capacity, used, failing_since, error";
-    static final int COLUMN_COUNT = 11;
+    static final String COLUMNS = """
+            store, kind, settings::text, store.space, name, zone, is_draining, capacity, used, failing_since, error,
+            recheck""";
     private static final String SELECT = "SELECT " + COLUMNS + " FROM directory.store";
     private static final String OWN_SPACE = """
             SELECT space FROM directory.space
@@ -87,6 +88,7 @@ public final class StoreRows {
         Optional<Store.Failure> failure = row.getString("error") == null ? Optional.empty()
                 : Optional.of(new Store.Failure(Instants.instant(row, "failing_since"), row.getString("error")));
         return new Store(address, Optional.ofNullable(row.getObject("space", Integer.class)), row.getString("name"),
-                row.getString("zone"), row.getBoolean("is_draining"), usage, failure);
+                row.getString("zone"), row.getBoolean("is_draining"), usage, failure,
+                Store.Recheck.valueOf(row.getString("recheck").toUpperCase(Locale.ROOT)));
     }
 }

@@ -19,6 +19,7 @@ public final class StoreStates {
             UPDATE directory.store SET capacity = ?, used = ?, failing_since = NULL, error = NULL WHERE store = ?""";
     private static final String FAILING = """
             UPDATE directory.store SET failing_since = least(failing_since, ?), error = left(?, ?) WHERE store = ?""";
+    private static final String RECHECK = "UPDATE directory.store SET recheck = lower(?) WHERE store = ?";
     private static final String DELETE_EMPTY = """
             DELETE FROM directory.store WHERE store = ?
                AND NOT EXISTS (SELECT FROM directory.piece WHERE piece.store = store.store)
@@ -56,6 +57,10 @@ public final class StoreStates {
 
     public void markFailing(UUID store, String error, Instant now) {
         database.update(FAILING, now, error, MAX_ERROR_LENGTH, store);
+    }
+
+    public void setRecheck(UUID store, Store.Recheck state) {
+        database.update(RECHECK, state.name(), store);
     }
 
     /** Deletes the row of a store without pieces. Its scheduled deletions must be done, unless it is lost. */
