@@ -12,7 +12,7 @@ CREATE INDEX object_pin_by_root ON directory.object_pin (root);
 -- Finds the objects whose lifetime has ended.
 CREATE INDEX object_pin_by_end ON directory.object_pin (ends_at) WHERE ends_at IS NOT NULL;
 
-COMMENT ON TABLE directory.object_pin IS 'One row per object that a client stored through this node without a path';
+COMMENT ON TABLE directory.object_pin IS 'One row per object that a client stored without a path';
 COMMENT ON COLUMN directory.object_pin.pin IS 'Pin of the chunks, which are kept as long as this row exists';
 COMMENT ON COLUMN directory.object_pin.root IS 'Id of the root chunk';
 COMMENT ON COLUMN directory.object_pin.uploader IS

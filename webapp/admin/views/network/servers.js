@@ -112,6 +112,7 @@ function nameCell(server, own) {
     isWeb ? el('a', { href: server.Url, rel: 'noreferrer', class: 'nowrap' }, host(server.Url)) : server.Url,
     el('p', { class: 'under' }, el('span', { class: 'mono', title: server.Id }, server.Id.slice(0, ID_CHARS)),
       server.Id === own ? [' ', el('span', { class: 'pill' }, 'this server')] : null,
+      server.Role === 'storage' ? [' ', el('span', { class: 'pill faint' }, 'storage node')] : null,
       server.Preferred ? [' ', el('span', { class: 'pill faint' }, 'preferred')] : null),
   ];
 }

@@ -68,6 +68,7 @@ final class AdminModule implements AutoCloseable {
     private final NodeResource.Identity identity;
     private final Database database;
     private final Disk disk;
+    private final BooleanSupplier isDirectoryHere;
     private final Database directory;
     private final StorageModules storage;
     private final PieceTable pieces;
@@ -86,6 +87,7 @@ final class AdminModule implements AutoCloseable {
                 new NodeResource.Identity(storage.network().membership().id(), config.url(), config.zone(), version);
         this.database = context.database();
         this.disk = context.disk();
+        this.isDirectoryHere = context.directory()::isHere;
         this.directory = context.directoryDatabase();
         this.storage = storage;
         this.pieces = pieces;
@@ -105,10 +107,13 @@ final class AdminModule implements AutoCloseable {
                 maintenanceResources(stored), drive.adminResources(audit)).flatMap(List::stream).toList();
     }
 
-    /** Starts the jobs. For a new drive, logs a link to the admin page. */
     void start() {
-        jobs.start(lock.guard(new SessionExpiry(lock.database(), new LoginThrottle(lock.database(), clock))));
         jobs.start(history);
+    }
+
+    /** Starts the jobs of a full node. For a new drive, logs a link to the admin page. */
+    void startWithDirectory() {
+        jobs.start(lock.guard(new SessionExpiry(lock.database(), new LoginThrottle(lock.database(), clock))));
         FirstLink link = new FirstLink(connection, config.url());
         try {
             link.step(clock.instant());  // so that the link is in the log when the node has started
@@ -155,8 +160,8 @@ final class AdminModule implements AutoCloseable {
         ReplicationModule replication = storage.replication();
         ObjectModule objects = storage.objects();
         int copies = config.network().copies();
-        LongSupplier unsettled = () -> config.directory().isLocal() ? objects.pins().unsettled() : 0;
-        BooleanSupplier hasFiles = () -> config.directory().isLocal() && !new Listing(directory).isEmpty();
+        LongSupplier unsettled = () -> isDirectoryHere.getAsBoolean() ? objects.pins().unsettled() : 0;
+        BooleanSupplier hasFiles = () -> isDirectoryHere.getAsBoolean() && !new Listing(directory).isEmpty();
         return List.of(
                 new NetworkResource(config.network().name(), network.isClosed(), network.membership(), hasFiles,
                         audit),

@@ -1,5 +1,7 @@
 package apidrive.app;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.List;
 import java.util.Optional;
 
@@ -14,12 +16,14 @@ import apidrive.directory.connection.DirectoryCheck;
 import apidrive.directory.connection.DirectoryConnection;
 import apidrive.directory.connection.JobLock;
 import apidrive.directory.secret.MasterKey;
+import apidrive.directory.secret.Secret;
 
 /** The part of a node that connects to the directory, and takes its turn at the directory's jobs. */
 final class DirectoryModule implements AutoCloseable {
     private final NodeConfig config;
     private final DirectoryLocation location;
     private final DirectoryFinder finder;
+    private final NodeKeys keys;
     private final MasterKey masterKey;
     private final KnownDirectory known;
     private final DirectoryConnection connection;
@@ -28,8 +32,8 @@ final class DirectoryModule implements AutoCloseable {
     /** {@code database} is the node's own. */
     DirectoryModule(NodeConfig config, NodeKeys keys, Database database, DirectoryLocation location) {
         NodeId self = new PeerTable(database).own().key().id();
-        this.masterKey = keys.master().orElseThrow(() -> new IllegalStateException(
-                "The master key " + config.access().masterKeyFile() + " is missing. Copy it from another server."));
+        this.keys = keys;
+        this.masterKey = keys.master().orElseGet(() -> new MasterKey(Secret.random().getBytes(UTF_8)));
         this.known = new KnownDirectory(database);
         this.config = config;
         this.location = location;
@@ -38,6 +42,17 @@ final class DirectoryModule implements AutoCloseable {
         this.jobLock = new JobLock(connection, self);
     }
 
+    /** Whether this node has the master key. A storage node has not, and never uses the directory. */
+    boolean isFullNode() {
+        return keys.master().isPresent();
+    }
+
+    /** Returns the directory that this node announces; empty on a storage node. */
+    Optional<NodeId> served() {
+        return known.id().filter(id -> isFullNode());
+    }
+
+    /** A storage node gets a random key that opens nothing, so that it can create the protocols that refuse for it. */
     MasterKey masterKey() {
         return masterKey;
     }
@@ -61,7 +76,7 @@ final class DirectoryModule implements AutoCloseable {
 
     /** The routes that the nodes of a closed network call. */
     List<PeerRoute> routes() {
-        return config.network().isOpen() ? List.of() : List.of(new DirectoryAddressRoute(known, Optional.of(masterKey),
+        return config.network().isOpen() ? List.of() : List.of(new DirectoryAddressRoute(known, keys.master(),
                 connection::isUp, location::addressForPeers));
     }
 

@@ -53,7 +53,7 @@ final class MembershipModule implements AutoCloseable {
         this.client = new PeerClient(signer, addresses, tls(), context.metrics());
         Profile profile = new Profile(config.url(), config.zone(), network.group(), config.chunks().slots(),
                 network.weight(), network.preferred(), AnnouncedState.ACTIVE, version);
-        this.membership = new Membership(network, store, own, profile, context.directory().known()::id, addresses,
+        this.membership = new Membership(network, store, own, profile, context.directory()::served, addresses,
                 client, load);
         this.view = new MemberClusterView(membership.id(), membership.table(), network.partitionBits(), isClosed(),
                 () -> membership.self().profile().declared(), () -> !hasUniqueIdentity());

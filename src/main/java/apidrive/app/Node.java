@@ -22,6 +22,7 @@ import apidrive.api.node.NodeResource;
 import apidrive.api.node.Readiness;
 import apidrive.api.node.ServersResource;
 import apidrive.api.pages.PageFilter;
+import apidrive.api.pages.StorageNodeFilter;
 import apidrive.cluster.membership.member.LoadReport;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.config.NodeConfig;
@@ -32,6 +33,7 @@ import apidrive.common.sql.Schema;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.Digest;
 import apidrive.directory.connection.DirectoryState;
+import apidrive.directory.connection.ServingNodes;
 import apidrive.http.AbortedResponseFilter;
 import apidrive.http.ContentNegotiation;
 import apidrive.http.DocumentWriter;
@@ -176,26 +178,36 @@ public final class Node implements AutoCloseable {
 
     private void startBackgroundWork() {
         NodeConfig config = context.config();
-        context.directory().start(jobs,
-                new DirectoryFinder.Peers(network.client(), network.membership()::contacts));
+        boolean isFullNode = context.directory().isFullNode();
+        if (isFullNode) {
+            context.directory().start(jobs,
+                    new DirectoryFinder.Peers(network.client(), network.membership()::contacts));
+        } else {
+            context.directory().connection().startAsStorageNode(new ServingNodes(network.view()));
+        }
         chunks.start(jobs);
         jobs.start(traffic.quota());
         jobs.start(new ClockJob(context.clock(), context.leaseClock()));
         jobs.start(network.membership().persister());
         replication.start(jobs);
-        objects.start(jobs);
-        pieces.start(jobs);
-        drive.start(jobs);
         admin.start();
+        if (isFullNode) {
+            objects.start(jobs);
+            pieces.start(jobs);
+            drive.start(jobs);
+            admin.startWithDirectory();
+        }
         registerMetrics(config);
         network.membership().start();
-        openMemberPorts();
+        if (isFullNode) {
+            openMemberPorts();
+        }
         Threads.start("apidrive-warm-up", Digest::warmUp);
         if (config.settings().hasHifadhiDefaults()) {
             LOG.info("SHARD_KEY is set, so the cache size, transfer limits and start page have Hifadhi's defaults");
         }
-        LOG.info("node started version={} url={} slots={} lifetime={}", version, config.url(),
-                config.chunks().slots(), config.chunks().lifetime());
+        LOG.info("node started version={} url={} role={} slots={} lifetime={}", version, config.url(),
+                isFullNode ? "full" : "storage", config.chunks().slots(), config.chunks().lifetime());
     }
 
     private void openMemberPorts() {
@@ -212,7 +224,9 @@ public final class Node implements AutoCloseable {
         checks.put("Database", () -> context.database().first(NODE_ID, row -> true).isPresent());
         checks.put("Partitions", chunks::isReady);
         checks.put("Identity", network::hasUniqueIdentity);
-        checks.put("Directory", () -> context.directory().connection().state() == DirectoryState.UP);
+        if (context.directory().isFullNode()) {
+            checks.put("Directory", () -> context.directory().connection().state() == DirectoryState.UP);
+        }
         return new Readiness(checks);
     }
 
@@ -255,6 +269,9 @@ public final class Node implements AutoCloseable {
         ProtocolFilter protocols = new ProtocolFilter(drive.protocols(), context.config().protocols(),
                 PageFilter::wantsPage, access.authenticator(), traffic.metrics());
         all.add(new CorsFilter(context.config().access().corsOrigins(), protocols::route, traffic.metrics()));
+        if (!context.directory().isFullNode()) {
+            all.add(new StorageNodeFilter(protocols, new ServingNodes(network.view()), traffic.metrics()));
+        }
         all.add(new ConfirmationFilter(context.directoryDatabase(), protocols));
         all.add(protocols);
         all.add(new PageFilter());

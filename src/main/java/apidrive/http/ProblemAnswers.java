@@ -43,7 +43,9 @@ public final class ProblemAnswers {
 
     public static Answer of(Throwable thrown, HttpServletRequest request) {
         if (thrown instanceof ProblemException failure) {
-            Answer answer = answer(failure.problem(), failure.detail(), failure.retryAfter(), request);
+            Document document = document(failure.problem(), failure.detail());
+            failure.members().forEach(document::with);
+            Answer answer = withRetry(answer(failure.problem(), document, request), failure.retryAfter());
             if (failure.problem() == Problem.UNAUTHENTICATED) {  // RFC 9110 §15.5.2
                 answer.with("WWW-Authenticate", "Bearer realm=\"apidrive\"");
             }
@@ -110,7 +112,10 @@ public final class ProblemAnswers {
 
     private static Answer answer(Problem problem, String detail, Optional<Duration> retryAfter,
             HttpServletRequest request) {
-        Answer answer = answer(problem, document(problem, detail), request);
+        return withRetry(answer(problem, document(problem, detail), request), retryAfter);
+    }
+
+    private static Answer withRetry(Answer answer, Optional<Duration> retryAfter) {
         retryAfter.ifPresent(wait -> answer.with("Retry-After", Math.max(1, wait.toSeconds())));
         return answer;
     }

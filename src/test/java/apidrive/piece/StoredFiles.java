@@ -40,9 +40,9 @@ final class StoredFiles {
         files.put(path, data);
     }
 
-    /** Waits until none of the nodes has a chunk of the space. The first node has the directory. */
+    /** Waits until none of the nodes has a chunk of the space. */
     void awaitNoChunks(TestNode... nodes) {
-        String pins = "'" + String.join("', '", nodes[0].database().texts(PINS.formatted(space))) + "'";
+        String pins = "'" + String.join("', '", nodes[0].directory().texts(PINS.formatted(space))) + "'";
         await().until(() -> Arrays.stream(nodes).allMatch(node ->
                 node.database().number("SELECT count(*) FROM apidrive.pin WHERE pin IN (" + pins + ")") == 0));
     }

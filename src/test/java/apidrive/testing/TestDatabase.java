@@ -111,6 +111,12 @@ public final class TestDatabase implements AutoCloseable {
         return copyOf(SERVER, "template0");
     }
 
+    /** Drops the directory's schema, as on a node whose directory is elsewhere. Returns this. */
+    public TestDatabase withoutDirectory() {
+        execute("DROP SCHEMA directory CASCADE");
+        return this;
+    }
+
     /** Copies this database, like a restored backup. It must have no open connections. */
     public TestDatabase copy() {
         return copyOf(server, name);

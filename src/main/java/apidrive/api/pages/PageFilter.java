@@ -47,7 +47,7 @@ public final class PageFilter extends HttpFilter {
             "css", "text/css; charset=utf-8", "js", "text/javascript; charset=utf-8", "svg", "image/svg+xml",
             "mjs", "text/javascript; charset=utf-8", "ttf", "font/ttf", "pfb", "application/octet-stream",
             "bcmap", "application/octet-stream");
-    private static final Map<String, String> SECURITY_HEADERS = Map.of(
+    static final Map<String, String> SECURITY_HEADERS = Map.of(
             POLICY,
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob:; "
                     + "media-src 'self' blob:; connect-src 'self' blob:; "  // previews of decrypted files
@@ -170,7 +170,7 @@ public final class PageFilter extends HttpFilter {
     }
 
     /** Returns the URL of the start page, relative to {@code path}. */
-    private static String root(String path) {
+    static String root(String path) {
         long depth = path.chars().filter(character -> character == '/').count() - 1;
         return "./" + "../".repeat((int) depth);
     }

@@ -106,6 +106,7 @@ final class ErrorAnswers {
             case 412 -> "PreconditionFailed";
             case 413 -> "EntityTooLarge";
             case 416 -> "InvalidRange";
+            case 421 -> "MisdirectedRequest";
             case 429 -> "SlowDown";
             case 500 -> "InternalError";
             case 501 -> "NotImplemented";

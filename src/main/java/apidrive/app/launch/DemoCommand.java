@@ -34,7 +34,7 @@ final class DemoCommand extends Subcommand {
             description = "The number of nodes, 1 to 20. Default: ${DEFAULT-VALUE}.")
     private int nodes;
 
-    @Option(names = "--port", paramLabel = "PORT", defaultValue = "8080", description = "The port of the first node; "
+    @Option(names = "--port", paramLabel = "PORT", defaultValue = "8080", description = "The lowest port; "
             + "the others use the following ports. Default: ${DEFAULT-VALUE}.")
     private int port;
 

@@ -58,6 +58,8 @@ public enum Problem {
     RANGE_NOT_SATISFIABLE(416, "Range not satisfiable"),
     /** Another node answers at this address now. */
     WRONG_RECEIVER(421, "Meant for another server"),
+    /** The request needs the directory, which this node never uses. {@code Servers} lists the full nodes. */
+    STORAGE_NODE(421, "This server only stores chunks"),
     /** The bytes sent do not hash to the id they were sent under. */
     DIGEST_MISMATCH(422, "The bytes do not match the id"),
     /** A cloud that is to be added, or its new credentials, did not pass a test. */
@@ -80,7 +82,7 @@ public enum Problem {
     TOO_FEW_SERVERS(503, "Too few servers can be reached"),
     /** No reachable server has the chunk, but an unreachable one may have it. */
     CHUNK_UNAVAILABLE(503, "A server that may have the chunk is unreachable"),
-    /** The node that has the directory does not answer; it may have executed the request. */
+    /** This node cannot use the directory now. */
     DIRECTORY_UNAVAILABLE(503, "The directory is unreachable"),
     /** The database did not confirm a change. It may be visible, and may or may not last. */
     OUTCOME_UNKNOWN(503, "The outcome is unknown"),

@@ -11,6 +11,7 @@ public final class ProblemException extends RuntimeException {
     private final Problem problem;
     private final Duration retryAfter;
     private final Map<String, String> headers = new LinkedHashMap<>();
+    private final Map<String, Object> members = new LinkedHashMap<>();
 
     ProblemException(Problem problem, String detail, Duration retryAfter, Throwable cause) {
         super(detail, cause);
@@ -36,6 +37,17 @@ public final class ProblemException extends RuntimeException {
     /** Headers of the response, in the order added. */
     public Map<String, String> headers() {
         return Collections.unmodifiableMap(headers);
+    }
+
+    /** Adds a member to the problem document (RFC 9457 §3.2). Returns this. */
+    public ProblemException withMember(String name, Object value) {
+        members.put(name, value);
+        return this;
+    }
+
+    /** Further members of the problem document, in the order added. */
+    public Map<String, Object> members() {
+        return Collections.unmodifiableMap(members);
     }
 
     /** How long to wait before trying again; empty if a retry will not help. */

@@ -9,6 +9,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 import apidrive.common.job.Threads;
+import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.directory.connection.DirectoryCheck.Passed;
 import org.slf4j.Logger;
@@ -44,6 +45,7 @@ public final class DirectoryConnection implements AutoCloseable {
     private volatile Verdict verdict = new Verdict(DirectoryState.UNREACHABLE, Optional.empty(), System.nanoTime());
     private volatile boolean hasFailed;  // whether the last check got no answer
     private volatile long passedNanos = System.nanoTime();  // start of the last check that passed
+    private volatile Optional<ServingNodes> others = Optional.empty();  // present on a storage node
     private DirectoryState logged = DirectoryState.UP;
 
     public DirectoryConnection(DirectorySource source, DirectoryCheck check) {
@@ -56,6 +58,12 @@ public final class DirectoryConnection implements AutoCloseable {
     public void start() {
         checkAndRepeat();
         timer.scheduleWithFixedDelay(this::endExpiredLease, 0, LEASE_POLL.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Takes the place of {@link #start} on a storage node: never connects, and refuses each use with STORAGE_NODE. */
+    public void startAsStorageNode(ServingNodes fullNodes) {
+        others = Optional.of(fullNodes);
+        verdict = new Verdict(DirectoryState.STORAGE_NODE, Optional.empty(), System.nanoTime());
     }
 
     /** The database. During a failover, a call waits up to five seconds for the new primary. */
@@ -88,7 +96,7 @@ public final class DirectoryConnection implements AutoCloseable {
     public void requireUp() {
         DirectoryState state = state();
         if (state != DirectoryState.UP) {
-            throw state.refusal();
+            throw refusal(state);
         }
     }
 
@@ -121,13 +129,13 @@ public final class DirectoryConnection implements AutoCloseable {
             DirectoryState state = verdict.passed().isPresent() ? DirectoryState.UNREACHABLE : verdict.state();
             long left = Math.min(deadline, verdict.nanos() + LONG_OUTAGE.toNanos()) - System.nanoTime();
             if (state != DirectoryState.UNREACHABLE || left <= 0) {
-                throw state.refusal();
+                throw refusal(state);
             }
             try {
                 TimeUnit.NANOSECONDS.timedWait(this, left);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw state.refusal();
+                throw refusal(state);
             }
         }
         return verdict.passed().get();
@@ -166,6 +174,10 @@ public final class DirectoryConnection implements AutoCloseable {
         if (hasExpired(verdict)) {
             connections.abortAll();
         }
+    }
+
+    private ProblemException refusal(DirectoryState state) {
+        return others.map(ServingNodes::refusal).orElseGet(state::refusal);
     }
 
     private boolean hasExpired(Verdict last) {

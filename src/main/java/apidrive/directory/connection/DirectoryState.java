@@ -10,6 +10,7 @@ import apidrive.common.problem.ProblemException;
 /** Whether this node can use the directory. All texts may be shown to strangers. */
 public enum DirectoryState {
     UP("The directory answers.", ""),
+    STORAGE_NODE("This server only stores chunks, and knows no files or accounts.", "Use a full node."),
     UNREACHABLE("The database of the directory does not answer, or cannot confirm a commit.",
             "Check the database servers of the directory and the log of this server. If the directory is lost for "
             + "good, 'apidrive directory restore' brings back its last dump."),

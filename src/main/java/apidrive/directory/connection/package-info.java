@@ -6,7 +6,7 @@
  * {@link JobLock} lets one node at a time run the directory's jobs. {@link DirectoryCopies} says how many servers have
  * each commit, and {@link UnconfirmedReads} keeps answers from resting on a commit that only one of them has.
  *
- * <p>All jobs share one lock. A lock for each would spread nothing, because the first node to start would take them
+ * <p>All jobs share one lock. A lock for each would spread nothing, because the node that starts first would take them
  * all. PostgreSQL's advisory locks were rejected: a frozen node keeps its session, and PgBouncer shares sessions.
  */
 package apidrive.directory.connection;

@@ -87,9 +87,9 @@ public final class ProtocolFilter extends HttpFilter {
     }
 
     /** Returns a refusal in the format of the protocol that gets the request, or else of the native API. */
-    Answer refusal(RuntimeException cause, HttpServletRequest request) {
+    public Answer refusal(RuntimeException cause, HttpServletRequest request) {
         return match(request).map(match -> match.protocol().refusal(cause, request))
-                .orElseGet(() -> ProblemAnswers.of(cause, request));
+                .orElseGet(() -> ProblemAnswers.refusal(cause, request));
     }
 
     private Optional<Match> match(HttpServletRequest request) {

@@ -30,8 +30,9 @@ public final class RouteTable {
         /s/*                                        handler   own      client   read     directory
         /api/drive/batch/{retrieve,renew}           jax-rs    public   client   read     any-case post-reads
         /api/drive/batch/store                      jax-rs    public   client   read     any-case
-        /api/drive/{object/*,upload}                jax-rs    public   client   read     any-case
-        /api/drive/upload/*                         jax-rs    public   client   read     any-case no-prefetch
+        /api/drive/object/*                         jax-rs    public   client   read     any-case
+        /api/drive/upload                           jax-rs    public   client   read     any-case directory
+        /api/drive/upload/*                         jax-rs    public   client   read     any-case no-prefetch directory
         /api/drive/{slots,load,network,servers}     jax-rs    public   client   read     any-case
         /api/drive/openapi.json                     jax-rs    all      client   read     any-case
         /api/drive/{session,jwt,registration}       jax-rs    own      client   read     any-case no-store directory
@@ -55,10 +56,11 @@ public final class RouteTable {
 
         /{admin/*,shared/*,style.css}               page      all      admin    read
         /lib/chart.js                               page      all      admin    read
-        /{,index.html,favicon.svg,lib/*,docs/*}     page      all      client   read
-        /{start/*,drive/*,view/*,account/*,link/*}  page      all      client   read
-        /home                                       page      all      client   read     any-case
-        /home/index                                 page      all      client   read     any-case
+        /{favicon.svg,lib/*,docs/*}                 page      all      client   read
+        /{,index.html}                              page      all      client   read     directory
+        /{start/*,drive/*,view/*,account/*,link/*}  page      all      client   read     directory
+        /home                                       page      all      client   read     any-case directory
+        /home/index                                 page      all      client   read     any-case directory
 
         /{api/*,accounts/*,health/*,metrics/*}      none      public   client   none     any-case
 

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
+import apidrive.common.problem.Problem;
+import apidrive.common.problem.ProblemException;
 import apidrive.http.Answer;
 import apidrive.http.ProblemAnswers;
 import jakarta.servlet.http.HttpServletRequest;
@@ -42,6 +44,9 @@ final class DtfcErrors {
      */
     static Answer of(Throwable thrown, HttpServletRequest request) {
         Answer answer = thrown instanceof IOException ? Answer.of(500) : ProblemAnswers.of(thrown, request);
+        if (thrown instanceof ProblemException failure && failure.problem() == Problem.STORAGE_NODE) {
+            return withText(answer, failure.detail() + "\n");
+        }
         return answer.status() == BUSY ? withText(answer, text(BUSY)).with("Retry-After", TWO_MINUTES)
                 : withText(answer, text(answer.status()));
     }

@@ -1,10 +1,15 @@
 package apidrive.legacy.sos;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
 
 import apidrive.common.config.ProtocolName;
+import apidrive.common.problem.Problem;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 import apidrive.http.Answer;
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -29,6 +34,10 @@ public final class UploadProtocol extends SosProtocol {
 
     @Override
     public Answer refusal(RuntimeException cause, HttpServletRequest request) {
+        if (cause instanceof ProblemException failure && failure.problem() == Problem.STORAGE_NODE) {
+            byte[] error = Format.JSON.write(new Document().with("error", failure.detail()));
+            return SosAnswers.storeError(cause, request, new String(error, StandardCharsets.UTF_8));
+        }
         return SosAnswers.storeError(cause, request, FAILED);
     }
 
