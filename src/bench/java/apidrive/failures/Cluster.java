@@ -41,7 +41,10 @@ final class Cluster implements AutoCloseable {
     private final Map<String, Integer> numbers = new ConcurrentHashMap<>();
     private final Thread atExit = new Thread(this::shutDownAndDelete, "cluster-exit");
 
-    /** Defines {@code size} nodes without starting them. They share a network key if {@code isClosed}. */
+    /**
+     * Defines {@code size} nodes without starting them. If {@code isClosed}, they are storage nodes that share a
+     * network key: any of them may lose its disk, which the machine with an embedded directory must not.
+     */
     Cluster(Path folder, int size, boolean isClosed, Build build) throws IOException {
         this.folder = folder;
         this.build = build;
@@ -56,17 +59,15 @@ final class Cluster implements AutoCloseable {
                 Integer.toString(COPIES),
                 "--ack", "2", "--slots", "1000000", "--weight", "1000", "--cache-bytes", "0", "--rate-chunks", "0"));
         if (isClosed) {
-            for (String key : List.of("network", "master")) {
-                Path file = Files.writeString(folder.resolve(key + ".key"), Secret.random());
-                common.put("--" + key + "-key-file", file.toString());
-            }
+            common.put("--network-key-file", Files.writeString(folder.resolve("key"), Secret.random()).toString());
         } else {
             common.put("--open-network", "true");
         }
         for (ClusterNode node : nodes) {
             Map<String, String> own = new TreeMap<>(common);
             own.put("--zone", "zone-" + node.number() % ZONES);
-            own.put("--join", nodes.stream().map(seed -> seed.url().toString()).collect(Collectors.joining(",")));
+            own.put("--join", nodes.stream().filter(other -> other != node).map(other -> other.url().toString())
+                    .collect(Collectors.joining(",")));
             node.setOptions(own);
         }
         Runtime.getRuntime().addShutdownHook(atExit);

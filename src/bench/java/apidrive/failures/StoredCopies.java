@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Set;
 
 import apidrive.app.postgres.EmbeddedDatabase;
-import apidrive.directory.account.Credential;
-import apidrive.directory.account.Credentials;
+import apidrive.common.sql.Database;
+import apidrive.http.auth.NodeSessions;
 
 /**
  * The copies on each node, read directly from its PostgreSQL so that the check does not rely on the node's code. A
@@ -68,10 +68,8 @@ record StoredCopies(List<Set<String>> intact, long damaged, long hints) {
     }
 
     /** Creates an administrator's token directly in the database, as the command line does. */
-    static String adminToken(ClusterNode node) throws SQLException {
-        try (Connection connection = connect(node)) {
-            return Credentials.create(connection, Credential.Draft.nodeToken("failures", true)).text();
-        }
+    static String adminToken(ClusterNode node) {
+        return new NodeSessions(Database.of(() -> connect(node))).open().secret().text();
     }
 
     /** Counts the given chunks that have fewer than {@code wanted} intact copies in the cluster. */

@@ -5,7 +5,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 import apidrive.api.admin.AuditResource;
@@ -42,7 +41,6 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Disk;
 import apidrive.common.sql.SqlFailure;
 import apidrive.directory.Contents;
-import apidrive.directory.Listing;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.SessionExpiry;
@@ -160,12 +158,13 @@ final class AdminModule implements AutoCloseable {
         ReplicationModule replication = storage.replication();
         ObjectModule objects = storage.objects();
         int copies = config.network().copies();
-        LongSupplier unsettled = () -> isDirectoryHere.getAsBoolean() ? objects.pins().unsettled() : 0;
-        BooleanSupplier hasFiles = () -> isDirectoryHere.getAsBoolean() && !new Listing(directory).isEmpty();
+        BooleanSupplier hostsData = () -> isDirectoryHere.getAsBoolean() && EmptyDrive.hasData(directory);
+        BooleanSupplier isNeeded = () -> hostsData.getAsBoolean()
+                || isDirectoryHere.getAsBoolean() && objects.pins().unsettled() > 0;
         return List.of(
-                new NetworkResource(config.network().name(), network.isClosed(), network.membership(), hasFiles,
+                new NetworkResource(config.network().name(), network.isClosed(), network.membership(), hostsData,
                         audit),
-                new RepairResource(network.view(), replication.repair(), unsettled, pieces::count,
+                new RepairResource(network.view(), replication.repair(), isNeeded, pieces::count,
                         stored::scrubServers, replication.statusCollector(), storage.local().inventory(), jobs,
                         audit, leaseClock, copies),
                 new HealResource(new HealTable(database), replication.statusCollector(), leaseClock),

@@ -15,6 +15,11 @@ final class EmptyDrive {
     private EmptyDrive() {
     }
 
+    /** Whether a directory has an account, a file or an object. */
+    static boolean hasData(Database directory) {
+        return directory.first(HAS_DATA, row -> row.getBoolean(1)).orElseThrow();
+    }
+
     /**
      * Deletes the directory on this machine and the node's memory of it, before the node starts. Returns false and
      * changes nothing if the drive has an account, a file, an object or another node, or its directory is elsewhere.
@@ -25,8 +30,7 @@ final class EmptyDrive {
         if (!directory.isKnown() || !directory.isHere()) {
             return own.first(KNOWS_DRIVE, row -> true).isEmpty();
         }
-        if (own.first(HAS_PEERS, row -> true).isPresent()
-                || directory.database().first(HAS_DATA, row -> row.getBoolean(1)).orElseThrow()) {
+        if (own.first(HAS_PEERS, row -> true).isPresent() || hasData(directory.database())) {
             return false;
         }
         own.update(FORGET);

@@ -200,6 +200,17 @@ class SharedDirectoryIT {
                 .extracting(server -> server.text("Role").orElseThrow()).containsExactly("full", "full", "full"));
     }
 
+    @Test
+    void any_node_may_drain_if_the_directory_is_elsewhere() {
+        TestClient admin = administrator(first);
+        invite(admin, "cleo");
+
+        admin.ok("PUT", "/api/admin/network/state", "State", "draining");
+        admin.ok("PUT", "/api/admin/network/state", "State", "active");
+
+        network.awaitAllActive();
+    }
+
     /** How many nodes have the first chunk. */
     private static long copies(byte[] data) {
         String copies = "SELECT count(*) FROM apidrive.chunk WHERE id = '"

@@ -109,7 +109,8 @@ public final class TestNetwork implements AutoCloseable {
                 all.putAll(directory.directorySettings());
             }
             settings.add(all);
-            databases.add(TestDatabase.withPartitions());
+            TestDatabase database = TestDatabase.withPartitions();
+            databases.add(directory == null ? database : database.withoutDirectory());
             nodes.add(TestNode.start(databases.get(number), all));
         }
         awaitAllActive();

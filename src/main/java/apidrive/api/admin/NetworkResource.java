@@ -40,20 +40,20 @@ public final class NetworkResource {
     private final String name;
     private final boolean isClosed;
     private final Membership membership;
-    private final BooleanSupplier hasFiles;
+    private final BooleanSupplier hostsData;
     private final AuditedActions actions;
 
     /**
-     * @param name     the name of the network
-     * @param isClosed whether its nodes share a key
-     * @param hasFiles whether this node has the directory, and the directory contains files
+     * @param name      the name of the network
+     * @param isClosed  whether its nodes share a key
+     * @param hostsData whether the directory is on this node's machine, and has accounts, files or objects
      */
-    public NetworkResource(String name, boolean isClosed, Membership membership, BooleanSupplier hasFiles,
+    public NetworkResource(String name, boolean isClosed, Membership membership, BooleanSupplier hostsData,
             Audit audit) {
         this.name = name;
         this.isClosed = isClosed;
         this.membership = membership;
-        this.hasFiles = hasFiles;
+        this.hostsData = hostsData;
         this.actions = new AuditedActions(audit);
     }
 
@@ -89,8 +89,8 @@ public final class NetworkResource {
     }
 
     /**
-     * Announces this node's {@code State} to the network: active, read-only, draining or left. A node that hosts the
-     * directory cannot drain or leave while the directory contains files.
+     * Announces this node's {@code State} to the network: active, read-only, draining or left. Throws FORBIDDEN for a
+     * drain or leave while a directory with data is on this node's machine.
      */
     @PUT
     @Path("state")
@@ -100,9 +100,10 @@ public final class NetworkResource {
                 .orElseThrow(() -> MALFORMED.because("State must be active, read-only, draining or left"));
         String state = ServerState.of(declared).text();
         boolean isLeaving = declared == AnnouncedState.DRAINING || declared == AnnouncedState.LEFT;
-        if (isLeaving && hasFiles.getAsBoolean()) {
-            throw FORBIDDEN.because("this server has the directory of all files, which other servers cannot take over "
-                    + "while it runs. To replace it, stop it and run 'apidrive directory restore' on the new server");
+        if (isLeaving && hostsData.getAsBoolean()) {
+            throw FORBIDDEN.because("the directory with all accounts, files and objects is on this server's machine, "
+                    + "and a drain moves only chunks. To replace the server, stop it and run "
+                    + "'apidrive directory restore' on another one");
         }
         actions.run(AccessFilter.actor(request), "set-state", state, () -> {
             membership.declare(declared);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 import apidrive.chunk.Inventory;
@@ -44,7 +45,7 @@ public final class RepairResource {
 
     private final MemberClusterView network;
     private final RepairJobs repair;
-    private final LongSupplier unsettled;
+    private final BooleanSupplier isNeeded;
     private final LongSupplier pieces;
     private final Runnable pieceScrub;
     private final ReplicationStatusCollector statusCollector;
@@ -55,17 +56,17 @@ public final class RepairResource {
     private final int copies;
 
     /**
-     * @param unsettled  counts the releases that a directory on this machine has not sent yet
+     * @param isNeeded   whether a directory on this machine has data, or releases that it has not sent yet
      * @param pieces     counts the pieces on this node
      * @param pieceScrub makes the pieces on all servers due for their scrub
      * @param copies     the default number of copies per chunk
      */
-    public RepairResource(MemberClusterView network, RepairJobs repair, LongSupplier unsettled, LongSupplier pieces,
+    public RepairResource(MemberClusterView network, RepairJobs repair, BooleanSupplier isNeeded, LongSupplier pieces,
             Runnable pieceScrub, ReplicationStatusCollector statusCollector, Inventory inventory, JobRunner jobs,
             Audit audit, LeaseClock clock, int copies) {
         this.network = network;
         this.repair = repair;
-        this.unsettled = unsettled;
+        this.isNeeded = isNeeded;
         this.pieces = pieces;
         this.pieceScrub = pieceScrub;
         this.statusCollector = statusCollector;
@@ -97,7 +98,7 @@ public final class RepairResource {
                         .with("BytesPerSecond", Math.round(repair.throttle().rate())))
                 .with("Drain", new Document().with("Draining", isDraining).with("Left", drain.left())
                         .with("PiecesLeft", piecesLeft)
-                        .with("Done", isDraining && drain.isDone() && piecesLeft == 0 && unsettled.getAsLong() == 0))
+                        .with("Done", isDraining && drain.isDone() && piecesLeft == 0 && !isNeeded.getAsBoolean()))
                 .with("Scrub", new Document().with("Checked", repair.scrub().checked())
                         .with("Damaged", repair.scrub().damaged()))
                 .with("Sync", repair.sync().comparisons().entrySet().stream().map(entry -> new Document()
