@@ -36,7 +36,7 @@ final class FileTransfer implements Contender {
         return new FileTransfer(true, mebibytes, List.of(node), folder);
     }
 
-    /** Downloads the same file in each turn; it is uploaded to the first node of the network beforehand. */
+    /** Downloads the same file in each turn; it is uploaded to node 0 of the network beforehand. */
     static FileTransfer get(int mebibytes, List<NodeHost> network, Path folder) {
         return new FileTransfer(false, mebibytes, network, folder);
     }

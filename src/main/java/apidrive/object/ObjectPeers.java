@@ -123,8 +123,8 @@ public final class ObjectPeers {
 
     /**
      * Deletes an object that these uploaders stored without a path, in this node's directory and, in an open network,
-     * in those of all reachable peers. Returns false if none of the uploaders stored it. Throws CHUNK_UNAVAILABLE if an
-     * unreachable peer leaves that uncertain.
+     * in those of all reachable peers. Returns false if none of the uploaders stored it. Throws CHUNK_UNAVAILABLE if
+     * an unreachable peer leaves that uncertain.
      *
      * @param isAll whether to delete it for all uploaders in this node's directory, as an administrator may
      */

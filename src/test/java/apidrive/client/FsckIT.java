@@ -169,7 +169,8 @@ class FsckIT {
         assertRepairs("pin-missing " + root + ": object " + root);
         assertThat(database(0).number("SELECT count(*) FROM apidrive.pin WHERE chunk = '" + root + "'")).isOne();
         assertNoFaults();
-        assertThat(network.directory().number("SELECT count(*) FROM directory.audit WHERE action = 'repair-pin-missing'"
+        assertThat(network.directory().number(
+                "SELECT count(*) FROM directory.audit WHERE action = 'repair-pin-missing'"
                 + " AND subject = '" + root + "' AND outcome = 'done'")).isOne();
     }
 

@@ -62,8 +62,8 @@ public final class DesktopResource {
         stores.add(space(fields, identity), draft, authenticator.requireCaller(request));
         Document answer = new Document().with("Id", address.id().toString()).with("Name", draft.name())
                 .with("Client", client.text()).with("Guid", guid.toString()).with("Servers", servers);
-        return client == DesktopClient.APIDRIVE ? answer.with("Fingerprint", tls.orElseThrow().fingerprint().toString())
-                : answer;
+        return client == DesktopClient.APIDRIVE
+                ? answer.with("Fingerprint", tls.orElseThrow().fingerprint().toString()) : answer;
     }
 
     private static Optional<String> space(Fields fields, Identity identity) {

@@ -38,7 +38,8 @@ public final class DesktopTls {
             throws GeneralSecurityException {
         this.selfSigned = selfSigned;
         this.context = SSLContext.getInstance("TLS");
-        KeyManager keys = new Keys(Map.of(SELF_SIGNED, selfSigned, CONFIGURED, () -> configured.orElseGet(selfSigned)));
+        KeyManager keys =
+                new Keys(Map.of(SELF_SIGNED, selfSigned, CONFIGURED, () -> configured.orElseGet(selfSigned)));
         context.init(new KeyManager[] {keys}, new TrustManager[0], null);
     }
 

@@ -78,7 +78,7 @@ class ObjectNetworkIT {
         }
     }
 
-    /** Stores an object through the first node; returns when three nodes have it. */
+    /** Stores an object through node 0; returns when three nodes have it. */
     private static Document store(byte[] data) {
         Reply answer = web(0).put(PATH + "?ack=3&name=a%20b.txt", data, "Content-Type", "text/plain",
                         UPLOADER[0], UPLOADER[1]);
