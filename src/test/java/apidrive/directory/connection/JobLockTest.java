@@ -1,0 +1,134 @@
+package apidrive.directory.connection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.security.SecureRandom;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Optional;
+
+import apidrive.cluster.membership.KnownDirectory;
+import apidrive.cluster.membership.member.NodeKey;
+import apidrive.common.config.KeyRing;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Schema;
+import apidrive.common.wire.NodeId;
+import apidrive.directory.secret.MasterKey;
+import apidrive.testing.TestDatabase;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class JobLockTest {
+    private static final String WRITE = "UPDATE directory.space SET max_versions = max_versions + 1";
+    private static final String WRITTEN = "SELECT max_versions FROM directory.space WHERE name = 'dtfc'";
+
+    private final TestDatabase database = TestDatabase.migrated();
+    private final NodeId firstNode = newId();
+    private DirectoryConnection directory;
+    private JobLock first;
+    private JobLock second;
+
+    @BeforeEach
+    void connect() {
+        DirectorySource source = new SameDatabase();
+        directory = new DirectoryConnection(source, new DirectoryCheck(source, firstNode,
+                new KnownDirectory(new Database(database.runner())), new MasterKey(KeyRing.of(new byte[32]))));
+        directory.start();
+        first = new JobLock(directory, firstNode);
+        second = new JobLock(directory, newId());
+        first.step(Instant.now());
+        second.step(Instant.now());
+    }
+
+    @AfterEach
+    void close() {
+        directory.close();
+        database.close();
+    }
+
+    @Test
+    void only_the_holder_can_write() {
+        first.database().update(WRITE);
+
+        assertThat(second.isHeld()).isFalse();
+        assertThatThrownBy(() -> second.database().update(WRITE)).isInstanceOf(ProblemException.class);
+        assertThat(database.number(WRITTEN)).isEqualTo(2);
+    }
+
+    @Test
+    void a_holder_that_was_frozen_changes_nothing_when_it_wakes_up() {
+        database.execute("UPDATE directory.job_lock SET ends_at = now() - interval '1 s'");
+        second.step(Instant.now());
+
+        assertThat(first.isHeld()).as("what the frozen node believes").isTrue();
+        assertThatThrownBy(() -> first.database().update(WRITE)).isInstanceOf(ProblemException.class);
+        assertThatThrownBy(first::confirm).isInstanceOf(ProblemException.class);
+        assertThat(database.number(WRITTEN)).isOne();
+        second.confirm();
+    }
+
+    @Test
+    void another_node_takes_over_at_once_after_a_clean_stop() {
+        first.close();
+
+        second.step(Instant.now());
+
+        assertThat(second.isHeld()).isTrue();
+    }
+
+    @Test
+    void a_node_that_was_killed_takes_its_lock_back_when_it_starts() {
+        JobLock restarted = new JobLock(directory, firstNode);
+
+        restarted.step(Instant.now());
+        first.step(Instant.now());
+
+        assertThat(restarted.isHeld()).isTrue();
+        assertThat(first.isHeld()).isFalse();
+    }
+
+    private static NodeId newId() {
+        return NodeKey.generate(new SecureRandom()).id();
+    }
+
+    private final class SameDatabase implements DirectorySource {
+        @Override
+        public boolean find(Optional<DirectoryState> last) {
+            return false;
+        }
+
+        @Override
+        public boolean mayCreate() {
+            return true;
+        }
+
+        @Override
+        public Connection open() throws SQLException {
+            return database.runner().getConnection();
+        }
+
+        @Override
+        public Connection openForCheck() throws SQLException {
+            return open();
+        }
+
+        @Override
+        public boolean isInNodeDatabase() {
+            return true;
+        }
+
+        @Override
+        public boolean isRemote() {
+            return false;
+        }
+
+        @Override
+        public int migrate() {
+            return Schema.DIRECTORY.migrate(database.owner(), database.runner());
+        }
+    }
+}
