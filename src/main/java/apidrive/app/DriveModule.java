@@ -19,6 +19,7 @@ import apidrive.common.config.NodeConfig;
 import apidrive.common.job.Job;
 import apidrive.common.job.JobRunner;
 import apidrive.common.sql.Database;
+import apidrive.directory.CopyReportJob;
 import apidrive.directory.Directory;
 import apidrive.directory.Listing;
 import apidrive.directory.Trash;
@@ -109,6 +110,7 @@ final class DriveModule implements AutoCloseable {
                 s3(database), dav(database, shares));
 
         JobLock lock = context.jobLock();
+        jobs.add(lock.guard(new CopyReportJob(lock.database(), network.view(), storage.replication().copyReporter())));
         jobs.add(lock.guard(new TrashCleanupJob(lock.database(), config.directory().restoreWindow())));
         jobs.add(lock.guard(new MultipartCleanupJob(lock.database(), config.directory().restoreWindow())));
         jobs.addAll(hifadhi.jobs());

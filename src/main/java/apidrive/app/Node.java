@@ -253,6 +253,9 @@ public final class Node implements AutoCloseable {
         List<PeerRoute> peerRoutes = new ArrayList<>(replication.routes());
         peerRoutes.addAll(objects.routes());
         peerRoutes.addAll(stores.peerRoutes());
+        if (network.isClosed()) {
+            peerRoutes.add(replication.copyReporter());
+        }
         peerRoutes.addAll(context.directory().routes());
         List<Handler> all = new ArrayList<>(drive.handlers());
         all.add(new StoreRetrieveHandler(replication.chunks(), traffic.rateLimit()));

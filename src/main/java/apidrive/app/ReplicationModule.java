@@ -28,6 +28,7 @@ import apidrive.cluster.replication.rpc.ReplicaRpc;
 import apidrive.cluster.replication.write.ReplicatedWriter;
 import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.cluster.status.ChunkCounts;
+import apidrive.cluster.status.CopyReporter;
 import apidrive.cluster.status.ReplicationStatus;
 import apidrive.cluster.status.ReplicationStatusCollector;
 import apidrive.cluster.status.ReplicationStatusJob;
@@ -59,6 +60,7 @@ final class ReplicationModule implements AutoCloseable {
     private final RemoteReplicaStores peers;
     private final ReleaseModule release;
     private final ReplicationStatusCollector statusCollector;
+    private final CopyReporter copyReporter;
     private final ReplicaLocator locator;
     private final RepairRequests repairRequests;
     private final ChunkBlocker blocker;
@@ -92,6 +94,8 @@ final class ReplicationModule implements AutoCloseable {
         this.blocker = new ChunkBlocker(network, peers, localChunks.blocks(), clock);
         this.statusCollector = new ReplicationStatusCollector(network, new ChunkCounts(database, network.self()),
                 repair.sync(), settings.copies());
+        this.copyReporter =
+                new CopyReporter(database, network, statusCollector, repair.sync(), membership.client(), clock);
         this.statusTable = new ReplicationStatusTable(database, clock::toRealTime);
         this.statusMetrics = new ReplicationMetrics(context.metrics(), clock);
     }
@@ -114,6 +118,10 @@ final class ReplicationModule implements AutoCloseable {
 
     ReplicationStatusCollector statusCollector() {
         return statusCollector;
+    }
+
+    CopyReporter copyReporter() {
+        return copyReporter;
     }
 
     ReplicaLocator locator() {

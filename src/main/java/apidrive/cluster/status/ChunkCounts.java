@@ -75,7 +75,7 @@ public final class ChunkCounts {
         return database.inTransaction(connection -> {
             T consumer = listener.get();
             try (PreparedStatement statement =
-                    connection.prepareStatement(KNOWN.formatted(PARTITION + (Placement.MAX_BITS - bits)))) {
+                    connection.prepareStatement(KNOWN.formatted(partition(bits)))) {
                 statement.setFetchSize(PAGE);
                 Sql.bind(statement, self.uuid(), now.minus(LocalReplicaStore.SETTLE_TIME), now);
                 try (ResultSet rows = statement.executeQuery()) {
@@ -90,7 +90,12 @@ public final class ChunkCounts {
         });
     }
 
-    private static Set<NodeId> nodes(Array ids) throws SQLException {
+    /** Returns the SQL expression for the number of the partition that the column {@code id} is in. */
+    static String partition(int bits) {
+        return PARTITION + (Placement.MAX_BITS - bits);
+    }
+
+    static Set<NodeId> nodes(Array ids) throws SQLException {
         return Arrays.stream((UUID[]) ids.getArray()).map(NodeId::new).collect(Collectors.toUnmodifiableSet());
     }
 }

@@ -63,6 +63,11 @@ public final class ReplicationStatusCollector {
         return last == null ? 0 : last.lacking();
     }
 
+    /** Whether the last count found a chunk with only one reachable copy. */
+    boolean hasSoleCopies() {
+        return last != null && !last.soleCopies().isEmpty();
+    }
+
     /**
      * Returns the sum of the latest counts of all nodes. Nodes adopt a new placement at different times, which makes
      * the sum wrong for a few seconds; during that time this returns the previous result.

@@ -52,6 +52,15 @@ class ViewsTest {
             entry("unreachable_owners", "owner uuid, since timestamptz, url text, chunks int8"),
             entry("files", "space text, path text, size int8, versions int8, media_type text, modified_at "
                     + "timestamptz"),
+            entry("accounts", "name text, display_name text, is_group bool, is_administrator bool, is_disabled bool, "
+                    + "quota int8, files int8, current_bytes int8, bytes int8"),
+            entry("shares", "id uuid, space text, path text, kind text, recipient text, may_read bool, may_add bool, "
+                    + "may_change bool, may_delete bool, has_password bool, downloads int8, max_downloads int4, "
+                    + "creator text, created_at timestamptz, ends_at timestamptz"),
+            entry("damaged_files",
+                    "space text, path text, version int4, is_current bool, state text, known int4, wanted int4"),
+            entry("files_at_risk", "server uuid, url text, space text, path text, version int4, is_current bool"),
+            entry("copy_reports", "server uuid, url text, at timestamptz, is_reachable bool, is_complete bool"),
             entry("spaces", "name text, files int8, bytes int8, in_trash int8"),
             entry("stores", "id uuid, name text, kind text, space text, zone text, is_draining bool, capacity int8, "
                     + "used int8, pieces int8, bytes int8, failing_since timestamptz, error text"),

@@ -1,0 +1,139 @@
+package apidrive.cluster.status;
+
+import java.nio.ByteBuffer;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+
+import apidrive.cluster.repair.SyncJob;
+import apidrive.cluster.replication.replica.LocalReplicaStore;
+import apidrive.cluster.replication.replica.MemberClusterView;
+import apidrive.cluster.status.CopyReport.Weakness;
+import apidrive.cluster.transport.PeerClient;
+import apidrive.cluster.transport.PeerRoute;
+import apidrive.common.placement.Placement;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.IdPrefix;
+import apidrive.common.wire.NodeId;
+
+/**
+ * Makes this node's {@link CopyReport}, and asks peers for theirs. It reads all pins only while the last count found
+ * a chunk that lacks copies or has only one; otherwise it reads the heal queue. Thread-safe.
+ */
+public final class CopyReporter implements PeerRoute {
+    private static final String PATH = "/api/peer/copy-report";
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);  // longer than the statement timeout
+    private static final int PAGE = 1_000;
+    /** Hints are ignored for their first few seconds: right after a write, the last copy is still in flight. */
+    private static final String PINS = """
+            WITH needed AS (
+                SELECT chunk AS id, array_agg(node) AS nodes,
+                       coalesce(array_agg(source) FILTER (WHERE source IS NOT NULL), '{}') AS sources
+                  FROM apidrive.heal LEFT JOIN LATERAL unnest(sources) AS source ON true
+                 WHERE node = ? OR created_at <= ?
+                 GROUP BY chunk)
+            SELECT DISTINCT pin, %s, coalesce(nodes, '{}'), coalesce(sources, '{}'), copies, damaged_at IS NOT NULL
+              FROM apidrive.chunk JOIN apidrive.pin ON pin.chunk = chunk.id LEFT JOIN needed USING (id)
+             WHERE %s""";
+    private static final String SUSPECTS = "nodes IS NOT NULL";
+    private static final String DAMAGED = "damaged_at IS NOT NULL";
+
+    private final Database database;
+    private final MemberClusterView network;
+    private final ReplicationStatusCollector counts;
+    private final SyncJob sync;
+    private final PeerClient client;
+    private final InstantSource runningTime;
+
+    public CopyReporter(Database database, MemberClusterView network, ReplicationStatusCollector counts, SyncJob sync,
+            PeerClient client, InstantSource runningTime) {
+        this.database = database;
+        this.network = network;
+        this.counts = counts;
+        this.sync = sync;
+        this.client = client;
+        this.runningTime = runningTime;
+    }
+
+    /** Returns the report of this node or of a peer. Throws what {@link PeerClient#call} throws. */
+    public CopyReport of(NodeId node) {
+        return node.equals(network.self()) ? own() : CopyReport.unpack(
+                client.call(node, network.url(node).orElseThrow(), PATH, List.of(), TIMEOUT, CopyReport.MAX_BYTES));
+    }
+
+    @Override
+    public String path() {
+        return PATH;
+    }
+
+    @Override
+    public int maxBytes() {
+        return 0;
+    }
+
+    @Override
+    public List<ByteBuffer> handle(NodeId sender, byte[] body) {
+        return List.of(ByteBuffer.wrap(own().pack()));
+    }
+
+    /** One report at a time, so that peers cannot occupy the pool with scans. */
+    private synchronized CopyReport own() {
+        boolean isAlone = network.size() <= 1;
+        boolean isRepairing = counts.lacking(runningTime.instant()).chunks() > 0;
+        String filter = isAlone ? DAMAGED : isRepairing || counts.hasSoleCopies() ? "true" : SUSPECTS;
+        Placement placement = network.placement();
+        Map<NodeId, SyncJob.Comparison> comparisons = isRepairing ? sync.comparisons() : Map.of();
+        return database.inTransaction(connection -> {
+            Map<UUID, Weakness> pins = new HashMap<>();
+            boolean isComplete = true;
+            try (PreparedStatement statement =
+                    connection.prepareStatement(PINS.formatted(ChunkCounts.partition(placement.bits()), filter))) {
+                statement.setFetchSize(PAGE);
+                Sql.bind(statement, network.self().uuid(), runningTime.instant().minus(LocalReplicaStore.SETTLE_TIME));
+                try (ResultSet rows = statement.executeQuery()) {
+                    while (rows.next()) {
+                        isComplete &= add(pins, rows.getObject(1, UUID.class), weakness(rows, placement, comparisons));
+                    }
+                }
+            }
+            return new CopyReport(pins, isComplete, isAlone);
+        });
+    }
+
+    /** Returns false if there is no room. Half of it is kept for pins that have at most one good copy. */
+    private static boolean add(Map<UUID, Weakness> pins, UUID pin, Weakness weakness) {
+        boolean isSerious = weakness.isDamaged() || weakness.known() <= 1;
+        if (!isSerious && weakness.known() >= weakness.wanted()) {
+            return true;
+        }
+        if (!pins.containsKey(pin) && pins.size() >= (isSerious ? CopyReport.MAX_PINS : CopyReport.MAX_PINS / 2)) {
+            return false;
+        }
+        pins.merge(pin, weakness, Weakness::or);
+        return true;
+    }
+
+    /** A new replica that is being filled leaves no hint here. While repair runs, its last comparison tells. */
+    private Weakness weakness(ResultSet row, Placement placement, Map<NodeId, SyncJob.Comparison> comparisons)
+            throws SQLException {
+        IdPrefix partition = new IdPrefix(placement.bits(), row.getInt(2));
+        int wanted = Math.min(row.getInt(5), Math.max(1, network.size()));
+        boolean isDamaged = row.getBoolean(6);
+        Set<NodeId> present = new HashSet<>(placement.ranking(partition).stream().limit(wanted)
+                .filter(node -> !comparisons.containsKey(node)
+                        || !comparisons.get(node).different().contains(partition)).toList());
+        present.addAll(ChunkCounts.nodes(row.getArray(4)));
+        present.removeAll(ChunkCounts.nodes(row.getArray(3)));
+        present.removeIf(node -> node.equals(network.self()) || !network.isReachable(node));
+        return new Weakness(present.size() + (isDamaged ? 0 : 1), wanted, isDamaged, !isDamaged && present.isEmpty());
+    }
+}
