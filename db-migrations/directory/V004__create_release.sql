@@ -88,3 +88,16 @@ COMMENT ON COLUMN directory.deletion_pause.pause IS 'Id of the pause';
 COMMENT ON COLUMN directory.deletion_pause.reason IS
     'restore: the directory was restored or adopted, and an administrator may end the pause; backup: one is running';
 COMMENT ON COLUMN directory.deletion_pause.ends_at IS 'When the pause ends; a running backup keeps postponing this';
+
+-- Nodes refuse entries of the block list that were signed in an earlier epoch. After a restore, full nodes sign these
+-- rows again, so that they still reach new nodes. An open network does not use the table.
+CREATE TABLE directory.block (
+    chunk      uuid    NOT NULL PRIMARY KEY,
+    version    bigint  NOT NULL CHECK (version >= 0),
+    is_blocked boolean NOT NULL
+);
+
+COMMENT ON TABLE directory.block IS 'One row per chunk that an administrator blocked, or blocked and unblocked';
+COMMENT ON COLUMN directory.block.chunk IS 'Id of the chunk';
+COMMENT ON COLUMN directory.block.version IS 'Microseconds since 1970; on the nodes, the highest version wins';
+COMMENT ON COLUMN directory.block.is_blocked IS 'False after the chunk was unblocked';

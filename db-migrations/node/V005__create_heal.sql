@@ -31,7 +31,9 @@ CREATE TABLE apidrive.block_list (
     version    bigint      NOT NULL CHECK (version >= 0),
     is_blocked boolean     NOT NULL,
     changed_at timestamptz NOT NULL,
-    has_bytes  boolean     NOT NULL DEFAULT true
+    has_bytes  boolean     NOT NULL DEFAULT true,
+    epoch      bigint      NOT NULL DEFAULT 0,
+    signature  bytea       NOT NULL DEFAULT ''
 );
 
 COMMENT ON TABLE apidrive.block_list IS 'One row per chunk that an administrator blocked, or blocked and unblocked';
@@ -42,6 +44,9 @@ COMMENT ON COLUMN apidrive.block_list.is_blocked IS 'False after the chunk was u
 COMMENT ON COLUMN apidrive.block_list.changed_at IS 'When this node learned of the change';
 COMMENT ON COLUMN apidrive.block_list.has_bytes IS
     'Whether this node still has to delete the bytes if the chunk is blocked';
+COMMENT ON COLUMN apidrive.block_list.epoch IS 'Epoch in which the directory signed the entry; 0 in an open network';
+COMMENT ON COLUMN apidrive.block_list.signature IS
+    'Public key, epoch and signature of the directory; empty in an open network';
 
 CREATE TABLE apidrive.scrub_cursor (
     only_one boolean     NOT NULL PRIMARY KEY DEFAULT true CHECK (only_one),

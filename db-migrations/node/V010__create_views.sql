@@ -225,18 +225,19 @@ COMMENT ON COLUMN apidrive_view.objects.file_name IS 'File name that the client 
 COMMENT ON COLUMN apidrive_view.objects.stored_at IS 'When this node got the root chunk';
 
 CREATE VIEW apidrive_view.unreachable_owners AS
-SELECT unreachable_owner.owner, apidrive.real_time(unreachable_owner.since) AS since, peers.url,
+SELECT unreachable_owner.owner, apidrive.real_time(unreachable_owner.since) AS since,
+       (SELECT min(url) FROM apidrive.peer WHERE left(directory::text, 18) = left(owner::text, 18)) AS url,
        (SELECT count(DISTINCT chunk) FROM apidrive.pin
          WHERE pin BETWEEN overlay(owner::text PLACING '0000-000000000000' FROM 20)::uuid
                        AND overlay(owner::text PLACING 'ffff-ffffffffffff' FROM 20)::uuid) AS chunks
-  FROM apidrive.unreachable_owner LEFT JOIN apidrive_view.peers ON left(peers.id::text, 18) = left(owner::text, 18);
+  FROM apidrive.unreachable_owner;
 
 COMMENT ON VIEW apidrive_view.unreachable_owners IS
-    'One row per unreachable node whose files and objects still have chunks pinned here';
+    'One row per unreachable directory whose files and objects still have chunks pinned here';
 COMMENT ON COLUMN apidrive_view.unreachable_owners.owner IS
-    'Id of the node; only the first 8 bytes are known if it has left the network';
+    'The first 8 bytes of the directory''s id, followed by zeros';
 COMMENT ON COLUMN apidrive_view.unreachable_owners.since IS 'When it first failed to answer';
-COMMENT ON COLUMN apidrive_view.unreachable_owners.url IS 'URL of the node; null: it has left the network';
+COMMENT ON COLUMN apidrive_view.unreachable_owners.url IS 'URL of a node that serves it; null: none is known';
 COMMENT ON COLUMN apidrive_view.unreachable_owners.chunks IS 'Number of chunks that it has pinned here';
 
 COMMENT ON COLUMN apidrive_view.slots.used IS 'Slots in use: one for each chunk, and up to 16 for each piece';

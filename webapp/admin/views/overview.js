@@ -23,7 +23,7 @@ const SOURCES = {
   jobs: { subject: 'jobs', interval: OFTEN, read: () => api.get('jobs') },
   spaces: { subject: 'files', interval: OFTEN, read: () => api.get('spaces') },
   stores: { subject: 'stores', interval: OFTEN, read: () => api.get('store-problems') },
-  owners: { subject: 'lost servers', interval: SELDOM, read: () => api.get('network/unreachable-owners') },
+  owners: { subject: 'lost directories', interval: SELDOM, read: () => api.get('network/unreachable-owners') },
   samples: { subject: 'requests', interval: SELDOM, read: () => api.get('history') },
 };
 

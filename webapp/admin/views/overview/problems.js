@@ -168,8 +168,8 @@ const notActive = ({ State }, { reload }) => ({
 });
 
 const keptForOthers = (owners) => ({
-  key: 'owners', state: 'space held for a lost server',
-  title: `Space is held for ${plural(owners.length, 'server that does', 'servers that do')} not answer`,
+  key: 'owners', state: 'space held for a lost directory',
+  title: `Space is held for ${plural(owners.length, 'directory that does', 'directories that do')} not answer`,
   actions: [['Show servers', '#network']],
 });
 

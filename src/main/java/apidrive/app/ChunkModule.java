@@ -10,6 +10,7 @@ import apidrive.chunk.postgres.PartitionSweepJob;
 import apidrive.chunk.postgres.PostgresBlockList;
 import apidrive.chunk.postgres.PostgresChunkStore;
 import apidrive.chunk.postgres.PostgresInventory;
+import apidrive.cluster.release.SignedBlockList;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.job.JobRunner;
 import apidrive.common.sql.Database;
@@ -36,7 +37,8 @@ final class ChunkModule implements AutoCloseable {
         store.createPartitionsAhead(clock.instant());
         this.inventory = new PostgresInventory(database);
         this.blocks = new PostgresBlockList(database);
-        this.service = new ChunkService(store, inventory, blocks, clock, lease, limits(config), context.metrics());
+        this.service = new ChunkService(store, inventory, new SignedBlockList(blocks, context.epochs()), clock, lease,
+                limits(config), context.metrics());
     }
 
     Lease lease() {

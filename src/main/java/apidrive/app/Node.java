@@ -296,7 +296,7 @@ public final class Node implements AutoCloseable {
 
     private LoadReport loadReport(NodeLoad load) {
         return new LoadReport(chunks.service().slots().used(), (float) load.score(),
-                (float) replication.statusCollector().share());
+                (float) replication.statusCollector().share(), replication.release().isLowOnSpaceHere());
     }
 
     private static String readVersion() {

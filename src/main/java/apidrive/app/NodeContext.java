@@ -1,6 +1,8 @@
 package apidrive.app;
 
 import apidrive.chunk.LeaseClock;
+import apidrive.cluster.release.DirectoryEpochs;
+import apidrive.cluster.release.PostgresDirectoryEpochs;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.DatabaseClock;
@@ -35,6 +37,10 @@ record NodeContext(NodeConfig config, NodeKeys keys, Database database, Director
     /** The directory's database, for requests. Jobs use that of {@link #jobLock}. */
     Database directoryDatabase() {
         return directory.connection().database();
+    }
+
+    DirectoryEpochs epochs() {
+        return new PostgresDirectoryEpochs(database, directory.known());
     }
 
     JobLock jobLock() {

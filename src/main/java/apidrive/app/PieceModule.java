@@ -18,10 +18,12 @@ import apidrive.common.job.JobRunner;
 import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
 import apidrive.directory.connection.DirectoryConnection;
+import apidrive.directory.connection.JobLock;
 import apidrive.directory.store.ServerStripes;
 import apidrive.directory.store.StoreProblemsJob;
 import apidrive.directory.store.StoreVerification;
 import apidrive.directory.store.Stores;
+import apidrive.piece.DeletionGuards;
 import apidrive.piece.PieceCheck;
 import apidrive.piece.PieceJobs;
 import apidrive.piece.PieceMover;
@@ -58,7 +60,6 @@ final class PieceModule implements AutoCloseable {
         PieceTables tables = PieceTables.of(context.directoryDatabase(), directory.restoreWindow());
         StripeReader stripes = new StripeReader(tables.pieces(), connector, clock);
         StripeWriter writer = new StripeWriter(tables.deletions(), connector, transfers);
-        RepairDelays delays = new RepairDelays(context.config().network().healDelay(), directory.storeRepairDelay());
         this.reader = new PieceReader(tables.sets(), tables.pieces(), stripes,
                 storage.local().service().blocks()::isBlocked, transfers);
         this.mover = new PieceMover(tables, storage.objects().reader(), reader, stripes, writer, clock);
@@ -74,10 +75,8 @@ final class PieceModule implements AutoCloseable {
         this.resources = List.of(new SpaceStorageResource(access.authenticator(), spaces, rows, verification),
                 new SharedStoreResource(access.authenticator(), rows, verification),
                 new StoreProblemsResource(problems));
-        jobs.add(new ServerListJob(tables, stores::servers, network::isReachable));
-        jobs.addAll(new PieceJobs(tables, connector, stripes, writer, transfers, clock)
-                .create(mover, delays, network::isReplaced, storage.replication().release()::isLowOnSpace));
-        jobs.add(problems);
+        lockedJobs(context, storage, stores).forEach(job -> jobs.add(context.jobLock().guard(job)));
+        jobs.add(problems);  // it only reads, and every full node shows its figures
     }
 
     PieceReader reader() {
@@ -125,5 +124,22 @@ final class PieceModule implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Creates the jobs that write. Unlike requests, they commit only while this node holds the job lock. */
+    private List<Job> lockedJobs(NodeContext context, StorageModules storage, StoreModule stores) {
+        NodeConfig.Directory directory = context.config().directory();
+        InstantSource clock = context.clock();
+        ClusterView network = storage.network().view();
+        JobLock lock = context.jobLock();
+        PieceTables tables = PieceTables.of(lock.database(), directory.restoreWindow());
+        StripeReader stripes = new StripeReader(tables.pieces(), stores::open, clock);
+        StripeWriter writer = new StripeWriter(tables.deletions(), stores::open, transfers);
+        List<Job> locked = new ArrayList<>(List.of(new ServerListJob(tables, stores::servers, network::isReachable)));
+        locked.addAll(new PieceJobs(tables, stores::open, stripes, writer, transfers, clock).create(
+                new PieceMover(tables, storage.objects().reader(), reader, stripes, writer, clock),
+                new RepairDelays(context.config().network().healDelay(), directory.storeRepairDelay()),
+                new DeletionGuards(network::isReplaced, storage.replication().release()::isLowOnSpace, lock::confirm)));
+        return locked;
     }
 }

@@ -1,6 +1,5 @@
 package apidrive.app;
 
-import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -11,19 +10,20 @@ import apidrive.chunk.Releases;
 import apidrive.chunk.Slots;
 import apidrive.chunk.postgres.PostgresPins;
 import apidrive.chunk.postgres.PostgresReleases;
-import apidrive.cluster.release.DirectoryEpochs;
+import apidrive.cluster.membership.member.LoadReport;
+import apidrive.cluster.release.AnnouncedDirectoryJob;
 import apidrive.cluster.release.DirectorySigner;
 import apidrive.cluster.release.NodeReleases;
 import apidrive.cluster.release.PinCollectorJob;
 import apidrive.cluster.release.PinDeletionJob;
 import apidrive.cluster.release.PinReleaseJob;
-import apidrive.cluster.release.PostgresDirectoryEpochs;
 import apidrive.cluster.release.PostgresDirectoryPins;
 import apidrive.cluster.release.ReleaseSender;
 import apidrive.cluster.replication.replica.ReplicaStores;
 import apidrive.common.job.JobRunner;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
+import apidrive.directory.block.DirectoryBlockList;
 import apidrive.directory.connection.DirectoryConnection;
 import apidrive.directory.connection.JobLock;
 
@@ -35,18 +35,22 @@ final class ReleaseModule {
     private final ChunkService chunks;
     private final MembershipModule membership;
     private final Releases rows;
-    private final DirectoryEpochs epochs;
     private final NodeReleases releases;
+    private final DirectoryBlockList blocks;
 
     ReleaseModule(NodeContext context, ChunkService chunks, MembershipModule membership) {
         this.context = context;
         this.chunks = chunks;
         this.membership = membership;
         this.rows = new PostgresReleases(context.database());
-        this.epochs = new PostgresDirectoryEpochs(context.database(), context.directory().known());
-        this.releases = new NodeReleases(rows, epochs,
+        this.releases = new NodeReleases(rows, context.epochs(),
                 new NodeReleases.Served(new PostgresDirectoryPins(context.directoryDatabase()), this::signer),
                 context.clock());
+        this.blocks = new DirectoryBlockList(context.directory().connection(), chunks.blocks());
+    }
+
+    DirectoryBlockList blocks() {
+        return blocks;
     }
 
     NodeReleases releases() {
@@ -58,22 +62,31 @@ final class ReleaseModule {
      * only this node counts, because strangers can report any figure.
      */
     boolean isLowOnSpace() {
-        return isLow(chunks.slots()) || context.disk().state().isLowOrFull() || membership.isClosed()
-                && NetworkCapacity.slotsByNode(membership.membership()).values().stream()
-                        .anyMatch(ReleaseModule::isLow);
+        return isLowOnSpaceHere() || membership.isClosed() && isAnyPeerLowOnSpace();
+    }
+
+    boolean isLowOnSpaceHere() {
+        Slots slots = chunks.slots();
+        return slots.free() * LOW_SPACE_DIVISOR < slots.total() || context.disk().state().isLowOrFull();
     }
 
     /** {@code calls} runs calls to peers; for {@code hasMissedRelease} see {@link PinCollectorJob}. */
     void start(JobRunner jobs, ReplicaStores peers, Executor calls, BooleanSupplier hasMissedRelease) {
-        InstantSource runningTime = context.leaseClock();
+        jobs.start(new PinDeletionJob(rows, this::onDeleted));
+        jobs.start(new PinCollectorJob(membership.view(), peers, new PostgresPins(context.database()), releases,
+                hasMissedRelease), context.leaseClock());
+        if (context.keys().master().isEmpty()) {
+            jobs.start(new AnnouncedDirectoryJob(membership.view(), context.directory().known()));
+            return;
+        }
         JobLock lock = context.jobLock();
         PinReleaseJob.Locked directory = new PinReleaseJob.Locked(new PostgresDirectoryPins(lock.database()),
                 context.directory().connection()::identity, lock::confirm);
-        jobs.start(lock.guard(new PinReleaseJob(directory,
-                new ReleaseSender(membership.view(), peers, releases, calls), this::isLowOnSpace, runningTime)));
-        jobs.start(new PinDeletionJob(rows, this::onDeleted));
-        jobs.start(new PinCollectorJob(membership.view(), peers, new PostgresPins(context.database()), releases,
-                hasMissedRelease), runningTime);
+        ReleaseSender sender = new ReleaseSender(membership.view(), peers, releases, calls);
+        jobs.start(lock.guard(new PinReleaseJob(directory, sender, this::isLowOnSpace, context.leaseClock())));
+        if (membership.isClosed()) {
+            jobs.start(blocks);
+        }
     }
 
     private Optional<DirectorySigner> signer() {
@@ -86,7 +99,10 @@ final class ReleaseModule {
         context.disk().recordChange((long) ids.size() * Chunk.MAX_BYTES);
     }
 
-    private static boolean isLow(Slots slots) {
-        return slots.free() * LOW_SPACE_DIVISOR < slots.total();
+    /** A node that takes no new chunks needs no room. */
+    private boolean isAnyPeerLowOnSpace() {
+        return membership.view().reachable().stream().flatMap(id -> membership.membership().table().find(id).stream())
+                .filter(peer -> peer.profile().offersRoom()).flatMap(peer -> peer.loadReport().stream())
+                .anyMatch(LoadReport::isLowOnSpace);
     }
 }

@@ -91,7 +91,7 @@ final class ReplicationModule implements AutoCloseable {
         this.replicaStore = new LocalReplicaStore(localChunks, network, queue, release.releases(), lease, clock);
         this.locator = new ReplicaLocator(network, peers, replicaStore, calls);
         this.repairRequests = new RepairRequests(network, queue, clock);
-        this.blocker = new ChunkBlocker(network, peers, localChunks.blocks(), clock);
+        this.blocker = new ChunkBlocker(network, peers, localChunks.blocks(), release.blocks(), clock);
         this.statusCollector = new ReplicationStatusCollector(network, new ChunkCounts(database, network.self()),
                 repair.sync(), settings.copies());
         this.copyReporter =

@@ -42,9 +42,9 @@ final class StoreModule implements AutoCloseable {
         this.stores = access.stores(context.directoryDatabase());
         this.localPieces = new PieceTable(context.database(), context.disk(), context.config().chunks().slots(),
                 network.view()::acceptsChunks);
-        this.servers = new ServerStores(localPieces, () -> context.directory().connection().identity().id(),
+        this.servers = new ServerStores(localPieces, context.directory().connection()::identity,
                 network.membership(), network.view(), network.client());
-        this.peerRoutes = network.isClosed() ? PieceRoutes.of(localPieces) : List.of();
+        this.peerRoutes = network.isClosed() ? PieceRoutes.of(localPieces, context.epochs()) : List.of();
         connectors.put(StoreKind.SERVER, servers);
         this.clouds = new Clouds(context.config().clouds(), stores, context.clock());
         Stream.of(StoreKind.values()).filter(StoreKind::isCloud).forEach(kind -> connectors.put(kind, clouds));

@@ -2,7 +2,9 @@ package apidrive.chunk;
 
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
 import apidrive.common.wire.ChunkId;
 
@@ -18,23 +20,39 @@ public interface BlockList {
      * @param version   microseconds since 1970 on the administrator's node, raised if necessary to exceed the
      *                  previous version known there
      * @param isBlocked false if the chunk was unblocked
+     * @param epoch     the epoch in which the directory signed the entry; 0 in an open network
+     * @param signature the directory's signature in hexadecimal; empty in an open network
      */
-    record Entry(ChunkId id, long version, boolean isBlocked) {
-        /** Returns the entry with the higher version; if the versions are equal, the one that blocks. */
+    record Entry(ChunkId id, long version, boolean isBlocked, long epoch, String signature) {
+        private static final Comparator<Entry> ORDER = Comparator.comparingLong(Entry::version)
+                .thenComparing(Entry::isBlocked).thenComparingLong(Entry::epoch);
+
+        /** An entry without a signature. */
+        public Entry(ChunkId id, long version, boolean isBlocked) {
+            this(id, version, isBlocked, 0, "");
+        }
+
+        /** The higher version is newer; if the versions are equal, the entry that blocks, and then the higher epoch. */
+        public boolean isNewerThan(Entry other) {
+            return ORDER.compare(this, other) > 0;
+        }
+
         public Entry newest(Entry other) {
-            boolean isNewer = version == other.version ? isBlocked : version > other.version;
-            return isNewer ? this : other;
+            return isNewerThan(other) ? this : other;
         }
     }
 
     /** Whether the chunk is blocked. Reads memory only. */
     boolean isBlocked(ChunkId id);
 
-    /** Blocks or unblocks the chunk; returns the new entry, whose version is above the known one. */
+    /** Blocks or unblocks the chunk on this node alone; returns the new entry, with a version above the known one. */
     Entry change(ChunkId id, boolean isBlocked, Instant now);
 
     /** Stores each entry that is newer than the current entry for its chunk. */
     void merge(Collection<Entry> entries, Instant now);
+
+    /** Returns the entries that exist for these chunks. */
+    Map<ChunkId, Entry> find(Collection<ChunkId> ids);
 
     /** Returns at most {@code limit} entries with ids above {@code after}, ascending, including unblocked chunks. */
     List<Entry> after(ChunkId after, int limit);

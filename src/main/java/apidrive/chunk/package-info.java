@@ -7,7 +7,7 @@
  *
  * <p><b>Why a stored object cannot vanish.</b>
  * <ol>
- * <li>Each object that is stored gets a pin: a new id, which only the node that created it may release.
+ * <li>Each object that is stored gets a pin: a new id, which only its owner, a directory, may release.
  * <li>Every copy of each of its chunks has a (pin, chunk) row, written in the transaction that stores the chunk.
  * <li>These rows never expire, so nothing has to renew them.
  * <li>A foreign key makes PostgreSQL refuse to delete a chunk that has such a row.
@@ -19,7 +19,7 @@
  * <li>A node deletes a copy, or reports that it is drained, only after every replica has confirmed a complete copy.
  * <li>Every ten minutes nodes compare chunks and pins and copy missing ones; every three weeks they verify all bytes.
  * <li>No pin expires: a node may be off for years, or have its clock set to any date, without losing its objects. The
- * one exception is an open network, which releases a node's pins once it has been unreachable for 60 days.
+ * one exception is an open network, which releases the pins of another drive after 60 days without an answer.
  * </ol>
  *
  * <p>{@link ChunkService} is the entry point. Concurrent stores share a transaction

@@ -6,7 +6,6 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 
 import apidrive.common.job.Job;
 import apidrive.common.problem.ProblemException;
@@ -22,33 +21,27 @@ final class PieceDeletionJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(PieceDeletionJob.class);
     private static final ParallelJob.Settings SETTINGS = new ParallelJob.Settings("piece-deletion",
             "Deletes pieces that no file needs, and releases the chunks of files that have moved to stores", 8);
-    /** By then a node that was off knows whether a restored directory has replaced it. */
+    /**
+     * Clouds and desktop members check no epoch. Within this time, a node that was off learns from its peers whether
+     * the directory was restored elsewhere.
+     */
     private static final Duration STARTUP_GRACE = Duration.ofMinutes(1);
     /** An unfinished move that no writer has resumed for this long is given up. */
     private static final Duration MAX_MOVE_PAUSE = Duration.ofDays(7);
     private static final int SETS = 200;  // per transaction
     private static final Duration IDLE = Duration.ofSeconds(2);
 
-    /**
-     * The state of the node.
-     *
-     * @param isReplaced   whether another directory has taken over; that one may still need the pieces
-     * @param isLowOnSpace whether the chunks of moved contents should go before the restore window ends
-     */
-    record NodeState(BooleanSupplier isReplaced, BooleanSupplier isLowOnSpace) {
-    }
-
     private final PieceTables tables;
     private final StoreConnector connector;
-    private final NodeState node;
+    private final DeletionGuards guards;
     private final ParallelJob<UUID> stores;
     private boolean hasStarted;
 
-    PieceDeletionJob(PieceTables tables, StoreConnector connector, NodeState node, Executor executor,
+    PieceDeletionJob(PieceTables tables, StoreConnector connector, DeletionGuards guards, Executor executor,
             InstantSource clock) {
         this.tables = tables;
         this.connector = connector;
-        this.node = node;
+        this.guards = guards;
         this.stores = new ParallelJob<>(SETTINGS, tables.deletions()::storesWithDue,
                 id -> now -> deleteOne(id, now), executor, clock);
     }
@@ -65,7 +58,7 @@ final class PieceDeletionJob implements Job {
 
     @Override
     public Duration step(Instant now) {
-        if (node.isReplaced().getAsBoolean()) {
+        if (guards.isReplaced().getAsBoolean()) {
             return IDLE;
         }
         if (!hasStarted) {
@@ -73,18 +66,19 @@ final class PieceDeletionJob implements Job {
             hasStarted = true;
         }
         tables.sets().abandonIdle(now.minus(MAX_MOVE_PAUSE), now);
-        boolean hasMore = tables.releases().releaseDue(now, node.isLowOnSpace().getAsBoolean(), SETS) == SETS;
+        boolean hasMore = tables.releases().releaseDue(now, guards.isLowOnSpace().getAsBoolean(), SETS) == SETS;
         hasMore |= tables.deletions().scheduleRetired(now);
         stores.step(now);
         return hasMore ? Duration.ZERO : IDLE;
     }
 
     private Duration deleteOne(UUID id, Instant now) {
-        Optional<Store> store = tables.stores().find(id).filter(found -> !node.isReplaced().getAsBoolean());
+        Optional<Store> store = tables.stores().find(id).filter(found -> !guards.isReplaced().getAsBoolean());
         Optional<UUID> key = store.flatMap(found -> tables.deletions().start(id, now));
         if (key.isEmpty()) {
             return IDLE;
         }
+        guards.confirm().run();
         try {
             connector.open(store.get().address()).delete(key.get());
             tables.deletions().finish(id, key.get());

@@ -5,7 +5,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 import apidrive.common.job.Job;
@@ -23,14 +22,7 @@ public record PieceJobs(PieceTables tables, StoreConnector connector, StripeRead
     private static final ParallelJob.Settings REPAIR = new ParallelJob.Settings("piece-repair",
             "Replaces pieces that are damaged, or whose store is lost or is being removed", 4);
 
-    /**
-     * Returns the jobs.
-     *
-     * @param isReplaced   whether another directory has taken over from this node's
-     * @param isLowOnSpace whether this node needs the slots of moved contents before the restore window ends
-     */
-    public List<Job> create(PieceMover mover, RepairDelays delays, BooleanSupplier isReplaced,
-            BooleanSupplier isLowOnSpace) {
+    public List<Job> create(PieceMover mover, RepairDelays delays, DeletionGuards guards) {
         return List.of(
                 new ParallelJob<>(CHECK, now -> stores(store -> true),
                         id -> new StoreCheck(id, tables.stores(), connector, delays), executor, clock),
@@ -40,8 +32,7 @@ public record PieceJobs(PieceTables tables, StoreConnector connector, StripeRead
                         id -> new StoreScrub(id, tables, reader, connector), executor, clock),
                 new ParallelJob<>(REPAIR, now -> tables.pieces().spacesToRepair(toEvacuate(delays, now)),
                         space -> new SpaceRepair(space, tables, reader, writer, delays), executor, clock),
-                new PieceDeletionJob(tables, connector, new PieceDeletionJob.NodeState(isReplaced, isLowOnSpace),
-                        executor, clock));
+                new PieceDeletionJob(tables, connector, guards, executor, clock));
     }
 
     private List<UUID> toEvacuate(RepairDelays delays, Instant now) {

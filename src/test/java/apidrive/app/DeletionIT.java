@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
@@ -142,6 +143,26 @@ class DeletionIT {
         });
         assertThat(web(2).get(OBJECT + "/" + stored).bytes()).isEqualTo(again);
         web(0).delete(OBJECT + "/" + stored, SECRET);
+        awaitChunks(0);
+    }
+
+    @Test
+    void another_node_releases_when_the_holder_of_the_lock_stops() {
+        String root = store(0, random(1_000));
+        awaitChunks(1);
+        String holderId = network.directory().texts("SELECT node FROM directory.job_lock").get(0);
+        int holder = IntStream.range(0, NODES).filter(node ->
+                network.node(node).database().texts("SELECT id FROM apidrive.node").contains(holderId))
+                .findFirst().orElseThrow();
+        int other = (holder + 1) % NODES;
+        network.stop(holder);
+        try {
+            assertThat(web(other).delete(OBJECT + "/" + root, SECRET).status()).isEqualTo(204);
+            Awaitility.await().until(() -> chunks(other) == before && chunks((holder + 2) % NODES) == before);
+        } finally {
+            network.restart(holder);
+            network.awaitAllActive();
+        }
         awaitChunks(0);
     }
 

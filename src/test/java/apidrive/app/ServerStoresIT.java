@@ -16,6 +16,7 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,11 @@ import java.util.UUID;
 import apidrive.chunk.LeaseClock;
 import apidrive.cluster.membership.member.AnnouncedState;
 import apidrive.cluster.membership.member.LoadReport;
+import apidrive.cluster.membership.member.NodeKey;
+import apidrive.cluster.membership.member.Packer;
+import apidrive.cluster.release.DirectorySignature;
+import apidrive.cluster.release.DirectorySignature.Purpose;
+import apidrive.cluster.release.DirectorySigner;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.Settings;
@@ -36,6 +42,7 @@ import apidrive.common.sql.ExternalDisk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.Spaces;
+import apidrive.directory.connection.DirectoryIdentity;
 import apidrive.directory.store.StoreAddress;
 import apidrive.directory.store.StoreKind;
 import apidrive.piece.ByteStore;
@@ -55,6 +62,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three nodes: the first stores pieces on the second; the third is off. Each stands for a directory of its own. */
 class ServerStoresIT extends ByteStoreContract {
     private static final List<MembershipModule> OPENED = new ArrayList<>();
+    private static final List<DirectorySigner> DIRECTORIES = List.of(newDirectory(), newDirectory());
 
     private static Path keyFile;
     private static TestNetwork network;
@@ -106,6 +114,28 @@ class ServerStoresIT extends ByteStoreContract {
     }
 
     @Test
+    void deletes_a_piece_only_with_its_directorys_current_signature() {
+        DirectorySigner old = newDirectory();
+        DirectorySigner restored = new DirectoryIdentity(old.key(), 2);
+        byte[] key = new byte[16];
+        byte[] otherKey = bytes(16);
+        String count = "SELECT count(*) FROM apidrive.piece_data WHERE directory = '" + old.key().id().uuid() + "'";
+        call("put-piece", old, key, bytes(7));
+        call("delete-piece", old, otherKey, sign(restored, Purpose.PIECE_DELETION, otherKey));
+
+        for (byte[] signature : List.of(sign(old, Purpose.PIECE_DELETION, key), sign(restored, Purpose.RELEASE, key),
+                sign(restored, Purpose.PIECE_DELETION, otherKey), sign(newDirectory(), Purpose.PIECE_DELETION, key))) {
+            assertThatThrownBy(() -> call("delete-piece", old, key, signature)).isInstanceOfSatisfying(
+                    ProblemException.class, refused -> assertThat(refused.problem()).isEqualTo(Problem.FORBIDDEN));
+        }
+        assertThatThrownBy(() -> call("delete-piece", old, key, new byte[0])).isInstanceOf(ProblemException.class);
+        assertThat(database(1).number(count)).isOne();
+
+        call("delete-piece", old, key, sign(restored, Purpose.PIECE_DELETION, key));
+        assertThat(database(1).number(count)).isZero();
+    }
+
+    @Test
     void a_drain_refuses_new_pieces_and_waits_for_the_last_one() {
         TestClient admin = adminSession(network.node(1));
         keys(store()).forEach(store()::delete);
@@ -153,6 +183,20 @@ class ServerStoresIT extends ByteStoreContract {
                 List.of(ByteBuffer.allocate(bytes)), MAX_WAIT, 0)).problem();
     }
 
+    private static void call(String route, DirectorySigner directory, byte[] key, byte[] rest) {
+        byte[] body = new Packer().putId(directory.key().id()).putRaw(key).putRaw(rest).toBytes();
+        OPENED.get(0).client().call(new NodeId(address(1).id()), network.node(1).uri(""), "/api/peer/" + route,
+                List.of(ByteBuffer.wrap(body)), MAX_WAIT, 0);
+    }
+
+    private static byte[] sign(DirectorySigner directory, Purpose purpose, byte[] key) {
+        return DirectorySignature.sign(directory, purpose, key).encoded();
+    }
+
+    private static DirectorySigner newDirectory() {
+        return new DirectoryIdentity(NodeKey.generate(new SecureRandom()), 1);
+    }
+
     private static int post(URI url) {
         return TestClient.of(url).post("").status();
     }
@@ -179,7 +223,7 @@ class ServerStoresIT extends ByteStoreContract {
         MembershipModule peers = new MembershipModule(context, "test", () -> LoadReport.NONE);
         OPENED.add(peers);
         return new ServerStores(new PieceTable(database, context.disk(), config.chunks().slots(), () -> true),
-                () -> new NodeId(address(node).id()), peers.membership(), peers.view(), peers.client());
+                () -> DIRECTORIES.get(node), peers.membership(), peers.view(), peers.client());
     }
 
     private static StoreAddress address(int node) {

@@ -59,8 +59,8 @@ public abstract class BlockListContract {
     void merging_ignores_the_order_and_repetition_of_entries() {
         Random random = new Random(1);
         List<BlockList.Entry> entries = new ArrayList<>(IntStream.range(0, 60)
-                .mapToObj(i -> new BlockList.Entry(chunk("chunk " + i % 7).id(), random.nextInt(9),
-                        random.nextBoolean())).toList());
+                .mapToObj(i -> new BlockList.Entry(chunk("chunk " + i % 7).id(), random.nextInt(3),
+                        random.nextBoolean(), i % 3, "ab".repeat(i % 3))).toList());
         blocks.merge(entries, NOON);
         List<BlockList.Entry> expected = blocks.after(ChunkId.LOWEST, 100);
 

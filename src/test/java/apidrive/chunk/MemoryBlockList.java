@@ -4,7 +4,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 import apidrive.chunk.postgres.PostgresBlockList;
 import apidrive.common.wire.ChunkId;
@@ -41,6 +43,12 @@ public final class MemoryBlockList implements BlockList {
         entries.forEach(entry -> rows.merge(entry.id(), new Row(entry, now, true),
                 (known, received) -> known.entry().equals(entry) || known.entry().newest(entry) == known.entry()
                 ? known : received));
+    }
+
+    @Override
+    public synchronized Map<ChunkId, Entry> find(Collection<ChunkId> ids) {
+        return ids.stream().distinct().filter(rows::containsKey)
+                .collect(Collectors.toMap(id -> id, id -> rows.get(id).entry()));
     }
 
     @Override

@@ -14,8 +14,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 
+import apidrive.cluster.release.DeletionPause;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Database;
 import apidrive.directory.FileVersion;
 import apidrive.directory.store.Layout;
 import apidrive.directory.store.PieceDeletions;
@@ -313,6 +315,29 @@ class PieceJobsIT {
         assertThat(space.keys()).hasSize(2);
 
         space.isReplaced = false;
+        space.pass(MINUTE);
+        assertThat(space.keys()).isEmpty();
+    }
+
+    @Test
+    void no_piece_is_deleted_during_a_pause_or_without_the_lock() {
+        moved(2, TWO_COPIES, SMALL);
+        DeletionPause pause = new DeletionPause(new Database(space.database.runner()));
+        UUID backup = pause.beginBackup(Duration.ofHours(1));
+        space.delete("file");
+        space.pass(RESTORE_WINDOW);
+        space.pass(RESTORE_WINDOW);
+        assertThat(space.keys()).hasSize(2);
+
+        pause.end(backup);
+        space.hasLostLock = true;
+        space.pass(MINUTE);
+        assertThatThrownBy(() -> space.pass(MINUTE)).isInstanceOf(ProblemException.class);
+        assertThat(space.keys()).hasSize(2);
+
+        space.hasLostLock = false;
+        space.restartJobs();
+        space.pass(MINUTE);
         space.pass(MINUTE);
         assertThat(space.keys()).isEmpty();
     }

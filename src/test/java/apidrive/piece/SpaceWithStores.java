@@ -19,6 +19,7 @@ import apidrive.chunk.GetResult;
 import apidrive.chunk.StoredChunk;
 import apidrive.cluster.replication.SmallNetwork;
 import apidrive.common.job.Job;
+import apidrive.common.problem.Problem;
 import apidrive.common.sql.Database;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.StoredObject;
@@ -64,6 +65,7 @@ final class SpaceWithStores implements AutoCloseable {
     Instant now = Instant.parse("2026-01-01T12:00:00Z");
     boolean isReplaced;
     boolean isLowOnSpace;
+    boolean hasLostLock;
     private List<Job> jobs;
     private final Database runner = new Database(database.runner());
     private final Directory directory =
@@ -135,7 +137,13 @@ final class SpaceWithStores implements AutoCloseable {
     void restartJobs() {
         RepairDelays delays = new RepairDelays(REPAIR_DELAY, REPAIR_DELAY);
         jobs = new PieceJobs(tables, connector, stripes, writer, Runnable::run, () -> now)
-                .create(mover, delays, () -> isReplaced, () -> isLowOnSpace);
+                .create(mover, delays, new DeletionGuards(() -> isReplaced, () -> isLowOnSpace, this::confirm));
+    }
+
+    private void confirm() {
+        if (hasLostLock) {
+            throw Problem.NOT_READY.because("another server has taken over");
+        }
     }
 
     Job job(String name) {

@@ -52,7 +52,7 @@ public final class MemberScale {
         for (int i = 0; i < members; i++) {
             Announcement announcement = generator.next();
             table.put(announcement, ObservedState.ALIVE, Duration.ofSeconds(i % 5_000));
-            table.recordLoad(announcement.id(), new LoadReport(i, 0.3f, 0));
+            table.recordLoad(announcement.id(), new LoadReport(i, 0.3f, 0, false));
             if (i % 1_000 == 0) {
                 sample.add(announcement.id());
             }

@@ -148,7 +148,7 @@ public final class ServersResource {
         boolean isSelf = member.id().equals(membership.id());
         Optional<LoadReport> loadReport = isSelf
                 ? Optional.of(new LoadReport(chunks.slots().used(), (float) load.score(),
-                        membership.loadReport().lacking()))
+                        membership.loadReport().lacking(), membership.loadReport().isLowOnSpace()))
                 : member.loadReport();
         long total = member.profile().slots();
         Long used = loadReport.map(LoadReport::slotsUsed).orElse(null);

@@ -1,14 +1,17 @@
 package apidrive.chunk.postgres;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 import apidrive.chunk.BlockList;
 import apidrive.common.job.Job;
@@ -35,17 +38,21 @@ public final class PostgresBlockList implements BlockList, Job {
             VALUES (?, (extract(epoch FROM clock_timestamp()) * 1000000)::bigint, ?, ?)
                 ON CONFLICT (chunk) DO UPDATE
                SET version = GREATEST(known.version + 1, EXCLUDED.version), is_blocked = EXCLUDED.is_blocked,
-                   changed_at = EXCLUDED.changed_at, has_bytes = true
+                   changed_at = EXCLUDED.changed_at, has_bytes = true, epoch = 0, signature = ''
             RETURNING version""";
     private static final String MERGE = """
-            INSERT INTO apidrive.block_list AS known (chunk, version, is_blocked, changed_at)
-            SELECT chunk, version, is_blocked, ? FROM unnest(?, ?, ?) AS given (chunk, version, is_blocked)
+            INSERT INTO apidrive.block_list AS known (chunk, version, is_blocked, epoch, signature, changed_at)
+            SELECT chunk, version, is_blocked, epoch, decode(signature, 'hex'), ?
+              FROM unnest(?, ?, ?, ?, ?) AS given (chunk, version, is_blocked, epoch, signature)
                 ON CONFLICT (chunk) DO UPDATE
-               SET version = EXCLUDED.version, is_blocked = EXCLUDED.is_blocked, changed_at = EXCLUDED.changed_at,
-                   has_bytes = true
-             WHERE (known.version, known.is_blocked) < (EXCLUDED.version, EXCLUDED.is_blocked)""";
-    private static final String AFTER = """
-            SELECT chunk, version, is_blocked FROM apidrive.block_list WHERE chunk > ? ORDER BY chunk LIMIT ?""";
+               SET version = EXCLUDED.version, is_blocked = EXCLUDED.is_blocked, epoch = EXCLUDED.epoch,
+                   signature = EXCLUDED.signature, changed_at = EXCLUDED.changed_at, has_bytes = true
+             WHERE (known.version, known.is_blocked, known.epoch)
+                 < (EXCLUDED.version, EXCLUDED.is_blocked, EXCLUDED.epoch)""";
+    private static final String SELECT =
+            "SELECT chunk, version, is_blocked, epoch, encode(signature, 'hex') FROM apidrive.block_list";
+    private static final String FIND = SELECT + " WHERE chunk = ANY (?)";
+    private static final String AFTER = SELECT + " WHERE chunk > ? ORDER BY chunk LIMIT ?";
     private static final String DUE = """
             WITH due AS (
                 SELECT chunk FROM apidrive.block_list WHERE is_blocked AND has_bytes AND changed_at <= ?
@@ -89,16 +96,24 @@ public final class PostgresBlockList implements BlockList, Job {
         int changed = database.inTransaction(connection ->
                 Sql.run(connection, MERGE, now, Columns.uuids(connection, ordered.stream().map(Entry::id).toList()),
                 Columns.bigints(connection, ordered.stream().map(Entry::version).toList()),
-                connection.createArrayOf("boolean", ordered.stream().map(Entry::isBlocked).toArray())));
+                connection.createArrayOf("boolean", ordered.stream().map(Entry::isBlocked).toArray()),
+                Columns.bigints(connection, ordered.stream().map(Entry::epoch).toList()),
+                connection.createArrayOf("text", ordered.stream().map(Entry::signature).toArray())));
         if (changed > 0) {
             reload();
         }
     }
 
     @Override
+    public Map<ChunkId, Entry> find(Collection<ChunkId> ids) {
+        return database.autocommit(connection ->
+                Sql.rows(connection, FIND, PostgresBlockList::entry, Columns.uuids(connection, ids)))
+                .stream().collect(Collectors.toMap(Entry::id, entry -> entry));
+    }
+
+    @Override
     public List<Entry> after(ChunkId after, int limit) {
-        return database.rows(AFTER, row -> new Entry(Columns.id(row, 1), row.getLong(2), row.getBoolean(3)),
-                after.uuid(), limit);
+        return database.rows(AFTER, PostgresBlockList::entry, after.uuid(), limit);
     }
 
     @Override
@@ -120,6 +135,10 @@ public final class PostgresBlockList implements BlockList, Job {
     /** Synchronized, so that an older result never replaces a newer one. */
     private synchronized void reload() {
         blocked = Set.copyOf(database.autocommit(connection -> Columns.ids(connection, BLOCKED)));
+    }
+
+    private static Entry entry(ResultSet row) throws SQLException {
+        return new Entry(Columns.id(row, 1), row.getLong(2), row.getBoolean(3), row.getLong(4), row.getString(5));
     }
 
     /** Deletes the bytes of one batch of blocked chunks, and marks their rows as damaged; returns how many. */

@@ -143,6 +143,9 @@ public final class PinCollectorJob implements Job {
         if (releases.serves(pin)) {
             return Optional.of(network.self());
         }
+        if (network.directoryOf(network.self()).filter(own -> PinId.isOwnedBy(pin, own)).isPresent()) {
+            return Optional.empty();  // a full node trusts only its own connection
+        }
         List<NodeId> serving = network.servingPin(pin);
         return serving.isEmpty() ? Optional.empty() : Optional.of(serving.get(Math.floorMod(turn, serving.size())));
     }

@@ -40,6 +40,7 @@ public final class PinReleaseJob implements Job {
     private Instant countedAt;  // in running time, like the next two
     private Instant slotsCheckedAt = Instant.MIN;
     private Instant sendAgainAt = Instant.MIN;
+    private boolean wasLowOnSpace;
     private boolean hasExpiredRows = true;
     private long sentEpoch = 1;  // no node can know an earlier one
     private int failures;  // consecutive failures to send the current batch
@@ -95,11 +96,11 @@ public final class PinReleaseJob implements Job {
     }
 
     private boolean needsSlots(Instant running) {
-        if (running.isBefore(slotsCheckedAt.plus(SLOT_CHECK_INTERVAL))) {
-            return false;
+        if (!running.isBefore(slotsCheckedAt.plus(SLOT_CHECK_INTERVAL))) {
+            slotsCheckedAt = running;
+            wasLowOnSpace = isLowOnSpace.getAsBoolean();
         }
-        slotsCheckedAt = running;
-        return isLowOnSpace.getAsBoolean();
+        return wasLowOnSpace;
     }
 
     /**
@@ -108,11 +109,11 @@ public final class PinReleaseJob implements Job {
      */
     private boolean send() {
         DirectorySigner signer = directory.signer().get();  // first, so that the pins are not of an earlier epoch
-        List<UUID> unsent = directory.pins().unsent(BATCH);
-        if (unsent.isEmpty() && signer.epoch() == sentEpoch) {
+        if (directory.pins().unsent(1).isEmpty() && signer.epoch() == sentEpoch) {
             return true;
         }
         directory.confirm().run();
+        List<UUID> unsent = directory.pins().unsent(BATCH);  // only now: a failover may have undone earlier rows
         if (!sender.send(Release.sign(signer, unsent)) && ++failures < MAX_ATTEMPTS) {
             return false;
         }

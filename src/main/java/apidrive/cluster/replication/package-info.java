@@ -14,9 +14,9 @@
  * {@link apidrive.common.batch.Throttle} limits the rate of heal and scrub. Clock, randomness and peers are injected,
  * so the same classes run in a node and in a simulation.
  *
- * <p>Chunks are copied with their pins. Each pin belongs to the node that created it
+ * <p>Chunks are copied with their pins. Each pin belongs to a directory
  * ({@link apidrive.cluster.release.PinId}), and only this owner may release it.
- * {@link apidrive.cluster.release.PinReleaseJob} sends releases to all nodes, and deletes the chunks of released pins.
+ * {@link apidrive.cluster.release.PinReleaseJob} sends its signed releases to all nodes.
  * {@link apidrive.cluster.release.PinCollectorJob} asks the owners for releases that this node has missed.
  *
  * <p>A retrieval extends the lease of only one copy; sync extends the others within two days. If the old lease had

@@ -1,5 +1,7 @@
 package apidrive.piece.server;
 
+import static apidrive.cluster.release.DirectorySignature.Purpose.PIECE_DELETION;
+import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.nio.ByteBuffer;
@@ -8,6 +10,9 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
 
+import apidrive.cluster.release.DirectoryEpochs;
+import apidrive.cluster.release.DirectorySignature;
+import apidrive.cluster.release.DirectorySigner;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.directory.store.StoreUsage;
 import apidrive.piece.ByteStore;
@@ -21,7 +26,7 @@ public final class PieceRoutes {
     static final String PUT = "/api/peer/put-piece";
     /** Call: a key. Answer: the piece; empty if the key is unknown. */
     static final String GET = "/api/peer/get-piece";
-    /** Call: a key. The answer is empty. */
+    /** Call: a key, and the {@link DirectorySignature} of that key. The answer is empty. */
     static final String DELETE = "/api/peer/delete-piece";
     /** Call: the last key of the previous page, if there is one. Answer: the next keys. */
     static final String LIST = "/api/peer/list-pieces";
@@ -36,24 +41,30 @@ public final class PieceRoutes {
     }
 
     /** Returns the routes. Offer them only in a closed network. */
-    public static List<PeerRoute> of(PieceTable table) {
+    public static List<PeerRoute> of(PieceTable table, DirectoryEpochs epochs) {
         return List.of(
                 route(PUT, ID_BYTES + ByteStore.MAX_BYTES, (directory, call) -> {
                     UUID key = readId(call);
-                    byte[] data = new byte[call.remaining()];
-                    call.get(data);
-                    table.put(directory, key, data);
+                    table.put(directory, key, readRest(call));
                     return ByteBuffer.wrap(EMPTY);
                 }),
                 route(GET, ID_BYTES,
                         (directory, call) -> ByteBuffer.wrap(table.get(directory, readId(call)).orElse(EMPTY))),
-                route(DELETE, ID_BYTES, (directory, call) -> {
-                    table.delete(directory, readId(call));
+                route(DELETE, ID_BYTES + DirectorySignature.BYTES, (directory, call) -> {
+                    UUID key = readId(call);
+                    epochs.requireCurrent(verify(directory, key, DirectorySignature.decode(readRest(call))));
+                    table.delete(directory, key);
                     return ByteBuffer.wrap(EMPTY);
                 }),
                 route(LIST, ID_BYTES, (directory, call) -> writeIds(table.keysAfter(directory,
                         call.hasRemaining() ? Optional.of(readId(call)) : Optional.empty()))),
                 route(USAGE, 0, (directory, call) -> writeUsage(table.usage())));
+    }
+
+    /** Returns the signature with which a directory has the piece with this key deleted. */
+    static ByteBuffer signDeletion(DirectorySigner signer, UUID key) {
+        byte[] message = writeIds(List.of(key)).array();
+        return ByteBuffer.wrap(DirectorySignature.sign(signer, PIECE_DELETION, message).encoded());
     }
 
     static ByteBuffer writeIds(List<UUID> ids) {
@@ -68,6 +79,20 @@ public final class PieceRoutes {
             throw MALFORMED.because("an id or key has " + ID_BYTES + " bytes");
         }
         return new UUID(bytes.getLong(), bytes.getLong());
+    }
+
+    private static byte[] readRest(ByteBuffer bytes) {
+        byte[] rest = new byte[bytes.remaining()];
+        bytes.get(rest);
+        return rest;
+    }
+
+    private static DirectorySignature verify(UUID directory, UUID key, DirectorySignature signature) {
+        signature.verify(PIECE_DELETION, writeIds(List.of(key)).array());
+        if (!signature.directory().uuid().equals(directory)) {
+            throw FORBIDDEN.because("only the directory that stored a piece may delete it");
+        }
+        return signature;
     }
 
     private static ByteBuffer writeUsage(StoreUsage usage) {

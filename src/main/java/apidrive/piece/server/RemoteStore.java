@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 
+import apidrive.cluster.release.DirectorySigner;
 import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerFailure;
@@ -28,11 +29,11 @@ final class RemoteStore extends PagedStore {
     private static final Duration USAGE_TIMEOUT = Duration.ofSeconds(10);
 
     private final NodeId node;
-    private final Supplier<UUID> directory;
+    private final Supplier<DirectorySigner> directory;
     private final ClusterView cluster;
     private final PeerClient client;
 
-    RemoteStore(NodeId node, Supplier<UUID> directory, ClusterView cluster, PeerClient client) {
+    RemoteStore(NodeId node, Supplier<DirectorySigner> directory, ClusterView cluster, PeerClient client) {
         this.node = node;
         this.directory = directory;
         this.cluster = cluster;
@@ -52,7 +53,7 @@ final class RemoteStore extends PagedStore {
 
     @Override
     public void delete(UUID key) {
-        call(PieceRoutes.DELETE, TIMEOUT, 0, writeIds(List.of(key)));
+        call(PieceRoutes.DELETE, TIMEOUT, 0, writeIds(List.of(key)), PieceRoutes.signDeletion(directory.get(), key));
     }
 
     @Override
@@ -89,7 +90,7 @@ final class RemoteStore extends PagedStore {
         if (cluster.unreachable().contains(node)) {
             throw STORE_UNAVAILABLE.because(url + " does not answer");
         }
-        List<ByteBuffer> body = new ArrayList<>(List.of(writeIds(List.of(directory.get()))));
+        List<ByteBuffer> body = new ArrayList<>(List.of(writeIds(List.of(directory.get().key().id().uuid()))));
         body.addAll(List.of(arguments));
         try {
             return client.call(node, url, path, body, timeout, maxBytes);

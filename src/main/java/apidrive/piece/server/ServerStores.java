@@ -4,13 +4,13 @@ import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.function.Supplier;
 
 import apidrive.cluster.membership.Membership;
 import apidrive.cluster.membership.member.Member;
 import apidrive.cluster.membership.member.MemberTable;
 import apidrive.cluster.membership.member.Profile;
+import apidrive.cluster.release.DirectorySigner;
 import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.cluster.transport.PeerClient;
 import apidrive.common.problem.ProblemException;
@@ -22,14 +22,14 @@ import apidrive.piece.StoreConnector;
 /** Lists the servers that can store the pieces of this node's directory, and opens their stores. Thread-safe. */
 public final class ServerStores implements StoreConnector {
     private final PieceTable table;
-    private final Supplier<NodeId> directory;
+    private final Supplier<DirectorySigner> directory;
     private final Membership membership;
     private final ClusterView cluster;
     private final PeerClient client;
 
-    /** {@code directory} returns the id of the directory, or throws while that is away. */
-    public ServerStores(PieceTable table, Supplier<NodeId> directory, Membership membership, ClusterView cluster,
-            PeerClient client) {
+    /** {@code directory} returns the key and epoch of the directory, or throws while that is away. */
+    public ServerStores(PieceTable table, Supplier<DirectorySigner> directory, Membership membership,
+            ClusterView cluster, PeerClient client) {
         this.table = table;
         this.directory = directory;
         this.membership = membership;
@@ -56,17 +56,17 @@ public final class ServerStores implements StoreConnector {
     @Override
     public ByteStore open(StoreAddress address) {
         NodeId node = new NodeId(address.id());
-        return node.equals(cluster.self()) ? new LocalStore(table, this::directoryId)
-                : new RemoteStore(node, this::directoryId, cluster, client);
+        return node.equals(cluster.self()) ? new LocalStore(table, () -> signer().key().id().uuid())
+                : new RemoteStore(node, this::signer, cluster, client);
     }
 
     private static ServerInfo info(NodeId id, Profile profile) {
         return new ServerInfo(id.uuid(), profile.url(), profile.zone(), profile.declared());
     }
 
-    private UUID directoryId() {
+    private DirectorySigner signer() {
         try {
-            return directory.get().uuid();
+            return directory.get();
         } catch (ProblemException away) {
             throw STORE_UNAVAILABLE.because("the directory cannot be used", away);
         }

@@ -177,14 +177,14 @@ class FilesPageIT {
     }
 
     @Test
-    void counts_the_chunks_pinned_by_an_unreachable_server() {
+    void counts_the_chunks_pinned_by_an_unreachable_directory() {
         String id = "c41f0c5e-6d1b-8f6e-";  // the prefix of its pins
         node.database().execute("INSERT INTO apidrive.unreachable_owner VALUES ('" + id
                 + "8000-000000000000', 'epoch')");
         node.database().execute("INSERT INTO apidrive.pin SELECT '" + id
                 + "8000-000000000001', id FROM apidrive.chunk LIMIT 7");
         browser.show("network");
-        browser.await("the server", () -> browser.text().contains("Chunks are kept for a server that does not answer")
+        browser.await("the card", () -> browser.text().contains("Chunks are kept for a directory that does not answer")
                 && browser.text().contains(id.substring(0, 18)) && browser.text().contains("7 chunks"));
         browser.screenshot("admin-silent");
     }

@@ -171,6 +171,23 @@ class PinCollectorJobTest {
     }
 
     @Test
+    void a_full_node_releases_nothing_while_its_directory_is_away() {
+        network.directories.put(SmallNetwork.SELF, DIRECTORY.key().id());
+        round(0);
+
+        assertThat(released()).isEmpty();
+        assertThat(here.owners().unreachable()).hasSize(1);
+    }
+
+    @Test
+    void accepts_a_release_while_its_own_directory_is_away() {
+        releases(SmallNetwork.SELF).accept(Release.sign(DIRECTORY, List.of(DELETED)));
+        new PinDeletionJob(here.releases(), deleted -> { }).step(NOON);
+
+        assertThat(here.owners().after(PinId.LOWEST, 10)).containsExactly(KEPT);
+    }
+
+    @Test
     void never_abandons_the_pins_of_its_own_drive() {
         network.isClosed = false;
         network.unreachable.add(OWNER);

@@ -99,7 +99,7 @@ final class Nemesis {
             timeline.log(node + " loses its disk");
             world.oracle.beforeLoss(node);
             node.stop();
-            node.disk = new SimulatedDisk(node.id);
+            node.disk = node.emptyDisk();
             node.epoch++;
             restart(node, durationMillis);
         }

@@ -6,6 +6,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
+import apidrive.chunk.BlockList;
 import apidrive.chunk.GetResult;
 import apidrive.chunk.Lease;
 import apidrive.chunk.PinOwners;
@@ -26,6 +28,7 @@ import apidrive.cluster.release.PinCollectorJob;
 import apidrive.cluster.release.PinDeletionJob;
 import apidrive.cluster.release.PinReleaseJob;
 import apidrive.cluster.release.ReleaseSender;
+import apidrive.cluster.release.SignedBlockList;
 import apidrive.cluster.repair.HandoffJob;
 import apidrive.cluster.repair.HealJob;
 import apidrive.cluster.repair.ScrubJob;
@@ -92,7 +95,10 @@ final class NodeProcess {
         this.reader = new HedgedReader(view, peers, world.copies(), this::soon,
                 task -> later(HedgedReader.HEDGE_DELAY.toMillis(), task), random);
         this.others = new OtherReplicas(view, peers, node, world.copies());
-        this.blocker = new ChunkBlocker(view, peers, own.blocks(), node);
+        this.blocker = new ChunkBlocker(view, peers, own.blocks(), (id, isBlocked, minVersion) -> {
+            long version = Math.max(minVersion, ChronoUnit.MICROS.between(Instant.EPOCH, node.instant()));
+            return SignedBlockList.sign(World.DRIVE, new BlockList.Entry(id, version, isBlocked));
+        }, node);
         this.sync = new SyncJob(view, peers, own, queue, lease, random);
         this.handoff = new HandoffJob(view, peers, own, queue);
         this.scrub = new ScrubJob(view, own, (ids, now) -> disk.get(ids, now), queue, throttle,

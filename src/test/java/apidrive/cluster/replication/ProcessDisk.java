@@ -21,6 +21,7 @@ import apidrive.chunk.LocalChunks;
 import apidrive.chunk.Put;
 import apidrive.chunk.PutResult;
 import apidrive.chunk.Summary;
+import apidrive.cluster.release.SignedBlockList;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.IdPrefix;
@@ -40,7 +41,7 @@ final class ProcessDisk implements LocalChunks {
         this.disk = disk;
         this.lease = lease;
         this.world = world;
-        this.blocks = process.crashable(BlockList.class, disk.blocks);
+        this.blocks = new SignedBlockList(process.crashable(BlockList.class, disk.blocks), disk.epochs);
     }
 
     @Override

@@ -44,7 +44,7 @@ final class SimulatedNode implements InstantSource {
         this.world = world;
         this.key = GossipView.key(key);
         this.id = this.key.id();
-        this.disk = new SimulatedDisk(id);
+        this.disk = emptyDisk();
         this.server = new Placement.Server(id, zone, weight);
         this.joined = world.timeline.millis() == 0 ? Long.MIN_VALUE / 2 : world.timeline.millis();
         this.rateSetAt = world.timeline.time();
@@ -65,6 +65,10 @@ final class SimulatedNode implements InstantSource {
         rateSetAt = world.timeline.time();
         ahead = Duration.between(rateSetAt, shown).plus(jump);
         rate = newRate;
+    }
+
+    SimulatedDisk emptyDisk() {
+        return new SimulatedDisk(world.isClosed() ? World.DRIVE.key().id() : id);
     }
 
     DirectorySigner signer() {

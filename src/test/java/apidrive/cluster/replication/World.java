@@ -1,5 +1,6 @@
 package apidrive.cluster.replication;
 
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,12 +13,17 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 import apidrive.chunk.Lease;
+import apidrive.cluster.membership.member.NodeKey;
+import apidrive.cluster.release.DirectorySigner;
 import apidrive.cluster.release.PinId;
 import apidrive.common.placement.Placement;
 import apidrive.common.wire.NodeId;
+import apidrive.directory.connection.DirectoryIdentity;
 
 /** The nodes of a simulation, the network between them, and the current faults. */
 final class World {
+    /** The directory that signs the block list of a closed network. It is never away. */
+    static final DirectorySigner DRIVE = new DirectoryIdentity(NodeKey.generate(new SecureRandom()), 1);
     private static final Lease LEASE = new Lease(Duration.ofDays(30));
     private static final int USUAL_COPIES = 3;
     private static final int USUAL_PACE = 15_000;

@@ -13,6 +13,7 @@ final class MemberColumns {
     private static final int LEFT = 8;
     private static final int HEARD = 16;
     private static final int REPORTED = 32;
+    private static final int LOW_ON_SPACE = 64;
 
     private byte[][] packed = {};
     private byte[] flags = {};
@@ -110,13 +111,15 @@ final class MemberColumns {
     }
 
     LoadReport loadReport(int slot) {
-        return new LoadReport(Integer.toUnsignedLong(used[slot]), load[slot], lacking[slot]);
+        return new LoadReport(Integer.toUnsignedLong(used[slot]), load[slot], lacking[slot],
+                (flags[slot] & LOW_ON_SPACE) != 0);
     }
 
     void loadReport(int slot, LoadReport loadReport) {
         used[slot] = (int) Math.min(loadReport.slotsUsed(), 0xFFFF_FFFFL);
         load[slot] = loadReport.load();
         lacking[slot] = loadReport.lacking();
+        flag(slot, LOW_ON_SPACE, loadReport.isLowOnSpace());
         flag(slot, REPORTED, true);
     }
 

@@ -36,7 +36,8 @@ public final class MessageCodec {
         } else if (message instanceof Message.Ack ack) {
             out.put8(ACK).putId(ack.from()).putCount(ack.sequence()).putCount(ack.loadReport().slotsUsed())
                     .put32(Float.floatToIntBits(ack.loadReport().load()))
-                    .put32(Float.floatToIntBits(ack.loadReport().lacking()));
+                    .put32(Float.floatToIntBits(ack.loadReport().lacking()))
+                    .put8(ack.loadReport().isLowOnSpace() ? 1 : 0);
         } else if (message instanceof Message.PingRequest request) {
             out.put8(PING_REQUEST).putId(request.from()).putId(request.target()).putCount(request.known())
                     .putCount(request.millis());
@@ -57,7 +58,7 @@ public final class MessageCodec {
         return switch (in.get8()) {
             case PING -> new Message.Ping(in.getId(), in.getCount(), in.getId(), in.getCount(), rumours(in));
             case ACK -> new Message.Ack(in.getId(), in.getCount(), new LoadReport(in.getCount(),
-                    Float.intBitsToFloat(in.get32()), Float.intBitsToFloat(in.get32())), rumours(in));
+                    Float.intBitsToFloat(in.get32()), Float.intBitsToFloat(in.get32()), in.get8() == 1), rumours(in));
             case PING_REQUEST -> new Message.PingRequest(in.getId(), in.getId(), in.getCount(),
                     in.getCount(MAX_MILLIS), rumours(in));
             case NACK -> new Message.Nack(in.getId(), in.getId(), rumours(in));

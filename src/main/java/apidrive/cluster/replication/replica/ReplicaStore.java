@@ -98,7 +98,8 @@ public interface ReplicaStore {
     Set<UUID> pins(ChunkId id, UUID after);
 
     /**
-     * Adds entries, at most {@link #MAX_IDS}, to the node's block list. A node of an open network refuses (FORBIDDEN).
+     * Adds entries, at most {@link #MAX_IDS}, to the node's block list, if its directory has signed them. A node of an
+     * open network refuses (FORBIDDEN).
      */
     void block(List<BlockList.Entry> entries);
 

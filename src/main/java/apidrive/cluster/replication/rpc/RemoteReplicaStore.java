@@ -134,7 +134,7 @@ public final class RemoteReplicaStore implements ReplicaStore {
     @Override
     public List<BlockList.Entry> blocks(ChunkId after) {
         return new ReplicaDecoder(call.post(ReplicaRpc.BLOCKS, new ReplicaEncoder().ids(List.of(after)).parts(),
-                MAX_IDS * ENTRY + FRAME)).blocks(MAX_IDS);
+                MAX_IDS * ReplicaEncoder.BLOCK + FRAME)).blocks(MAX_IDS);
     }
 
     @Override

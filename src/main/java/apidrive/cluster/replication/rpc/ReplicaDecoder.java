@@ -24,6 +24,7 @@ import apidrive.chunk.Put;
 import apidrive.chunk.Summary;
 import apidrive.cluster.release.DirectorySignature;
 import apidrive.cluster.release.Release;
+import apidrive.cluster.release.SignedBlockList;
 import apidrive.cluster.replication.replica.HintAck;
 import apidrive.cluster.replication.replica.LeaseInfo;
 import apidrive.cluster.replication.replica.Replica;
@@ -112,11 +113,14 @@ final class ReplicaDecoder {
 
     /** Reads a release without verifying it. */
     Release release(int max) {
-        return new Release(pins(max), DirectorySignature.decode(bytes(DirectorySignature.BYTES)));
+        return new Release(pins(max), signature());
     }
 
     List<BlockList.Entry> blocks(int max) {
-        return items(max, reader -> new BlockList.Entry(new ChunkId(reader.uuid()), reader.number(), reader.flag()));
+        return items(max, reader -> {
+            BlockList.Entry entry = new BlockList.Entry(new ChunkId(reader.uuid()), reader.number(), reader.flag());
+            return reader.flag() ? SignedBlockList.withSignature(entry, reader.signature()) : entry;
+        });
     }
 
     List<HintAck> hintAcks(int max) {
@@ -162,6 +166,10 @@ final class ReplicaDecoder {
         String mediaType = Label.of(text(), null).mediaType();
         return new ObjectFields(size, digests,
                 new Label(mediaType, Optional.of(text()).filter(name -> !name.isEmpty())).withContentEncoding(text()));
+    }
+
+    private DirectorySignature signature() {
+        return DirectorySignature.decode(bytes(DirectorySignature.BYTES));
     }
 
     private byte[] bytes(int length) {

@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 
 import apidrive.chunk.BlockList;
 import apidrive.chunk.Summary;
+import apidrive.cluster.release.DirectorySignature;
 import apidrive.cluster.release.Release;
 import apidrive.cluster.replication.replica.HintAck;
 import apidrive.cluster.replication.replica.LeaseInfo;
@@ -41,6 +42,7 @@ final class ReplicaEncoder {
     static final int VARINT_BITS = 7;
     private static final int SMALL = 1_024;  // bytes: chunks of this size and more are sent without copying them
     static final int FRAME = 256;  // maximum overhead in bytes of a chunk, and of a body
+    static final int BLOCK = 32 + DirectorySignature.BYTES;  // bytes of an entry of the block list, at most
     static final int OBJECT = 2_048;  // bytes of the fields of an object, at most
 
     private final List<ByteBuffer> parts = new ArrayList<>();
@@ -107,7 +109,10 @@ final class ReplicaEncoder {
     }
 
     ReplicaEncoder blocks(Collection<BlockList.Entry> entries) {
-        return items(entries, one -> uuid(one.id().uuid()).number(one.version()).flag(one.isBlocked()));
+        return items(entries, one -> {
+            uuid(one.id().uuid()).number(one.version()).flag(one.isBlocked()).flag(!one.signature().isEmpty());
+            bytes.writeBytes(HexFormat.of().parseHex(one.signature()));
+        });
     }
 
     ReplicaEncoder hintAcks(Collection<HintAck> acks) {

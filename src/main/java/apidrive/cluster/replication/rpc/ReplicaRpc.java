@@ -66,7 +66,7 @@ public enum ReplicaRpc {
         UUID after = only(body.pins(1));
         return replicaStore -> new ReplicaEncoder().pins(replicaStore.pins(id, after));
     }),
-    BLOCK(256 * 1024, body -> {
+    BLOCK(ReplicaStore.MAX_IDS * ReplicaEncoder.BLOCK + ReplicaEncoder.FRAME, body -> {
         List<BlockList.Entry> entries = body.blocks(ReplicaStore.MAX_IDS);
         return withEmptyAnswer(replicaStore -> replicaStore.block(entries));
     }),

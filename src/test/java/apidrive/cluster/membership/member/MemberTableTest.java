@@ -51,20 +51,20 @@ class MemberTableTest {
     void measures_ages_with_its_own_clock() {
         table.putAlive(announcement(0, 1));
         advanceTo(Duration.ofSeconds(90));
-        table.recordLoad(A, new LoadReport(17, 0.5f, 0));
+        table.recordLoad(A, new LoadReport(17, 0.5f, 0, true));
         advanceTo(Duration.ofSeconds(100));
 
         Member member = table.find(A).orElseThrow();
         assertThat(member.since()).isEqualTo(Duration.ofSeconds(100));
         assertThat(member.heard()).contains(Duration.ofSeconds(10));
-        assertThat(member.loadReport()).contains(new LoadReport(17, 0.5f, 0));
+        assertThat(member.loadReport()).contains(new LoadReport(17, 0.5f, 0, true));
     }
 
     @Test
     void sums_the_under_replicated_chunks_that_reachable_nodes_report() {
         for (int i = 0; i < 3; i++) {
             table.putAlive(announcement(i, 1));
-            table.recordLoad(SimKeys.get(i).id(), new LoadReport(0, 0, 1.5f));
+            table.recordLoad(SimKeys.get(i).id(), new LoadReport(0, 0, 1.5f, false));
         }
         assertThat(table.lacking()).isEqualTo(4.5);
 
@@ -75,9 +75,9 @@ class MemberTableTest {
         assertThat(table.allReportedSinceDeath(SECOND)).isFalse();
 
         advanceTo(SECOND);
-        table.recordLoad(SimKeys.get(1).id(), new LoadReport(0, 0, 2));
+        table.recordLoad(SimKeys.get(1).id(), new LoadReport(0, 0, 2, false));
         assertThat(table.allReportedSinceDeath(SECOND)).as("one of two").isFalse();
-        table.recordLoad(SimKeys.get(2).id(), new LoadReport(0, 0, 2));
+        table.recordLoad(SimKeys.get(2).id(), new LoadReport(0, 0, 2, false));
         assertThat(table.allReportedSinceDeath(SECOND)).isTrue();
     }
 

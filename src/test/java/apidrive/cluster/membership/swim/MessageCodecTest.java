@@ -27,7 +27,7 @@ class MessageCodecTest {
 
     static Stream<Message> messages() {
         return Stream.of(new Message.Ping(A, 1, B, Long.MAX_VALUE, RUMOURS), new Message.Ping(A, 1, B, 0, List.of()),
-                new Message.Ack(B, 127, new LoadReport(1L << 33, 0.75f, 12.5f), RUMOURS),
+                new Message.Ack(B, 127, new LoadReport(1L << 33, 0.75f, 12.5f, true), RUMOURS),
                 new Message.PingRequest(A, B, 128, 880, RUMOURS), new Message.Nack(A, B, RUMOURS));
     }
 

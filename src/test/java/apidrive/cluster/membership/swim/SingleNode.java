@@ -49,7 +49,7 @@ public final class SingleNode {
         AnnouncementPolicy policy = new SignedAnnouncementPolicy(NETWORK, mayBeCalled, rejections);
         LocalMember self = new LocalMember(this.key, NETWORK, profile, lastSequence, table, persisted::add);
         swim = new Swim(SwimSettings.DEFAULT, self, table, policy, rejections, new SplittableRandom(key),
-                () -> new LoadReport(key, 0.25f, 0), 0);
+                () -> new LoadReport(key, 0.25f, 0, false), 0);
         exchange = new MemberExchange(swim, table, policy, rejections);
     }
 
@@ -105,7 +105,7 @@ public final class SingleNode {
     }
 
     List<Call> receiveAck(Call call, NodeId by, Rumour... rumours) {
-        List<Call> calls = swim.onReply(call, MessageCodec.encode(new Message.Ack(by, 1, new LoadReport(5, 0.5f, 0),
+        List<Call> calls = swim.onReply(call, MessageCodec.encode(new Message.Ack(by, 1, new LoadReport(5, 0.5f, 0, false),
                 List.of(rumours))), now);
         swim.admitPending(now);
         return calls;

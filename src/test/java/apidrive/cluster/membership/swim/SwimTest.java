@@ -134,7 +134,7 @@ class SwimTest {
         node.advance(0.05);
 
         assertThat(node.sees(1)).isEqualTo(ObservedState.ALIVE);
-        assertThat(node.table.find(id(1)).orElseThrow().loadReport()).contains(new LoadReport(5, 0.5f, 0));
+        assertThat(node.table.find(id(1)).orElseThrow().loadReport()).contains(new LoadReport(5, 0.5f, 0, false));
     }
 
     @Test
