@@ -20,6 +20,26 @@ COMMENT ON COLUMN directory.identity.is_behind IS
     'Whether a node remembers a later state; then no node uses the directory until an operator adopts it';
 COMMENT ON COLUMN directory.identity.created_at IS 'When the drive was created';
 
+CREATE TABLE directory.join_token (
+    hash           text        NOT NULL PRIMARY KEY,
+    is_for_storage boolean     NOT NULL,
+    ends_at        timestamptz NOT NULL,
+    used_by        uuid
+);
+
+COMMENT ON TABLE directory.join_token IS 'One row per token with which a node fetches the keys of the drive';
+COMMENT ON COLUMN directory.join_token.hash IS 'SHA-256 of the token''s id and of the keys that the drive had then';
+COMMENT ON COLUMN directory.join_token.is_for_storage IS 'Whether the token yields only the network key';
+COMMENT ON COLUMN directory.join_token.ends_at IS 'When the token expires unless it has been used';
+COMMENT ON COLUMN directory.join_token.used_by IS 'Id of the node that has used the token; null: none yet';
+
+CREATE TABLE directory.saved_master_key (
+    fingerprint text NOT NULL PRIMARY KEY
+);
+
+COMMENT ON TABLE directory.saved_master_key IS 'One row per master key that an administrator has saved elsewhere';
+COMMENT ON COLUMN directory.saved_master_key.fingerprint IS 'A short hash of the key';
+
 -- Each node counts in a row of its own. With one counter for all, a new node could raise the counter of a restored
 -- backup above the value that the other nodes remember.
 CREATE TABLE directory.heartbeat (

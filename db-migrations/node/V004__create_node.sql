@@ -9,6 +9,7 @@ CREATE TABLE apidrive.node (
     epoch      integer     NOT NULL DEFAULT 0,
     sequence   bigint      NOT NULL DEFAULT 0 CHECK (sequence >= 0),
     role       text        CHECK (role IN ('full', 'storage')),
+    called_as  uuid,
     declared   text        NOT NULL DEFAULT 'active' CHECK (declared IN ('active', 'read-only', 'draining', 'left'))
 );
 
@@ -26,6 +27,8 @@ COMMENT ON COLUMN apidrive.node.epoch IS
 COMMENT ON COLUMN apidrive.node.sequence IS 'Number of the last announcement of this node';
 COMMENT ON COLUMN apidrive.node.role IS
     'full: the node has the master key, and does not start without it; storage: it has not; null until it first starts';
+COMMENT ON COLUMN apidrive.node.called_as IS
+    'Id of the node that peers expect at this address while its drive is empty, a sign of a wiped disk; null: none';
 COMMENT ON COLUMN apidrive.node.declared IS 'What an administrator set: active, read-only, draining or left';
 
 -- Sets the key and id of this node if it has none. The role of the node may not update these columns, so that it can

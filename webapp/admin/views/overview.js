@@ -8,6 +8,7 @@ import { poll } from '../poll.js';
 import { bytes, plural } from '../format.js';
 import { fetchServers } from './network/members.js';
 import { activityCard, serversCard, spacesCard } from './overview/cards.js';
+import { masterKeyCard } from './overview/master-key.js';
 import { problemItem, problemsOf } from './overview/problems.js';
 
 const OFTEN = 2_000; // ms
@@ -24,6 +25,7 @@ const SOURCES = {
   spaces: { subject: 'files', interval: OFTEN, read: () => api.get('spaces') },
   stores: { subject: 'stores', interval: OFTEN, read: () => api.get('store-problems') },
   owners: { subject: 'lost directories', interval: SELDOM, read: () => api.get('network/unreachable-owners') },
+  masterKey: { subject: 'the master key', interval: SELDOM, read: () => api.get('master-key') },
   samples: { subject: 'requests', interval: SELDOM, read: () => api.get('history') },
 };
 
@@ -53,6 +55,7 @@ export const overview = {
         problems.length === 0 ? null
           : el('ul', { class: 'problems', 'data-key': 'problems', 'aria-label': 'Needs attention' },
             problems.map((problem) => problemItem(problem, tools))),
+        known.masterKey ? masterKeyCard(known.masterKey, tools) : null,
         known.servers ? serversCard(known.servers) : null,
         el('div', { class: 'grid wide', 'data-key': 'more' },
           known.spaces && spacesCard(known.spaces), known.samples && activityCard(known.samples))]);

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 
 import apidrive.app.AdminAccess;
 import apidrive.app.DirectoryRestore;
+import apidrive.app.KeyReplacement;
 import apidrive.cluster.status.Capacity;
 import apidrive.cluster.transport.OutgoingHttp;
 import apidrive.cluster.transport.PeerAddress;
@@ -73,7 +74,7 @@ class PackagesTest {
             .should().dependOnClassesThat(resideInAPackage("apidrive..")
                     .and(not(resideInAnyPackage("apidrive.app.*", "apidrive.client..", "apidrive.common..")))
                     .or(resideInAPackage("apidrive.common.sql"))
-                    .and(not(belongToAnyOf(AdminAccess.class, DirectoryRestore.class))));
+                    .and(not(belongToAnyOf(AdminAccess.class, KeyReplacement.class, DirectoryRestore.class))));
 
     /** Only values of the lower layers may pass, and the guarded HTTP client with which dtfc calls its peers. */
     @ArchTest

@@ -1,6 +1,6 @@
 // The dialogs that add and forget servers.
 
-import { button, openDialog } from '../../../shared/forms.js';
+import { button, copyField, form, openDialog, option, submit } from '../../../shared/forms.js';
 import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
 import { el } from '../../dom.js';
@@ -8,13 +8,20 @@ import { host } from './servers.js';
 
 export function addServer() {
   const dialog = openDialog('Add a server');
-  const command = (text) => el('pre', { tabindex: 0 }, el('code', {}, `java -jar apidrive.war ${text}`));
-  dialog.show(
-    el('div', {}, el('p', {}, '1. On this server, with its settings, print a token:'), command('join-token')),
-    el('div', {}, el('p', {}, '2. Start the new server with it:'), command('serve --url URL --join TOKEN')),
-    el('p', {}, 'It appears here within seconds. Before you add the first one, read ',
+  dialog.show(form([
+    el('p', {}, 'A new server joins with a token. Before you add the first one, read ',
       el('a', { href: '../docs/network.html' }, 'how to set up a network'), '.'),
-    el('div', { class: 'buttons' }, button('Done', dialog.close)));
+    option('Storage only', { type: 'checkbox', name: 'storage' },
+      'It stores copies, but cannot open private files. People cannot sign in there.'),
+  ], [button('Cancel', dialog.close), submit('Create token')], async (values) => {
+    const { Token, Url } = await api.post('join-tokens', { Role: 'storage' in values ? 'storage' : 'full' });
+    dialog.show(
+      el('p', {}, 'Run this on the new server within an hour. It works once, and is not shown again.'),
+      copyField('Command', `java -jar apidrive.war serve --join ${Token}`, 'primary'),
+      el('p', {}, 'On another machine, add ', el('code', {}, '--host 0.0.0.0'), ' and ', el('code', {}, '--url'),
+        ` with its address. It must be able to reach this server at ${Url}.`),
+      el('div', { class: 'buttons' }, button('Done', dialog.close)));
+  }));
 }
 
 export async function forget(server, { notify, reload }) {

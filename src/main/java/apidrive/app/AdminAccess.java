@@ -1,19 +1,27 @@
 package apidrive.app;
 
+import java.net.URI;
 import java.util.function.Function;
 
 import apidrive.api.admin.auth.AdminLink;
+import apidrive.common.config.KeyRing;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.config.Setting;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.SqlFailure;
+import apidrive.directory.account.Audit;
+import apidrive.directory.key.JoinTokens;
+import apidrive.directory.secret.MasterKey;
 import apidrive.directory.secret.TokenText;
 import apidrive.http.auth.NodeSessions;
 
 /**
  * Lets an operator in from the command line. Access to the node's own database is the only authorization needed, so
- * this works without the directory.
+ * links and administrators' tokens work without the directory.
  */
 public final class AdminAccess {
+    private static final String OWN_URL = "SELECT url FROM apidrive.peer WHERE id = (SELECT id FROM apidrive.node)";
+
     private AdminAccess() {
     }
 
@@ -30,9 +38,29 @@ public final class AdminAccess {
         return create(config, sessions -> sessions.open().secret()).text();
     }
 
+    /** Creates a join token, which needs the node's keys and the directory. Throws like {@link #link}. */
+    public static String joinToken(NodeConfig config, boolean isForStorage) {
+        return withDatabases(config, node -> {
+            NodeKeys keys = NodeKeys.read(config);
+            KeyRing networkKey = keys.network().orElseThrow(() ->
+                    new IllegalStateException("This network is open: servers join it with its URL, and no token."));
+            MasterKey masterKey = keys.master().orElseThrow(() -> new IllegalStateException("There is no master key in "
+                    + config.access().masterKeyFile() + ". Run this command on a full node, with its settings."));
+            URI url = !config.settings().text(Setting.URL).isEmpty() ? config.url()
+                    : new Database(node.runner()).first(OWN_URL, row -> URI.create(row.getString(1)))
+                            .orElse(config.url());
+            return new JoinTokens(node.directory().database(), config.network(), networkKey, masterKey)
+                    .create(url, isForStorage, new Audit.Actor("command line", null)).token().text();
+        });
+    }
+
     private static TokenText create(NodeConfig config, Function<NodeSessions, TokenText> creation) {
+        return withDatabases(config, node -> creation.apply(new NodeSessions(new Database(node.runner()))));
+    }
+
+    private static <T> T withDatabases(NodeConfig config, Function<NodeDatabase, T> work) {
         try (NodeDatabase node = NodeDatabase.join(config)) {
-            return creation.apply(new NodeSessions(new Database(node.runner())));
+            return work.apply(node);
         } catch (SqlFailure failure) {
             throw new IllegalStateException(failure.is(SqlFailure.UNDEFINED_TABLE)
                     ? "The database has no tables of this build yet: start the node once." : failure.getMessage(),

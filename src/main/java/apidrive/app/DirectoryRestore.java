@@ -2,26 +2,18 @@ package apidrive.app;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
 import java.net.URI;
 import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.NoSuchAlgorithmException;
-import java.security.SecureRandom;
-import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 
-import apidrive.cluster.membership.member.NodeKey;
-import apidrive.cluster.transport.PeerAddress;
 import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerFailure;
-import apidrive.cluster.transport.RequestSigner;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -29,7 +21,6 @@ import apidrive.common.sql.Schema;
 import apidrive.directory.dump.Adoption;
 import apidrive.directory.dump.Dump;
 import apidrive.directory.dump.DumpList;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,7 +48,7 @@ public final class DirectoryRestore {
             throw new IllegalStateException("Give the URL of a server of the network with --join.");
         }
         try (NodeDatabase database = NodeDatabase.open(config, config.postgres().startTimeout());
-                PeerClient peers = client(config)) {
+                PeerClient peers = CommandPeers.client(config)) {
             database.migrate(Schema.NODE);
             database.migrate(Schema.DIRECTORY);
             Database runner = new Database(database.runner());
@@ -126,17 +117,5 @@ public final class DirectoryRestore {
             new Dump(file, NodeKeys.read(config).master().orElseThrow()).load(connection);
             return Adoption.adopt(connection, 0, config.directory().restoreWindow(), "the newest dump");
         }));
-    }
-
-    private static PeerClient client(NodeConfig config) {
-        NodeConfig.Network network = config.network();
-        RequestSigner signer = new RequestSigner(network.name(), network.partitionBits(),
-                NodeKeys.read(config).network(), NodeKey.generate(new SecureRandom()), InstantSource.system());
-        try {
-            return new PeerClient(signer, new PeerAddress(network.allowPrivatePeers(), InetAddress::getAllByName),
-                    SSLContext.getDefault(), new SimpleMeterRegistry());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Java has no default settings for TLS", e);
-        }
     }
 }

@@ -72,6 +72,8 @@ public final class Node implements AutoCloseable {
     private final PieceModule pieces;
     private final DriveModule drive;
     private final AdminModule admin;
+    private final KeyModule keys;
+    private final WipedDiskFilter wipedDisk;
     private final NodeMetrics metrics;
     private final Set<Object> resources;
     private final List<Handler> handlers;
@@ -83,7 +85,8 @@ public final class Node implements AutoCloseable {
      * the operator if the database does not answer within {@code databaseWait}, is newer than this build, or cannot be
      * migrated.
      */
-    static Node start(NodeConfig config, Duration databaseWait) {
+    static Node start(NodeConfig settings, Duration databaseWait) {
+        NodeConfig config = TokenJoin.run(settings, databaseWait);
         NodeDatabase database = NodeDatabase.open(config, databaseWait);
         try {
             database.migrate(Schema.NODE);
@@ -104,6 +107,8 @@ public final class Node implements AutoCloseable {
         this.jobs = new JobRunner(context.clock());
         NodeLoad load = new NodeLoad(chunks.service(), traffic.metrics());
         this.network = new MembershipModule(context, version, () -> loadReport(load));
+        this.keys = new KeyModule(context, network.membership().table());
+        this.wipedDisk = new WipedDiskFilter(context, network.client().signer(), traffic.metrics());
         Readiness readiness = createReadiness();
         this.access = new AccessModule(context, traffic.addresses());
         this.replication = new ReplicationModule(context, chunks, network);
@@ -190,6 +195,7 @@ public final class Node implements AutoCloseable {
         jobs.start(new ClockJob(context.clock(), context.leaseClock()));
         jobs.start(network.membership().persister());
         replication.start(jobs);
+        keys.start(jobs);
         admin.start();
         if (isFullNode) {
             objects.start(jobs);
@@ -223,7 +229,7 @@ public final class Node implements AutoCloseable {
         Map<String, BooleanSupplier> checks = new LinkedHashMap<>();
         checks.put("Database", () -> context.database().first(NODE_ID, row -> true).isPresent());
         checks.put("Partitions", chunks::isReady);
-        checks.put("Identity", network::hasUniqueIdentity);
+        checks.put("Identity", () -> network.hasUniqueIdentity() && !wipedDisk.isRefusing());
         if (context.directory().isFullNode()) {
             checks.put("Directory", () -> context.directory().connection().state() == DirectoryState.UP);
         }
@@ -242,6 +248,7 @@ public final class Node implements AutoCloseable {
                         network.isClosed()),
                 new HealthResource(readiness, context.disk(), context.metrics())));
         all.addAll(admin.resources(access.authenticator(), traffic, drive, pieces));
+        all.addAll(keys.resources(access.authenticator()));
         all.addAll(objects.resources());
         all.addAll(stores.resources());
         all.addAll(pieces.resources());
@@ -252,6 +259,7 @@ public final class Node implements AutoCloseable {
     private List<Handler> createHandlers() {
         List<PeerRoute> peerRoutes = new ArrayList<>(replication.routes());
         peerRoutes.addAll(objects.routes());
+        peerRoutes.addAll(keys.routes());
         peerRoutes.addAll(stores.peerRoutes());
         if (network.isClosed()) {
             peerRoutes.add(replication.copyReporter());
@@ -269,6 +277,7 @@ public final class Node implements AutoCloseable {
         all.add(new SlowClientFilter(context.config(), traffic.addresses()));
         all.add(new AbortedResponseFilter());
         all.add(new ExactPathFilter());
+        all.add(wipedDisk);
         ProtocolFilter protocols = new ProtocolFilter(drive.protocols(), context.config().protocols(),
                 PageFilter::wantsPage, access.authenticator(), traffic.metrics());
         all.add(new CorsFilter(context.config().access().corsOrigins(), protocols::route, traffic.metrics()));

@@ -2,13 +2,11 @@ package apidrive.app;
 
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-import apidrive.common.config.JoinToken;
 import apidrive.common.config.KeyFile;
 import apidrive.common.config.KeyRing;
 import apidrive.common.config.NodeConfig;
@@ -60,9 +58,6 @@ public record NodeKeys(Optional<KeyRing> network, Optional<MasterKey> master) {
         State state = database.first(STATE, row -> new State(FULL.equals(row.getString(1)), row.getBoolean(2)))
                 .orElseThrow();
         Path master = config.access().masterKeyFile();
-        JoinToken.parse(config.settings().text(Setting.JOIN)).ifPresent(token -> create(
-                config.network().keyFile().orElseThrow(), Setting.NETWORK_KEY_FILE,
-                new String(token.key().bytes(), StandardCharsets.UTF_8)));
         if (state.isNew() && startsDrive(config)) {
             config.network().keyFile().ifPresent(file -> create(file, Setting.NETWORK_KEY_FILE));
             create(master, Setting.MASTER_KEY_FILE);
@@ -83,15 +78,11 @@ public record NodeKeys(Optional<KeyRing> network, Optional<MasterKey> master) {
     }
 
     private static void create(Path file, Setting setting) {
-        create(file, setting, Secret.random());
-    }
-
-    private static void create(Path file, Setting setting, String key) {
         if (Files.exists(file)) {
             return;
         }
         try {
-            SecretFile.create(file, List.of(key));
+            SecretFile.create(file, List.of(Secret.random()));
             LOG.info("key created file={}", file);
         } catch (IOException e) {
             throw new IllegalStateException("The key " + file + " cannot be saved (" + e + "). Set APIDRIVE_DATA to a "

@@ -57,7 +57,7 @@ public final class ApiDriveCommand {
             new Group("Storage", "storage", "member"),
             new Group("Files without a path", "put", "renew"),
             new Group("Server", "serve", "demo", "admin-link", "slots"),
-            new Group("Network", "servers", "join-token", "join", "drain", "state"),
+            new Group("Network", "servers", "join-token", "join", "drain", "state", "keys"),
             new Group("Repair", "fsck", "verify", "replicate", "sync-replicas", "directory"),
             new Group("Other"));
     private static final List<Group> OPTIONS = List.of(

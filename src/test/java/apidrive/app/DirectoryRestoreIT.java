@@ -19,10 +19,8 @@ import java.util.stream.Stream;
 
 import apidrive.app.launch.WarProcess;
 import apidrive.common.config.ConfigReader;
-import apidrive.common.config.JoinToken;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.Settings;
-import apidrive.common.config.SharedKey;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import org.awaitility.Awaitility;
@@ -45,9 +43,7 @@ class DirectoryRestoreIT {
         byte[] deleted = random(100_000);
         try (TestDatabase lost = TestDatabase.withPartitions(); TestDatabase empty = TestDatabase.migrated()) {
             TestNode first = TestNode.start(lost, settings);
-            String token = new JoinToken(first.uri(""), first.uri(""), new SharedKey(Files.readAllBytes(key))).text();
-            try (TestNode second =
-                    TestNode.start(Map.of("join", token, "gossip-period", "PT0.5S", "allow-private-peers", "true"))) {
+            try (TestNode second = first.startPeer(Map.of())) {
                 TestClient web = TestClient.of(second);
                 Awaitility.await().until(() -> web.put(FILES + "a/kept?ack=all", kept, SECRET).status() < 300);
                 assertThat(web.put(FILES + "a/deleted?ack=all", deleted, SECRET).status()).isEqualTo(201);

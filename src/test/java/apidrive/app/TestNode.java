@@ -127,9 +127,6 @@ public final class TestNode implements AutoCloseable {
     }
 
     private static Map<String, String> keySettings(Map<String, String> settings) {
-        if (settings.getOrDefault("join", "").startsWith("apidrive-join-")) {
-            return Map.of("APIDRIVE_MASTER_KEY_FILE", MASTER_KEY_FILE.toString());
-        }
         boolean isClosed = settings.containsKey("network-key-file") || settings.containsKey("directory-jdbc-url")
                 || "none".equals(settings.get("public-access")) || "false".equals(settings.get("open-network"));
         return Map.of("APIDRIVE_MASTER_KEY_FILE", MASTER_KEY_FILE.toString(),

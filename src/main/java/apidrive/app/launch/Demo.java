@@ -14,13 +14,15 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 import apidrive.app.postgres.EmbeddedDatabase;
+import apidrive.app.postgres.Tenant;
 
 /**
- * The nodes of a demo and their PostgreSQL. They all stop when this process exits or is killed, PostgreSQL last.
+ * The nodes of a demo and their PostgreSQL. They all stop when this process exits or is killed, PostgreSQL last. The
+ * nodes are full nodes of one drive. Its directory has a database of its own, so that any node may be killed.
  */
 final class Demo implements AutoCloseable {
     private static final int OWN_CONNECTIONS = 10;
-    private static final int OWNER_CONNECTIONS = 2;  // per node, for schema migrations
+    private static final int EXTRA_CONNECTIONS = 3;  // per node, for schema migrations and heartbeats
     private static final Duration START_TIMEOUT = Duration.ofMinutes(15);  // twenty nodes on a busy machine
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
     private static final long POLL_MILLIS = 200;
@@ -51,7 +53,7 @@ final class Demo implements AutoCloseable {
     static Demo start(DemoPlan plan, PrintWriter out) throws InterruptedException {
         DemoMessages.printProgress(out, "starting PostgreSQL");
         EmbeddedDatabase database = EmbeddedDatabase.start(plan.data(),
-                plan.nodes() * (DemoPlan.POOL + OWNER_CONNECTIONS) + OWN_CONNECTIONS);
+                plan.nodes() * (DemoPlan.POOL + DemoPlan.DIRECTORY_POOL + EXTRA_CONNECTIONS) + OWN_CONNECTIONS);
         Demo demo = new Demo(database, PostgresGuard.start(database.pid(), plan.data()));
         Runtime.getRuntime().addShutdownHook(demo.atExit);
         try {
@@ -92,8 +94,10 @@ final class Demo implements AutoCloseable {
 
     private void launch(DemoPlan plan) {
         try {
+            Tenant tenant = DemoNode.tenant("directory");
+            DemoNode.Directory directory = new DemoNode.Directory(database.provision(tenant), tenant);
             for (int number = 1; number <= plan.nodes(); number++) {
-                nodes.add(DemoNode.prepare(number, plan, database));
+                nodes.add(DemoNode.prepare(number, plan, database, directory));
             }
         } catch (IOException e) {
             throw new UncheckedIOException("the folder of a node cannot be written: " + e.getMessage(), e);

@@ -24,6 +24,7 @@ import apidrive.app.postgres.EmbeddedDatabase;
 import apidrive.app.postgres.Tenant;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.config.SecretFile;
 import apidrive.common.config.Setting;
 import apidrive.common.config.Settings;
 
@@ -42,6 +43,10 @@ final class DemoNode {
     private static final int PASSWORD_BYTES = 24;
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(5);
 
+    /** The database of the directory, which all nodes share. */
+    record Directory(String jdbcUrl, Tenant tenant) {
+    }
+
     private final int number;
     private final DemoPlan plan;
     private final Path folder;
@@ -54,13 +59,14 @@ final class DemoNode {
     }
 
     /**
-     * Creates the database and the settings. Throws {@link apidrive.common.config.ConfigException} for invalid
-     * settings.
+     * Creates the database, the settings and missing keys. Throws {@link apidrive.common.config.ConfigException}
+     * for invalid settings.
      */
-    static DemoNode prepare(int number, DemoPlan plan, EmbeddedDatabase server) throws IOException {
+    static DemoNode prepare(int number, DemoPlan plan, EmbeddedDatabase server, Directory directory)
+            throws IOException {
         DemoNode node = new DemoNode(number, plan);
         Files.createDirectories(node.folder);
-        Tenant tenant = new Tenant("node_" + number, password(), password());
+        Tenant tenant = tenant("node_" + number);
         Map<Setting, String> settings = plan.settings(number);
         settings.put(Setting.JDBC_URL, server.provision(tenant));
         settings.put(Setting.JDBC_USER, tenant.runner());
@@ -69,6 +75,16 @@ final class DemoNode {
         settings.put(Setting.JDBC_OWNER, tenant.owner());
         settings.put(Setting.JDBC_OWNER_PASSWORD_FILE,
                 node.writeSecret("owner.password", tenant.ownerPassword()).toString());
+        settings.put(Setting.DIRECTORY_JDBC_URL, directory.jdbcUrl());
+        settings.put(Setting.DIRECTORY_JDBC_USER, directory.tenant().runner());
+        settings.put(Setting.DIRECTORY_JDBC_PASSWORD_FILE,
+                node.writeSecret("directory-runner.password", directory.tenant().runnerPassword()).toString());
+        settings.put(Setting.DIRECTORY_JDBC_OWNER, directory.tenant().owner());
+        settings.put(Setting.DIRECTORY_JDBC_OWNER_PASSWORD_FILE,
+                node.writeSecret("directory-owner.password", directory.tenant().ownerPassword()).toString());
+        for (Setting key : List.of(Setting.NETWORK_KEY_FILE, Setting.MASTER_KEY_FILE)) {
+            SecretFile.create(Path.of(settings.get(key)), List.of(password()));
+        }
         Properties file = new Properties();
         settings.forEach((setting, value) -> file.setProperty(setting.key(), value));
         try (Writer writer = Files.newBufferedWriter(node.folder.resolve(SETTINGS))) {
@@ -76,6 +92,11 @@ final class DemoNode {
         }
         node.config();
         return node;
+    }
+
+    /** Returns the names and new passwords for a database. */
+    static Tenant tenant(String name) {
+        return new Tenant(name, password(), password());
     }
 
     int number() {
@@ -174,7 +195,7 @@ final class DemoNode {
         }
     }
 
-    /** Returns a random password. Each start sets new passwords in the database. */
+    /** Returns a random password or key. Each start sets new passwords in the database. */
     private static String password() {
         byte[] random = new byte[PASSWORD_BYTES];
         new SecureRandom().nextBytes(random);

@@ -1,30 +1,40 @@
 package apidrive.app.launch;
 
-import java.net.URI;
-import java.util.Optional;
+import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 
-import apidrive.app.NodeKeys;
+import apidrive.app.AdminAccess;
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.login.AdminOptions;
 import apidrive.common.config.ConfigException;
 import apidrive.common.config.ConfigReader;
-import apidrive.common.config.JoinToken;
-import apidrive.common.config.NodeConfig;
-import apidrive.common.config.SharedKey;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-/** {@code join-token}: prints a token with which another node joins the network of this node. */
+/** {@code join-token}: prints a token with which one further node joins the drive. */
 final class JoinTokenCommand {
     private static final int FAILED = 1;
+    private static final String STORAGE = "--storage";
+    /** Silenced, so that only the token and errors appear. The strong references preserve their levels. */
+    private static final List<Logger> NOISY_LOGGERS = List.of(Logger.getLogger("apidrive"),
+            Logger.getLogger("com.zaxxer.hikari"));
+
+    private final AdminOptions admin = new AdminOptions();
 
     /** The command. Each setting of a node is an option. */
     CommandSpec spec() {
         CommandSpec spec = CommandSpec.wrapWithoutInspection((Runnable) () -> { });
         spec.name("join-token").mixinStandardHelpOptions(true);
         spec.usageMessage().description(
-                "Prints a token with which another node joins the network of this node and shows the same files: "
-                        + "apidrive serve --join TOKEN.",
-                "Give it the same settings as this node. Keep the token secret: it contains the key of the network.");
+                "Prints a token with which one further node joins, within an hour: apidrive serve --join TOKEN.",
+                "Run it on a full node, with the same settings as that node; or anywhere with --server, as an "
+                        + "administrator.");
+        spec.addOption(OptionSpec.builder(STORAGE).type(boolean.class)
+                .description("The new node only stores data, and gets no master key.").build());
+        spec.addMixin("admin", CommandSpec.forAnnotatedObject(admin));
         SettingOptions.addTo(spec);
         return spec;
     }
@@ -32,21 +42,22 @@ final class JoinTokenCommand {
     /** Runs the parsed command; returns its exit code. */
     int run(ParseResult parsed) {
         SettingOptions.apply(parsed);
+        NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
         CommandLine command = parsed.commandSpec().commandLine();
+        boolean isForStorage = parsed.hasMatchedOption(STORAGE);
         try {
-            NodeConfig config = ConfigReader.ofProcess();
-            Optional<SharedKey> key = NodeKeys.read(config).network().map(ring -> new SharedKey(ring.current()));
-            if (key.isEmpty()) {
-                command.getErr()
-                        .println("The network of this node is open: nodes join it without a token.");
-                return FAILED;
-            }
-            URI directory = config.url();
-            command.getOut().println(new JoinToken(config.url(), directory, key.get()).text());
+            command.getOut().println(parsed.hasMatchedOption("--server") ? admin.joinToken(isForStorage)
+                    : AdminAccess.joinToken(ConfigReader.ofProcess(), isForStorage));
             return CommandLine.ExitCode.OK;
         } catch (ConfigException e) {
             command.getErr().println(e.getMessage());
             return CommandLine.ExitCode.USAGE;
+        } catch (IllegalStateException | CommandFailure e) {
+            command.getErr().println("No token was made. " + e.getMessage());
+            return FAILED;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return FAILED;
         }
     }
 }

@@ -28,6 +28,8 @@ public final class Program {
         commands.addSubcommand(JOIN_TOKEN, joinToken.spec());
         DirectoryCommand directory = new DirectoryCommand();
         commands.addSubcommand(DirectoryCommand.NAME, directory.spec());
+        KeysCommand keys = new KeysCommand();
+        commands.addSubcommand(KeysCommand.NAME, keys.spec());
         commands.addSubcommand(new DemoCommand(war));
         return commands.setExecutionStrategy(parsed -> {
             ParseResult last = last(parsed);
@@ -41,6 +43,9 @@ public final class Program {
             var parent = last.commandSpec().parent();
             if (parent != null && parent.name().equals(DirectoryCommand.NAME)) {
                 return directory.run(last);
+            }
+            if (parent != null && parent.name().equals(KeysCommand.NAME)) {
+                return keys.run(last);
             }
             return switch (name) {
                 case SERVE -> serve.run(last);

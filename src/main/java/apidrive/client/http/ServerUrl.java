@@ -176,6 +176,11 @@ public record ServerUrl(URI base) {
         return at("/api/admin/fsck");
     }
 
+    /** The admin route that creates join tokens. */
+    public URI joinTokens() {
+        return at("/api/admin/join-tokens");
+    }
+
     /** An admin route for the network; {@code path} has no leading slash. */
     public URI network(String path) {
         return at("/api/admin/network/" + path);

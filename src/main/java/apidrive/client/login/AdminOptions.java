@@ -12,6 +12,12 @@ public final class AdminOptions extends ServerOptions {
         return new NodeQuery(server(), requiredTokens(), timeout).send(method, server().network(path), body);
     }
 
+    /** Creates a join token. Throws a {@link apidrive.client.cli.CommandFailure} on a refusal. */
+    public String joinToken(boolean isForStorage) throws InterruptedException {
+        Document role = new Document().with("Role", isForStorage ? "storage" : "full");
+        return authenticated().send("POST", server().joinTokens(), role).text("Token").orElse("");
+    }
+
     /**
      * Asks the server to check a page of its files, objects, chunks or slots. Throws a
      * {@link apidrive.client.cli.CommandFailure}.

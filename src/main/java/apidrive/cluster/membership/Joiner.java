@@ -1,6 +1,7 @@
 package apidrive.cluster.membership;
 
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +12,9 @@ import java.util.function.Supplier;
 import apidrive.cluster.membership.exchange.ExchangeFormat;
 import apidrive.cluster.membership.exchange.MemberExchange;
 import apidrive.cluster.membership.exchange.MemberListComparison;
+import apidrive.cluster.membership.member.AnnouncedState;
 import apidrive.cluster.membership.member.Announcement;
+import apidrive.cluster.membership.member.ObservedState;
 import apidrive.cluster.membership.member.RejectionCounts;
 import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerFailure;
@@ -64,9 +67,12 @@ final class Joiner {
         this.workers = workers;
     }
 
-    void start() {
+    void start(Duration gossipPeriod) {
         workers.run(this::contactSeeds);
         scheduleExchange();
+        if (client.signer().isClosed()) {
+            callDeadMembers(gossipPeriod);
+        }
     }
 
     /** Exchanges member lists with the node at this URL. */
@@ -89,6 +95,19 @@ final class Joiner {
             LOG.debug("exchange failed url={} cause={}", url, failure.getMessage());
             return new JoinResult(url, Optional.empty(), Optional.of(failure.getMessage()));
         }
+    }
+
+    /**
+     * Greets dead members by name, each about once a period from all nodes together. A new node at such an address so
+     * learns within seconds that its disk was wiped. The answer does not matter: a member that is back rejoins itself.
+     */
+    private void callDeadMembers(Duration gossipPeriod) {
+        workers.schedule(() -> callDeadMembers(gossipPeriod), gossipPeriod);
+        exchange.partner().filter(partner -> partner.observed() == ObservedState.DEAD
+                && partner.profile().declared() != AnnouncedState.LEFT).ifPresent(dead ->
+                        exchange.begin().request().ifPresent(greeting -> client.send(dead.id(), dead.profile().url(),
+                                GossipRoutes.EXCHANGE, List.of(ByteBuffer.wrap(greeting)), gossipPeriod,
+                                ExchangeFormat.MAX_BYTES)));
     }
 
     private void scheduleExchange() {

@@ -150,7 +150,7 @@ public final class Membership implements AutoCloseable {
                 checkDuplicates();
             } finally {
                 ticker.run(this::tick);
-                joiner.start();
+                joiner.start(settings.period());
             }
         });
     }

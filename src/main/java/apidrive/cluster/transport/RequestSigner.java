@@ -26,6 +26,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 import apidrive.cluster.membership.member.NodeKey;
 import apidrive.common.config.KeyRing;
+import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.NodeId;
 
@@ -179,6 +180,16 @@ public final class RequestSigner {
             throw MALFORMED.because("the call is not signed");
         }
         return NodeId.of(bytes(field.apply(SENDER), NodeKey.PUBLIC_BYTES));
+    }
+
+    /** Returns the receiver that a call names, unverified, if that is neither this node nor the caller itself. */
+    public Optional<NodeId> otherReceiver(UnaryOperator<String> field) {
+        try {
+            return Optional.ofNullable(field.apply(RECEIVER)).flatMap(NodeId::parse).filter(receiver -> !receiver
+                    .equals(id()) && !receiver.equals(NodeId.of(bytes(field.apply(SENDER), NodeKey.PUBLIC_BYTES))));
+        } catch (ProblemException unsigned) {
+            return Optional.empty();
+        }
     }
 
     /**

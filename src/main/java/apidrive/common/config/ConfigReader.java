@@ -322,16 +322,20 @@ public final class ConfigReader {
 
     private NodeConfig.Network network(Path data, long slots) {
         List<URI> join = new ArrayList<>();
+        settings.joinToken().map(JoinToken::node).ifPresent(join::add);  // first, so that the node creates no drive
         for (String text : list(JOIN)) {
-            Optional<URI> url = JoinToken.parse(text).map(JoinToken::node).or(() -> httpUrl(text));
-            url.ifPresentOrElse(join::add, () -> errors.add(name(JOIN) + ": " + JoinToken.redact(text)
-                    + " is not a valid token, so it " + HTTP_URL_RULE));
+            if (!JoinToken.isToken(text)) {
+                httpUrl(text).ifPresentOrElse(join::add, () -> errors.add(name(JOIN) + ": " + JoinToken.redact(text)
+                        + " is not a token, so it " + HTTP_URL_RULE));
+            } else if (JoinToken.parse(text).isEmpty()) {
+                errors.add(name(JOIN) + ": the join token is damaged or incomplete; copy it again");
+            }
         }
         long weight = settings.text(WEIGHT).isEmpty() ? slots : number(WEIGHT, 0, MAX_SLOTS);
         Optional<Path> key = flag(OPEN_NETWORK) ? Optional.empty()
                 : Optional.of(keyFile(NETWORK_KEY_FILE, data, "network.key"));
         rejectIfOpen(NETWORK_KEY_FILE, !settings.text(NETWORK_KEY_FILE).isEmpty(), "has no key");
-        rejectIfOpen(JOIN, token().isPresent(), "needs no token");
+        rejectIfOpen(JOIN, settings.joinToken().isPresent(), "needs no token");
         return new NodeConfig.Network(label(NETWORK), key, List.copyOf(join), optionalPath(JOIN_FILE),
                 settings.text(ALLOW_PRIVATE_PEERS).isEmpty() ? key.isPresent() : flag(ALLOW_PRIVATE_PEERS),
                 label(GROUP), weight, flag(PREFERRED),
@@ -488,11 +492,6 @@ public final class ConfigReader {
         if (isSet && settings.text(OPEN_NETWORK).equals("true")) {
             reject(setting, "conflicts with " + name(OPEN_NETWORK) + "=true: an open network " + reason, null);
         }
-    }
-
-    /** Returns the first join token in the JOIN setting. */
-    private Optional<JoinToken> token() {
-        return list(JOIN).stream().flatMap(text -> JoinToken.parse(text).stream()).findFirst();
     }
 
     private void checkUrl(Setting url, Setting passwordFile) {

@@ -1,36 +1,46 @@
 package apidrive.common.config;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.zip.CRC32;
 
 import apidrive.common.net.Hosts;
 
 /**
- * What another node needs to join a closed network. The token is a secret, because it contains the network's key.
+ * Lets one node fetch the keys of a drive. The text is a secret until it has been used; it contains no lasting key.
  *
- * @param node      URL of the node that printed the token
- * @param directory URL of the node that has the files and folders
+ * @param node      URL of the node that created the token
+ * @param directory id of the drive's directory, which signs the answer
+ * @param key       an Ed25519 key of {@link #KEY_BYTES} bytes, made for this token; it signs the request
  */
-public record JoinToken(URI node, URI directory, SharedKey key) {
+public record JoinToken(URI node, UUID directory, SharedKey key) {
     private static final String PREFIX = "apidrive-join-";
-    private static final int PARTS = 3;
+    private static final int KEY_BYTES = 64;
+    private static final int FIXED_BYTES = Integer.BYTES + 2 * Long.BYTES + KEY_BYTES;  // checksum, directory, key
+
+    /** Whether the text is meant as a token, even if it is damaged. */
+    static boolean isToken(String text) {
+        return text.startsWith(PREFIX);
+    }
 
     /** Reads a token; empty if {@code text} is not a valid token. */
     public static Optional<JoinToken> parse(String text) {
-        if (!text.startsWith(PREFIX)) {
-            return Optional.empty();
-        }
         try {
-            String[] parts = new String(Base64.getUrlDecoder().decode(text.substring(PREFIX.length())),
-                    StandardCharsets.UTF_8).split("\n", PARTS);
-            if (parts.length < PARTS) {
+            byte[] bytes = isToken(text) ? Base64.getUrlDecoder().decode(text.substring(PREFIX.length())) : new byte[0];
+            ByteBuffer in = ByteBuffer.wrap(bytes);
+            if (bytes.length <= FIXED_BYTES || in.getInt() != checksum(bytes)) {
                 return Optional.empty();
             }
-            SharedKey key = new SharedKey(parts[2].getBytes(StandardCharsets.UTF_8));
-            return Optional.of(new JoinToken(URI.create(parts[0]), URI.create(parts[1]), key))
-                    .filter(token -> Hosts.isCanonical(token.node()) && Hosts.isCanonical(token.directory()));
+            UUID directory = new UUID(in.getLong(), in.getLong());
+            SharedKey key = new SharedKey(Arrays.copyOfRange(bytes, in.position(), FIXED_BYTES));
+            URI node = URI.create(new String(bytes, FIXED_BYTES, bytes.length - FIXED_BYTES, UTF_8));
+            return Optional.of(new JoinToken(node, directory, key)).filter(token -> Hosts.isCanonical(node));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
@@ -38,12 +48,23 @@ public record JoinToken(URI node, URI directory, SharedKey key) {
 
     /** The token as text, which {@link #parse} reads. */
     public String text() {
-        String all = node + "\n" + directory + "\n" + new String(key.bytes(), StandardCharsets.UTF_8);
-        return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(all.getBytes(StandardCharsets.UTF_8));
+        byte[] url = node.toString().getBytes(UTF_8);
+        ByteBuffer out = ByteBuffer.allocate(FIXED_BYTES + url.length).putInt(0)
+                .putLong(directory.getMostSignificantBits()).putLong(directory.getLeastSignificantBits())
+                .put(key.bytes()).put(url);
+        return PREFIX + Base64.getUrlEncoder().withoutPadding()
+                .encodeToString(out.putInt(0, checksum(out.array())).array());
     }
 
     /** Returns the value of a setting with all but the prefix of each token removed, so that it can be shown. */
     public static String redact(String text) {
-        return text.replaceAll(PREFIX + "[\\w-]+", PREFIX + "…");
+        return text.replaceAll(PREFIX + "[^,]+", PREFIX + "…");
+    }
+
+    /** Reveals mistakes in copying. Covers all bytes after the checksum's own. */
+    private static int checksum(byte[] token) {
+        CRC32 checksum = new CRC32();
+        checksum.update(token, Integer.BYTES, token.length - Integer.BYTES);
+        return (int) checksum.getValue();
     }
 }

@@ -16,9 +16,10 @@ import org.slf4j.LoggerFactory;
  * within a second. While the file is missing or invalid, its last keys stay in use.
  */
 public final class KeyFile implements KeyRing {
+    /** A wrongly signed call costs one verification for each key. */
+    public static final int MAX_KEYS = 8;
     private static final Logger LOG = LoggerFactory.getLogger(KeyFile.class);
     private static final int MIN_LENGTH = 16;
-    private static final int MAX_KEYS = 8;  // a wrongly signed call costs one verification for each
     private static final int MAX_BYTES = 4_096;
     private static final Duration RELOAD = Duration.ofSeconds(1);
 

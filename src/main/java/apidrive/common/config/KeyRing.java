@@ -1,7 +1,12 @@
 package apidrive.common.config;
 
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.function.UnaryOperator;
+
+import apidrive.common.wire.Digest;
 
 /**
  * A secret key, and while that key is being replaced also the other one. Code signs and encrypts with {@link #current},
@@ -19,6 +24,15 @@ public interface KeyRing {
 
     default byte[] current() {
         return all().get(0);
+    }
+
+    /** Returns a short name for each key, which does not reveal it. */
+    default List<String> fingerprints() {
+        return all().stream().map(key -> {
+            MessageDigest digest = Digest.begin("SHA-256");
+            digest.update("apidrive key fingerprint:".getBytes(StandardCharsets.US_ASCII));
+            return HexFormat.of().formatHex(digest.digest(key), 0, Long.BYTES);
+        }).toList();
     }
 
     /** Returns a ring with one derived key for each key of this ring. */

@@ -143,8 +143,8 @@ public enum Setting {
             + "DATA/network.key"),
     OPEN_NETWORK("false", "Whether any node may join without a key; each node then has its own files, folders and "
             + "accounts"),
-    JOIN("", "Nodes of the network to join, comma-separated: URLs, or a token that `apidrive join-token` prints on "
-            + "one of them; empty: others join this node"),
+    JOIN("", "Nodes to join, comma-separated: a token from `apidrive join-token`, or URLs if this node has the key "
+            + "files; empty, or its own URL first: a new node starts a drive"),
     JOIN_FILE("", "File with more URLs for JOIN, one per line, or an SOS configuration file; reloaded when it "
             + "changes"),
     ALLOW_PRIVATE_PEERS("", "Whether other nodes may have loopback, link-local and private addresses; empty: only "

@@ -6,10 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** The text of every setting and where it came from. Unknown keys and unreadable files are collected as errors. */
 public final class Settings {
@@ -21,6 +24,7 @@ public final class Settings {
     }
 
     private static final String FILE_IN_DATA = "apidrive.properties";
+    private static final String JOINED_FILE = "joined.properties";
     private static final int HIFADHI_CACHE_PERCENT = 40;  // of the heap
     private static final Map<String, Setting> HIFADHI_VARIABLES = Map.of("SHARD_KEY", Setting.HIFADHI_SHARD_KEY,
             "INSTANCE_NAME", Setting.HIFADHI_INSTANCE_NAME, "GOSSIP_INSTANCE", Setting.HIFADHI_GOSSIP_INSTANCE,
@@ -34,6 +38,7 @@ public final class Settings {
 
     private final Map<Setting, Value> values = new EnumMap<>(Setting.class);
     private final List<String> errors = new ArrayList<>();
+    private final Set<Setting> joined = EnumSet.noneOf(Setting.class);  // those that the joined file has set
     private boolean hasHifadhiDefaults;
 
     private Settings() {
@@ -55,8 +60,32 @@ public final class Settings {
         environment.forEach(settings::readVariable);
         systemProperties.stringPropertyNames()
                 .forEach(name -> settings.readProperty(name, systemProperties.getProperty(name)));
-        settings.readFile();
+        boolean isNamed = !settings.text(Setting.CONFIG).isEmpty();
+        settings.readFile(isNamed ? path(settings.text(Setting.CONFIG))
+                : path(settings.text(Setting.DATA)).resolve(FILE_IN_DATA), isNamed);
+        settings.readFile(settings.joinedFile(), false);
         return settings;
+    }
+
+    /** The properties file that a node writes when it joins with a token. All other sources override it. */
+    public Path joinedFile() {
+        return path(text(Setting.DATA)).resolve(JOINED_FILE);
+    }
+
+    /** Returns these settings with the values that {@link #joinedFile} has now. */
+    public Settings withJoinedFile() {
+        Settings copy = new Settings();
+        values.forEach((setting, value) -> copy.values.put(setting,
+                joined.contains(setting) ? new Value(setting.defaultValue(), Origin.DEFAULT) : value));
+        copy.hasHifadhiDefaults = hasHifadhiDefaults;
+        copy.readFile(joinedFile(), false);
+        return copy;
+    }
+
+    /** Returns the first valid token in the JOIN setting. */
+    public Optional<JoinToken> joinToken() {
+        return Stream.of(text(Setting.JOIN).split(",")).flatMap(text -> JoinToken.parse(text.strip()).stream())
+                .findFirst();
     }
 
     public Value value(Setting setting) {
@@ -131,10 +160,8 @@ public final class Settings {
         }
     }
 
-    private void readFile() {
-        boolean named = !text(Setting.CONFIG).isEmpty();
-        Path file = named ? path(text(Setting.CONFIG)) : path(text(Setting.DATA)).resolve(FILE_IN_DATA);
-        if (!named && !Files.exists(file)) {
+    private void readFile(Path file, boolean isRequired) {
+        if (!isRequired && !Files.exists(file)) {
             return;
         }
         Properties properties = new Properties();
@@ -146,14 +173,17 @@ public final class Settings {
         }
         for (String key : properties.stringPropertyNames()) {
             Setting.ofKey(key).ifPresentOrElse(
-                    setting -> putIfUnset(setting, properties.getProperty(key)),
+                    setting -> putIfUnset(setting, properties.getProperty(key), file),
                     () -> errors.add(key + " in " + file + " is not a setting of API Drive"));
         }
     }
 
-    private void putIfUnset(Setting setting, String text) {
+    private void putIfUnset(Setting setting, String text, Path file) {
         if (values.get(setting).origin() == Origin.DEFAULT) {
             put(setting, text, Origin.FILE);
+            if (file.endsWith(JOINED_FILE)) {
+                joined.add(setting);
+            }
         }
     }
 

@@ -29,6 +29,11 @@ public final class MasterKey {
         this(KeyRing.of(key));
     }
 
+    /** The keys as their file has them. */
+    public KeyRing ring() {
+        return ring;
+    }
+
     /** Returns keys of 32 bytes for this purpose only: the current one, and those that are still accepted. */
     public KeyRing keys(String purpose) {
         return ring.map(key -> Secret.sha256(purpose + ":" + HexFormat.of().formatHex(key)));
@@ -41,18 +46,29 @@ public final class MasterKey {
 
     /** Encrypts with AES-256-GCM; returns a JWE in compact form (RFC 7516). */
     public String encrypt(String text) {
-        JWEObject jwe = new JWEObject(new JWEHeader(JWEAlgorithm.DIR, EncryptionMethod.A256GCM), new Payload(text));
+        byte[] key = keys(ENCRYPTION).current();
+        JWEObject jwe = new JWEObject(header(key), new Payload(text));
         try {
-            jwe.encrypt(new DirectEncrypter(keys(ENCRYPTION).current()));
+            jwe.encrypt(new DirectEncrypter(key));
         } catch (JOSEException e) {
             throw new IllegalStateException("Java lacks AES-256-GCM", e);
         }
         return jwe.serialize();
     }
 
+    /** Returns the text with which all results of {@link #encrypt} begin until the current key changes. */
+    public String currentPrefix() {
+        return header(keys(ENCRYPTION).current()).toBase64URL() + ".";
+    }
+
     /** Returns the text; empty if it was encrypted with a key that is not accepted. */
     public Optional<String> decrypt(String encrypted) {
         return keys(ENCRYPTION).all().stream().flatMap(key -> decrypt(encrypted, key).stream()).findFirst();
+    }
+
+    private static JWEHeader header(byte[] key) {
+        return new JWEHeader.Builder(JWEAlgorithm.DIR, EncryptionMethod.A256GCM)
+                .keyID(KeyRing.of(key).fingerprints().get(0)).build();
     }
 
     private static Optional<String> decrypt(String encrypted, byte[] key) {

@@ -39,6 +39,7 @@ public final class RouteTable {
         /api/drive/{account/*,password-link/*}      jax-rs    own      client   read     any-case no-store directory
         /api/drive/{shares/*,people,search}         jax-rs    own      client   read     any-case no-store directory
         /api/drive/{storage/*,encryption/*}         jax-rs    own      client   read     any-case no-store directory
+        /api/drive/join                             jax-rs    own      client   none     no-store directory
         /accounts/login/*                           jax-rs    own      client   read     no-store directory
         /health/{live,ready}                        jax-rs    all      health   read
         /metrics                                    jax-rs    all      admin    none
@@ -47,6 +48,7 @@ public final class RouteTable {
         /api/admin/{accounts/*,spaces/*,shares/*}   jax-rs    admin    admin    none     no-store directory
         /api/admin/{files/*,sos/*,store-problems}   jax-rs    admin    admin    none     no-store directory
         /api/admin/{dtfc/*,hifadhi/*}               jax-rs    admin    admin    none     no-store directory
+        /api/admin/{join-tokens,master-key/*}       jax-rs    admin    admin    none     no-store directory
         /api/admin/network/release                  jax-rs    admin    admin    none     no-store directory
         /api/admin/{network/*,node,slots,settings}  jax-rs    admin    admin    none     no-store
         /api/admin/{chunks/*,objects/*,blocks/*}    jax-rs    admin    admin    none     no-store

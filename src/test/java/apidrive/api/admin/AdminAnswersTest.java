@@ -64,7 +64,7 @@ class AdminAnswersTest {
         new PeerTable(new Database(database.runner()))
                 .save("default", List.of(new Member(dead, ObservedState.DEAD, Duration.ZERO,
                 Optional.empty(), Optional.empty(), false)), List.of());
-        node = TestNode.start(database, Map.of("allow-private-peers", "true"));
+        node = TestNode.start(database, Map.of("allow-private-peers", "true", "open-network", "false"));
     }
 
     @AfterAll
@@ -132,6 +132,9 @@ class AdminAnswersTest {
         done(done, admin.json("PUT", "network/state", "State", "read-only"));
         assertThat(admin.get("node").document().text("State")).contains("read-only");
         done(done, admin.delete("network/servers/" + dead.id()));
+        done(done, admin.post("join-tokens"));
+        done(done, admin.get("master-key"));
+        done(done, admin.post("master-key/saved"));
         done(done, admin.get("audit"));
         done(done, admin.delete("session"));
 

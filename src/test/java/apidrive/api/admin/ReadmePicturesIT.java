@@ -13,6 +13,7 @@ import java.util.Map;
 
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
+import apidrive.testing.TestAdmin;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,7 @@ class ReadmePicturesIT {
             browser.awaitText(porto.uri("").getAuthority());
             createAccountAsTheReadmeSays(browser);
             addFiles(administrator(berlin));
+            TestAdmin.adminSession(berlin).post("master-key/saved").is(204);
 
             browser.size(1100, 720);
             browser.clearLogsAndOpen(berlin.uri("/drive/"));

@@ -106,6 +106,7 @@ class OpenApiTest {
                 caller.get("/api/drive/servers?limit=x"), caller.get("/api/drive/servers", "If-None-Match",
                         caller.get("/api/drive/servers").header("ETag")),
                 caller.get("/api/drive/openapi.json"), caller.get("/metrics"),
+                caller.postJson("/api/drive/join", "{}"),
                 caller.get("/health/live"), caller.get("/health/ready")).forEach(answer -> {
                     OpenApi.check(answer);
                     answered.add(OpenApi.operation(answer));

@@ -213,7 +213,8 @@ class PeerHandlerTest {
         assertThat(problem(client("other", KEY, MEMBER), "/api/peer/open", 1)).isEqualTo(Problem.FOREIGN_NETWORK);
         assertThat(problem(client("net", Optional.empty(), MEMBER), "/api/peer/open", 1))
                 .isEqualTo(Problem.WRONG_NETWORK_KEY);
-        assertThat(problem(client("net", Optional.of(KeyRing.of("fedcba9876543210".getBytes(US_ASCII))), MEMBER), "/api/peer/open",
+        Optional<KeyRing> wrong = Optional.of(KeyRing.of("fedcba9876543210".getBytes(US_ASCII)));
+        assertThat(problem(client("net", wrong, MEMBER), "/api/peer/open",
                 1))
                 .isEqualTo(Problem.WRONG_NETWORK_KEY);
         assertThat(rejections.of(RejectionReason.FOREIGN_NETWORK)).isEqualTo(1);

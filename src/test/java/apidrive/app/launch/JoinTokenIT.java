@@ -22,10 +22,9 @@ class JoinTokenIT {
 
     @Test
     void a_node_joins_with_a_token_and_sees_all_folders() throws Exception {
-        Path key = Files.writeString(folder.resolve("network.key"), "a key that all nodes of this network share");
         int port = Ports.next();
         String[] first = {"--port", Integer.toString(port), "--url", "http://127.0.0.1:" + port, "--data",
-            folder.resolve("first").toString(), "--network-key-file", key.toString()};
+            folder.resolve("first").toString()};
         try (WarProcess one = WarProcess.start(folder.resolve("first.log"), first)) {
             URI url = one.awaitUrl();
             int next = Ports.next();

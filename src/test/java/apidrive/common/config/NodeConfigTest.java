@@ -1,6 +1,5 @@
 package apidrive.common.config;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.UUID;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -192,14 +192,14 @@ class NodeConfigTest {
     @Test
     void a_join_token_configures_the_network_and_stays_hidden() {
         URI first = URI.create("http://10.0.0.1:8080");
-        String token = new JoinToken(first, first, new SharedKey("0123456789abcdef\nghi".getBytes(UTF_8))).text();
+        String token = new JoinToken(first, UUID.randomUUID(), new SharedKey(new byte[64])).text();
         NodeConfig config = ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_JOIN", token)));
 
         assertThat(config.network().join()).containsExactly(first);
         assertThat(config.network().allowPrivatePeers()).isTrue();
         assertThat(JoinToken.redact("http://a," + token + ",http://b")).isEqualTo("http://a,apidrive-join-…,http://b");
         assertThatThrownBy(() -> ConfigReader.read(Settings.of(options,
-                Map.of("APIDRIVE_JOIN", "apidrive-join-AAAA")))).hasMessageContaining("APIDRIVE_JOIN");
+                Map.of("APIDRIVE_JOIN", "apidrive-join-AAAA")))).hasMessageContainingAll("APIDRIVE_JOIN", "damaged");
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.UUID;
 
 import apidrive.client.http.ServerUrl;
 import apidrive.cluster.transport.PeerAddress;
@@ -73,8 +74,8 @@ class HostsTest {
 
     @Test
     void a_join_token_needs_canonical_addresses_and_stays_out_of_the_error() {
-        String token = new JoinToken(URI.create("http://127.0.0.1"), URI.create("http://0177.0.0.1"),
-                new SharedKey("0123456789abcdef".getBytes(UTF_8))).text();
+        String token = new JoinToken(URI.create("http://0177.0.0.1"), UUID.randomUUID(), new SharedKey(new byte[64]))
+                .text();
 
         assertThatThrownBy(() -> configure("JOIN", token)).hasMessageContaining("APIDRIVE_JOIN")
                 .hasMessageNotContaining(token);

@@ -82,7 +82,7 @@ class RightsTableTest {
     private static final List<Row> ROUTES = rows("""
             nothing | GET /health/live, GET /health/ready, GET /metrics, GET openapi.json, GET session
             nothing | GET storage/providers, GET /accounts/login, GET /accounts/login/{provider}
-            secret  | GET /accounts/login/{provider}/complete
+            secret  | GET /accounts/login/{provider}/complete, POST join
             secret  | POST session, POST jwt, POST registration, POST password-link, POST password-link/check
             secret  | POST /api/admin/session, DELETE session, GET /s/{secret}/{path}, HEAD /s/{secret}/{path}
             secret  | PUT /s/{secret}/{path}, POST /s/{secret}/{path}, DELETE /s/{secret}/{path}

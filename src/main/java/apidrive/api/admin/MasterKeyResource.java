@@ -1,0 +1,39 @@
+package apidrive.api.admin;
+
+import java.util.function.Supplier;
+
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.directory.key.SavedMasterKeys;
+import apidrive.http.auth.AccessFilter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+
+/** Says where the master key is, and whether it has been saved elsewhere. No route returns the key itself. */
+@Path("/api/admin/master-key")
+@Produces(Format.JSON_TYPE)
+public final class MasterKeyResource {
+    private final Supplier<SavedMasterKeys> keys;
+    private final String file;
+
+    /** {@code keys} throws on a storage node; {@code file} is the path of the key on this node. */
+    public MasterKeyResource(Supplier<SavedMasterKeys> keys, String file) {
+        this.keys = keys;
+        this.file = file;
+    }
+
+    @GET
+    public Document state() {
+        return new Document().with("File", file).with("IsSaved", keys.get().isSaved());
+    }
+
+    @POST
+    @Path("saved")
+    public void confirm(@Context HttpServletRequest request) {
+        keys.get().confirm(AccessFilter.actor(request));
+    }
+}

@@ -1,0 +1,40 @@
+package apidrive.api.node;
+
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.directory.connection.DirectoryIdentity;
+import apidrive.directory.key.JoinRequest;
+import apidrive.directory.key.JoinTokens;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+
+/** Gives a new node the keys of the drive for its join token. */
+@Path(JoinResource.PATH)
+@Produces(Format.JSON_TYPE)
+public final class JoinResource {
+    public static final String PATH = "/api/drive/join";
+
+    private final Supplier<JoinTokens> tokens;
+    private final Supplier<DirectoryIdentity> directory;
+    private final Function<HttpServletRequest, String> addresses;
+
+    /** {@code tokens} throws if this node has none; {@code addresses} returns the address of a request's client. */
+    public JoinResource(Supplier<JoinTokens> tokens, Supplier<DirectoryIdentity> directory,
+            Function<HttpServletRequest, String> addresses) {
+        this.tokens = tokens;
+        this.directory = directory;
+        this.addresses = addresses;
+    }
+
+    @POST
+    public Document redeem(Document body, @Context HttpServletRequest request) {
+        JoinRequest join = JoinRequest.verify(body);
+        return tokens.get().redeem(join, addresses.apply(request)).encrypt(join.answerKey(), directory.get().key());
+    }
+}

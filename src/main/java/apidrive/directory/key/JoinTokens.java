@@ -1,0 +1,121 @@
+package apidrive.directory.key;
+
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URI;
+import java.security.SecureRandom;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+
+import apidrive.cluster.membership.member.NodeKey;
+import apidrive.common.config.JoinToken;
+import apidrive.common.config.KeyRing;
+import apidrive.common.config.NodeConfig;
+import apidrive.common.config.SharedKey;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.NodeId;
+import apidrive.directory.account.Audit;
+import apidrive.directory.secret.MasterKey;
+import apidrive.directory.secret.Secret;
+
+/**
+ * Creates and redeems join tokens. A token works for one node, within an hour, on any full node. That node may repeat
+ * its request, because it may have lost the answer. A change of the drive's keys ends all tokens. Thread-safe.
+ */
+public final class JoinTokens {
+    private static final String ADVICE = "; create a new one on the admin page or with 'apidrive join-token'";
+    private static final String DIRECTORY = "SELECT id FROM directory.identity";
+    private static final String DELETE_OLD =
+            "DELETE FROM directory.join_token WHERE ends_at < now() - interval '30 days'";
+    private static final String CREATE = """
+            INSERT INTO directory.join_token (hash, is_for_storage, ends_at) VALUES (?, ?, now() + interval '1 hour')
+            RETURNING ends_at""";
+    private static final String FIND = """
+            SELECT is_for_storage, ends_at <= now(), used_by FROM directory.join_token WHERE hash = ? FOR UPDATE""";
+    private static final String USE = "UPDATE directory.join_token SET used_by = ? WHERE hash = ?";
+
+    /** A new token, which cannot be read again later. */
+    public record Created(JoinToken token, Instant endsAt) {
+    }
+
+    /** {@code usedBy} is null for an unused token. */
+    private record Row(boolean isForStorage, boolean hasEnded, UUID usedBy) {
+    }
+
+    private final Database directory;
+    private final NodeConfig.Network network;
+    private final KeyRing networkKey;
+    private final MasterKey masterKey;
+
+    public JoinTokens(Database directory, NodeConfig.Network network, KeyRing networkKey, MasterKey masterKey) {
+        this.directory = directory;
+        this.network = network;
+        this.networkKey = networkKey;
+        this.masterKey = masterKey;
+    }
+
+    /** Creates a token that names the node at {@code url}. A storage node gets no master key for it. */
+    public Created create(URI url, boolean isForStorage, Audit.Actor actor) {
+        NodeKey key = NodeKey.generate(new SecureRandom());
+        String hash = hash(key.id(), grant());
+        return directory.inTransaction(connection -> {
+            Sql.run(connection, DELETE_OLD);
+            Instant endsAt = Sql.first(connection, CREATE, row -> Instants.instant(row, 1), hash, isForStorage)
+                    .orElseThrow();
+            Audit.recordSuccess(connection, actor, "create-join-token",
+                    key.id() + (isForStorage ? " for a storage node" : " for a full node"));
+            UUID id = Sql.first(connection, DIRECTORY, row -> row.getObject(1, UUID.class)).orElseThrow();
+            return new Created(new JoinToken(url, id, new SharedKey(key.encoded())), endsAt);
+        });
+    }
+
+    /**
+     * Uses up a token. Throws FORBIDDEN if it is unknown, has expired, or was used by another node.
+     *
+     * @param client the address of the new node, for the audit log
+     */
+    public JoinGrant redeem(JoinRequest request, String client) {
+        JoinGrant all = grant();
+        Row row = directory.inTransaction(connection -> use(connection, hash(request.token(), all), request, client));
+        return row.isForStorage() ? new JoinGrant(all.network(), all.partitions(), all.networkKeys(), List.of()) : all;
+    }
+
+    private static Row use(Connection connection, String hash, JoinRequest request, String client) throws SQLException {
+        Row row = Sql.first(connection, FIND,
+                found -> new Row(found.getBoolean(1), found.getBoolean(2), found.getObject(3, UUID.class)), hash)
+                .orElseThrow(() -> FORBIDDEN.because("the join token is unknown: it is of another drive, or older "
+                        + "than the drive's keys or its last restore" + ADVICE));
+        if (row.usedBy() == null && row.hasEnded()) {
+            throw FORBIDDEN.because("the join token has expired, because it is more than an hour old" + ADVICE);
+        }
+        if (row.usedBy() != null && !row.usedBy().equals(request.node().uuid())) {
+            throw FORBIDDEN.because("the join token has been used, by the server " + row.usedBy() + ADVICE);
+        }
+        Sql.run(connection, USE, request.node().uuid(), hash);  // also for a repetition: its commit proves the first
+        if (row.usedBy() == null) {
+            Audit.recordSuccess(connection, new Audit.Actor("server " + request.node(), client), "use-join-token",
+                    request.token().toString());
+        }
+        return row;
+    }
+
+    private JoinGrant grant() {
+        return new JoinGrant(network.name(), 1L << network.partitionBits(), lines(networkKey), lines(masterKey.ring()));
+    }
+
+    /** Covers the keys that the token yields, so that an expelled node can neither keep nor forge a row for newer. */
+    private static String hash(NodeId token, JoinGrant grant) {
+        return Secret.hash(token + "\n" + String.join("\n", grant.networkKeys()) + "\n\n"
+                + String.join("\n", grant.masterKeys()));
+    }
+
+    private static List<String> lines(KeyRing ring) {
+        return ring.all().stream().map(key -> new String(key, UTF_8)).toList();
+    }
+}
