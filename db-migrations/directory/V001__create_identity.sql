@@ -88,9 +88,10 @@ COMMENT ON COLUMN directory.dump_status.changed_at IS
 
 -- A directory that goes back in time may have files whose pins the nodes have released since.
 CREATE TABLE directory.revived_pin (
-    pin     uuid        NOT NULL PRIMARY KEY,
-    is_lost boolean     NOT NULL DEFAULT false,
-    due_at  timestamptz NOT NULL DEFAULT 'epoch'
+    pin          uuid        NOT NULL PRIMARY KEY,
+    lacks_copies boolean     NOT NULL DEFAULT true,
+    is_lost      boolean     NOT NULL DEFAULT false,
+    due_at       timestamptz NOT NULL DEFAULT 'epoch'
 );
 
 -- Finds the pins that are to be checked next.
@@ -99,6 +100,8 @@ CREATE INDEX revived_pin_by_time ON directory.revived_pin (due_at);
 COMMENT ON TABLE directory.revived_pin IS
     'One row per pin of a restored or adopted directory that is not yet known to have all its copies';
 COMMENT ON COLUMN directory.revived_pin.pin IS 'Pin of a content, a part or an object';
+COMMENT ON COLUMN directory.revived_pin.lacks_copies IS
+    'Whether it counts as lacking copies; false: only the answer of a node that is down is missing';
 COMMENT ON COLUMN directory.revived_pin.is_lost IS 'Whether the last check found a chunk on no node';
 COMMENT ON COLUMN directory.revived_pin.due_at IS 'When the pin is checked next';
 

@@ -151,7 +151,7 @@ CREATE TABLE directory.version (
     s3_checksum jsonb       NOT NULL DEFAULT '{}',
     PRIMARY KEY (space, entry, version),
     FOREIGN KEY (space, entry) REFERENCES directory.entry ON DELETE CASCADE,
-    FOREIGN KEY (space, content) REFERENCES directory.content
+    FOREIGN KEY (space, content) REFERENCES directory.content ON UPDATE CASCADE
 );
 
 -- Checks whether any version still refers to a content; if none does, the content is deleted.

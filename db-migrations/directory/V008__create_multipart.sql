@@ -47,7 +47,7 @@ COMMENT ON COLUMN directory.multipart_upload.version_id IS
 COMMENT ON COLUMN directory.multipart_upload.checksum IS
     'Checksum of the object by its algorithm; null: the upload is unfinished';
 
--- The foreign keys do not cascade, so no part can disappear without the release of its pin.
+-- Deletions do not cascade, so no part can disappear without the release of its pin.
 CREATE TABLE directory.part (
     space     integer     NOT NULL,
     pin       uuid        NOT NULL,
@@ -66,7 +66,7 @@ CREATE TABLE directory.part (
     UNIQUE (space, upload, number),
     UNIQUE (space, content, number),
     FOREIGN KEY (space, upload) REFERENCES directory.multipart_upload,
-    FOREIGN KEY (space, content) REFERENCES directory.content
+    FOREIGN KEY (space, content) REFERENCES directory.content ON UPDATE CASCADE
 );
 
 -- Finds out whether the directory still needs a pin.

@@ -26,7 +26,7 @@ GRANT SELECT, INSERT, UPDATE ON apidrive.running_period, apidrive.scrub_cursor, 
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.replication_status_copies, apidrive.replication_status_risk,
       apidrive.replication_status_partitions, apidrive.replication_status_comparison TO "${runner}";
 
-GRANT SELECT, INSERT, DELETE ON apidrive.directory_dump TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.directory_dump, apidrive.directory_dump_part TO "${runner}";
 
 GRANT USAGE ON SCHEMA apidrive_view TO "${runner}";
 GRANT SELECT ON ALL TABLES IN SCHEMA apidrive_view TO "${runner}";

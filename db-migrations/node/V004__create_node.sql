@@ -6,7 +6,6 @@ CREATE TABLE apidrive.node (
     created_at timestamptz NOT NULL DEFAULT now(),
     started_at timestamptz NOT NULL DEFAULT now(),
     key        bytea       CHECK (octet_length(key) = 64),
-    epoch      integer     NOT NULL DEFAULT 0,
     sequence   bigint      NOT NULL DEFAULT 0 CHECK (sequence >= 0),
     role       text        CHECK (role IN ('full', 'storage')),
     called_as  uuid,
@@ -22,8 +21,6 @@ COMMENT ON COLUMN apidrive.node.created_at IS 'When the row was created';
 COMMENT ON COLUMN apidrive.node.started_at IS
     'When a server last started on this database; distinguishes it from a copy that is in use at the same time';
 COMMENT ON COLUMN apidrive.node.key IS 'Secret: Ed25519 seed and public key; null until the node first starts';
-COMMENT ON COLUMN apidrive.node.epoch IS
-    'Number of restores from a directory dump; if two databases have the same key, the higher epoch wins';
 COMMENT ON COLUMN apidrive.node.sequence IS 'Number of the last announcement of this node';
 COMMENT ON COLUMN apidrive.node.role IS
     'full: the node has the master key, and does not start without it; storage: it has not; null until it first starts';

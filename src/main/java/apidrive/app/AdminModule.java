@@ -142,7 +142,7 @@ final class AdminModule implements AutoCloseable {
                 new NodeAdminResource(identity, startedAt, config.settings(), storage.local().service(), table,
                         storage.network().membership()),
                 new StorageResource(new NetworkCapacity(storage.network().membership(), storage.local().service(),
-                        config.network().copies()), database, storage.objects().pins(), storage.network().dumps(),
+                        config.network().copies()), database, storage.objects().pins(), directory,
                         disk),
                 new HistoryResource(history),
                 new JobResource(jobs, audit),

@@ -16,9 +16,14 @@ import apidrive.cluster.membership.KnownDirectory.Position;
 import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerFailure;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Database;
 import apidrive.directory.connection.DirectoryRefusal;
 import apidrive.directory.connection.DirectorySource;
 import apidrive.directory.connection.DirectoryState;
+import apidrive.directory.dump.DumpHolder;
+import apidrive.directory.dump.LaterDumps;
+import apidrive.directory.dump.LocalDumps;
+import apidrive.directory.dump.PeerDumps;
 import apidrive.directory.secret.MasterKey;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,14 +42,17 @@ final class DirectoryFinder implements DirectorySource {
 
     private final DirectoryLocation location;
     private final KnownDirectory known;
+    private final LocalDumps dumps;
     private final MasterKey masterKey;
     private final boolean startsDrive;
     private volatile Optional<Peers> peers = Optional.empty();
 
     /** {@code startsDrive} says whether the settings let this node start a drive. */
-    DirectoryFinder(DirectoryLocation location, KnownDirectory known, MasterKey masterKey, boolean startsDrive) {
+    DirectoryFinder(DirectoryLocation location, KnownDirectory known, LocalDumps dumps, MasterKey masterKey,
+            boolean startsDrive) {
         this.location = location;
         this.known = known;
+        this.dumps = dumps;
         this.masterKey = masterKey;
         this.startsDrive = startsDrive;
     }
@@ -83,6 +91,15 @@ final class DirectoryFinder implements DirectorySource {
     @Override
     public boolean mayCreate() {
         return mayCreate(ask());
+    }
+
+    @Override
+    public void compareWithDumps(Database directory) {
+        peers.ifPresent(others -> {
+            List<DumpHolder.Memory> nodes = new ArrayList<>(List.of(dumps.list()));
+            nodes.addAll(PeerDumps.listAll(others.client(), others.urls().get()).values());
+            LaterDumps.compare(directory, nodes);
+        });
     }
 
     @Override

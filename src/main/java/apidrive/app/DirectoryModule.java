@@ -15,6 +15,7 @@ import apidrive.common.wire.NodeId;
 import apidrive.directory.connection.DirectoryCheck;
 import apidrive.directory.connection.DirectoryConnection;
 import apidrive.directory.connection.JobLock;
+import apidrive.directory.dump.LocalDumps;
 import apidrive.directory.secret.MasterKey;
 import apidrive.directory.secret.Secret;
 
@@ -37,7 +38,8 @@ final class DirectoryModule implements AutoCloseable {
         this.known = new KnownDirectory(database);
         this.config = config;
         this.location = location;
-        this.finder = new DirectoryFinder(location, known, masterKey, NodeKeys.startsDrive(config));
+        this.finder = new DirectoryFinder(location, known, new LocalDumps(database), masterKey,
+                NodeKeys.startsDrive(config));
         this.connection = new DirectoryConnection(finder, new DirectoryCheck(finder, self, known, masterKey));
         this.jobLock = new JobLock(connection, self);
     }

@@ -1,121 +1,160 @@
 package apidrive.app;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.net.URLConnection;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
+import java.util.function.BooleanSupplier;
 
-import apidrive.cluster.transport.PeerClient;
-import apidrive.cluster.transport.PeerFailure;
-import apidrive.common.config.NodeConfig;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Schema;
+import apidrive.common.sql.SqlFailure;
 import apidrive.directory.dump.Adoption;
 import apidrive.directory.dump.Dump;
-import apidrive.directory.dump.DumpList;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import apidrive.directory.dump.DumpWriter;
+import apidrive.directory.dump.LostChanges;
+import apidrive.directory.dump.NetworkDumps;
+import apidrive.directory.dump.SignedDump;
 
 /**
- * Restores the newest dump of the directory into the database of a new node, which replaces the node that was lost.
+ * Restores a dump over the present directory, wherever that is. If none answers, the dump goes into the configured
+ * database, or else onto this machine.
  */
 public final class DirectoryRestore {
-    private static final Logger LOG = LoggerFactory.getLogger(DirectoryRestore.class);
-    private static final String IS_NEW = "SELECT key IS NULL FROM apidrive.node";
-    private static final String FILES = "SELECT count(*) FROM directory.entry WHERE version IS NOT NULL";
-    private static final Comparator<DumpList.Stored> NEWEST_FIRST =
-            Comparator.comparingLong(DumpList.Stored::epoch).thenComparing(DumpList.Stored::at).reversed();
+    private final DirectoryTool tool;
+    private final DirectoryLocation location;
+    private final PrintWriter out;
 
-    private DirectoryRestore() {
+    public DirectoryRestore(DirectoryTool tool) {
+        this.tool = tool;
+        this.location = tool.location();
+        this.out = tool.out();
     }
 
     /**
-     * Restores the dump into the database of {@code config}, which no node may have used yet. Returns a message for
-     * the operator. Throws {@link IllegalStateException} with such a message.
+     * Restores the dump with this id, or else the newest. Says first what will be lost, and goes on only if
+     * {@code isConfirmed}. Throws {@link IllegalStateException} with a message for the operator.
      */
-    public static String run(NodeConfig config) {
-        byte[] key = NodeKeys.read(config).network().orElseThrow(() -> new IllegalStateException(
-                "Only a closed network has dumps of its directory.")).current();
-        if (config.network().join().isEmpty()) {
-            throw new IllegalStateException("Give the URL of a server of the network with --join.");
-        }
-        try (NodeDatabase database = NodeDatabase.open(config, config.postgres().startTimeout());
-                PeerClient peers = CommandPeers.client(config)) {
-            database.migrate(Schema.NODE);
-            database.migrate(Schema.DIRECTORY);
-            Database runner = new Database(database.runner());
-            if (!runner.first(IS_NEW, row -> row.getBoolean(1)).orElseThrow()) {
-                throw new IllegalStateException("A node uses this database already. Restore into a new one, for "
-                        + "example with --data FOLDER.");
-            }
-            for (AvailableDump dump : dumps(peers, config)) {
-                Path file = Files.createTempFile("apidrive-directory-", ".dump");
-                try {
-                    download(dump, file);
-                    restore(database, file, config);
-                    long files = runner.first(FILES, row -> row.getLong(1)).orElseThrow();
-                    return "Restored " + files + " files as they were at " + dump.stored().at() + ".";
-                } catch (IOException e) {
-                    LOG.warn("dump of the directory not usable at={} cause={}", dump.stored().at(), e.getMessage());
-                } finally {
-                    Files.delete(file);
-                }
-            }
-            throw new IllegalStateException("The servers that were asked have no usable dump of the directory.");
-        } catch (IOException e) {
-            throw new IllegalStateException(e.getMessage(), e);
-        }
-    }
-
-    /** A dump, and a node that can read it. */
-    private record AvailableDump(URI node, DumpList.Stored stored) {
-    }
-
-    /** Returns the dumps of the server being replaced, newest first. */
-    private static List<AvailableDump> dumps(PeerClient peers, NodeConfig config) {
-        List<AvailableDump> all = config.network().join().stream().flatMap(url -> dumps(peers, url))
-                .sorted(Comparator.comparing(AvailableDump::stored, NEWEST_FIRST)).toList();
-        if (all.stream().map(dump -> dump.stored().node()).distinct().count() <= 1) {
-            return all;
-        }
-        List<String> urls = all.stream().map(dump -> dump.stored().url()).distinct().toList();
-        UUID replaced = all.stream().map(AvailableDump::stored)
-                .filter(dump -> dump.url().equals(config.url().toString()))
-                .max(Comparator.comparing(DumpList.Stored::at)).orElseThrow(() -> new IllegalStateException(
-                        "Several servers had files: " + String.join(", ", urls)
-                        + ". Name the one to replace with --url.")).node();
-        return all.stream().filter(dump -> dump.stored().node().equals(replaced)).toList();
-    }
-
-    private static Stream<AvailableDump> dumps(PeerClient peers, URI node) {
+    public void run(Optional<String> id, BooleanSupplier isConfirmed) {
+        NetworkDumps network = tool.askNodes();
+        SignedDump dump = id.map(text -> find(network, text)).orElseGet(() -> newest(network));
+        tool.requireOwn(dump.directory());
         try {
-            return DumpList.fetch(peers, node).stream().map(dump -> new AvailableDump(node, dump));
-        } catch (ProblemException | PeerFailure e) {
-            LOG.warn("{} does not answer: {}", node, e.getMessage());
-            return Stream.empty();
+            Path file = Files.createTempFile("apidrive-directory-", ".dump");
+            try {
+                if (!network.download(dump, file)) {
+                    throw new IllegalStateException("No server that answers has an intact copy of the dump " + dump.id()
+                            + ". Start the other servers, or choose another from 'apidrive directory dumps'.");
+                }
+                boolean isPresent = isPresent(dump);
+                describeLoss(dump, isPresent);
+                if (!isConfirmed.getAsBoolean()) {
+                    throw new IllegalStateException("Nothing was restored. Answer yes, or add --yes.");
+                }
+                restore(dump, new Dump(file, tool.masterKey()), isPresent, network.nextEpoch(dump.directory()));
+            } finally {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
-    private static void download(AvailableDump dump, Path file) throws IOException {
-        String path = "/api/drive/object/" + dump.stored().root();
-        URLConnection connection = URI.create(dump.node() + path).toURL().openConnection();
-        try (InputStream in = connection.getInputStream()) {
-            Files.copy(in, file, StandardCopyOption.REPLACE_EXISTING);
+    private static SignedDump find(NetworkDumps network, String id) {
+        return network.dumps().stream().filter(dump -> dump.id().equals(id)).findFirst().orElseThrow(() ->
+                new IllegalStateException("There is no dump " + id + ". 'apidrive directory dumps' lists them."));
+    }
+
+    private SignedDump newest(NetworkDumps network) {
+        List<SignedDump> dumps = network.dumps();
+        if (dumps.stream().map(SignedDump::directory).distinct().count() > 1) {
+            throw new IllegalStateException("There are dumps of several directories. Choose one from 'apidrive "
+                    + "directory dumps' with --dump ID.");
+        }
+        dumps.stream().takeWhile(dump -> !network.isAvailable(dump)).forEach(dump -> out.println("The later dump "
+                + dump.id() + " of " + DirectoryTool.time(dump) + " is on no server that answers."));
+        return dumps.stream().filter(network::isAvailable).findFirst().orElseThrow(tool::noDump);
+    }
+
+    private boolean isPresent(SignedDump dump) {
+        Optional<UUID> present = tool.present();
+        if (present.isPresent() && !present.get().equals(dump.directory())) {
+            throw new IllegalStateException("The database has the directory " + present.get() + " of another drive. "
+                    + "Restore into an empty database.");
+        }
+        return present.isPresent();
+    }
+
+    private void describeLoss(SignedDump dump, boolean isPresent) {
+        out.println("The dump " + dump.id() + " has " + dump.files() + " files as they were at "
+                + DirectoryTool.time(dump) + ". All later changes will be lost, and all sessions will end.");
+        if (!isPresent) {
+            out.println("No directory answers, so it is not known what has changed since. Accounts, keys and links "
+                    + "that were revoked since will work again. The directory will be "
+                    + (tool.config().directory().jdbc().isPresent() ? "in the configured database."
+                            : "on this machine."));
+            return;
+        }
+        LostChanges lost = LostChanges.since(location.database(), dump.at());
+        out.println("The present directory has " + lost.files() + " later changes of files and shares, and "
+                + lost.audited() + " of accounts and settings.");
+        if (!lost.revocations().isEmpty()) {
+            out.println("These may have taken rights away. Repeat them after the restore:");
+            lost.revocations().forEach(line -> out.println("  " + line));
         }
     }
 
-    private static void restore(NodeDatabase database, Path file, NodeConfig config) {
-        database.asOwner(owner -> new Database(owner).inTransaction(connection -> {
-            new Dump(file, NodeKeys.read(config).master().orElseThrow()).load(connection);
-            return Adoption.adopt(connection, 0, config.directory().restoreWindow(), "the newest dump");
-        }));
+    private void restore(SignedDump dump, Dump file, boolean wasPresent, long atLeast) {
+        if (!wasPresent) {
+            location.createHere();
+        }
+        long epoch;
+        if (isPresent(dump)) {
+            long above = Math.max(atLeast, tool.presentEpoch() + 1);
+            dumpPresent();
+            epoch = asOwner(connection -> {  // one transaction, because nodes may be using the directory
+                file.load(connection);
+                return adopt(connection, above, dump);
+            });
+        } else {
+            location.asOwner(owner -> {
+                Schema.DIRECTORY.migrateTo(owner, file.schemaVersion());
+                new Database(owner).run(file::load);
+                return null;
+            });
+            location.migrate();
+            epoch = asOwner(connection -> adopt(connection, atLeast, dump));
+        }
+        if (!wasPresent) {
+            location.keepHere();
+        }
+        out.println("Restored " + dump.files() + " files as they were at " + DirectoryTool.time(dump) + ", as epoch "
+                + epoch + ". Start this server if it is not running; the others go on by themselves.");
+    }
+
+    private void dumpPresent() {
+        try {
+            SignedDump before =
+                    new DumpWriter(location.database(), tool.masterKey(), tool.localDumps()).dumpIfChanged();
+            out.println("The present directory is in the dump " + before.id() + ", with which you can go back.");
+        } catch (SqlFailure | ProblemException | UncheckedIOException e) {
+            out.println("The present directory could not be dumped: " + e.getMessage());
+        }
+    }
+
+    private long adopt(Connection connection, long atLeast, SignedDump dump) throws SQLException {
+        return Adoption.adopt(connection, atLeast, tool.config().directory().restoreWindow(),
+                "the dump " + dump.id() + " of " + DirectoryTool.time(dump));
+    }
+
+    private long asOwner(Database.Work<Long> work) {
+        return location.asOwner(owner -> new Database(owner).inTransaction(work));
     }
 }

@@ -28,7 +28,6 @@ import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.connection.JobLock;
 import apidrive.directory.dav.Resources;
-import apidrive.directory.dump.DumpJob;
 import apidrive.directory.legacy.Annotations;
 import apidrive.directory.legacy.Catalog;
 import apidrive.directory.legacy.HifadhiInstances;
@@ -114,11 +113,6 @@ final class DriveModule implements AutoCloseable {
         jobs.add(lock.guard(new TrashCleanupJob(lock.database(), config.directory().restoreWindow())));
         jobs.add(lock.guard(new MultipartCleanupJob(lock.database(), config.directory().restoreWindow())));
         jobs.addAll(hifadhi.jobs());
-        if (config.directory().isLocal()) {
-            context.keys().network().ifPresent(key ->
-                    jobs.add(new DumpJob(database, objects.writer(), objects.pins(), chunks.writeConcern(null, null),
-                            key.current(), network.dumps(), config.url())));
-        }
     }
 
     Directory directory() {

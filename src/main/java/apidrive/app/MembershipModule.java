@@ -24,22 +24,15 @@ import apidrive.cluster.transport.PeerRoute;
 import apidrive.cluster.transport.RequestSigner;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.sql.Database;
-import apidrive.common.wire.NodeId;
-import apidrive.directory.dump.DumpList;
 import apidrive.legacy.cloudstrype.files.NetworkSlots;
-import org.slf4j.LoggerFactory;
 
 /** The part of a node that talks to peers: its identity, the member list, the peer client and the peer servlet. */
 final class MembershipModule implements AutoCloseable {
-    private static final String REPLACED =
-            "The directory of this node was restored on another server, which has taken its place. Stop this node";
-
     private final PeerAddress addresses;
     private final RequestSigner signer;
     private final PeerClient client;
     private final Membership membership;
     private final MemberClusterView view;
-    private final DumpList dumps;
 
     MembershipModule(NodeContext context, String version, Supplier<LoadReport> load) {
         NodeConfig config = context.config();
@@ -57,15 +50,10 @@ final class MembershipModule implements AutoCloseable {
                 client, load);
         this.view = new MemberClusterView(membership.id(), membership.table(), network.partitionBits(), isClosed(),
                 () -> membership.self().profile().declared(), () -> !hasUniqueIdentity());
-        this.dumps = new DumpList(database, view, client);
     }
 
     MemberClusterView view() {
         return view;
-    }
-
-    DumpList dumps() {
-        return dumps;
     }
 
     Membership membership() {
@@ -104,25 +92,10 @@ final class MembershipModule implements AutoCloseable {
         });
     }
 
-    /**
-     * Asks a peer whether a restored node with a higher epoch has replaced this one, since the two may be unable to
-     * reach each other. Throws NOT_READY if so.
-     */
-    void requireNoSuccessor(NodeId peer) {
-        if (isClosed() && dumps.knowsSuccessor(peer)) {
-            signer.fence(REPLACED);
-            LoggerFactory.getLogger(MembershipModule.class).error(REPLACED);
-        }
-        requireUniqueIdentity();
-    }
-
     /** Creates the handler that peers call, with the membership routes and {@code otherRoutes}. */
     PeerHandler handler(List<PeerRoute> otherRoutes) {
         List<PeerRoute> routes = new ArrayList<>(membership.routes());
         routes.addAll(otherRoutes);
-        if (isClosed()) {
-            routes.add(dumps);
-        }
         return new PeerHandler(signer, routes, membership::isMember, membership.rejections());
     }
 

@@ -71,6 +71,7 @@ public final class Node implements AutoCloseable {
     private final StoreModule stores;
     private final PieceModule pieces;
     private final DriveModule drive;
+    private final DumpModule dumps;
     private final AdminModule admin;
     private final KeyModule keys;
     private final WipedDiskFilter wipedDisk;
@@ -117,6 +118,7 @@ public final class Node implements AutoCloseable {
         this.stores = new StoreModule(context, access, network);
         this.pieces = new PieceModule(context, storage, stores, access);
         this.drive = new DriveModule(context, storage, pieces, access, traffic, readiness::isReady);
+        this.dumps = new DumpModule(context, storage);
         this.admin = new AdminModule(context, storage, stores.localPieces(), jobs, version);
         this.metrics = new NodeMetrics(context.metrics(), readiness);
         this.resources = createResources(load, readiness);
@@ -158,6 +160,7 @@ public final class Node implements AutoCloseable {
         if (!stopped) {
             stopped = true;
             admin.close();
+            dumps.dumpBeforeStop();
             network.close();
             jobs.close();
             context.directory().close();
@@ -201,6 +204,7 @@ public final class Node implements AutoCloseable {
             objects.start(jobs);
             pieces.start(jobs);
             drive.start(jobs);
+            dumps.start(jobs);
             admin.startWithDirectory();
         }
         registerMetrics(config);
@@ -264,6 +268,7 @@ public final class Node implements AutoCloseable {
         if (network.isClosed()) {
             peerRoutes.add(replication.copyReporter());
         }
+        peerRoutes.addAll(dumps.routes());
         peerRoutes.addAll(context.directory().routes());
         List<Handler> all = new ArrayList<>(drive.handlers());
         all.add(new StoreRetrieveHandler(replication.chunks(), traffic.rateLimit()));

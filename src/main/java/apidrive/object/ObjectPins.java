@@ -8,7 +8,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 import apidrive.cluster.release.PendingReleases;
@@ -23,9 +22,7 @@ import apidrive.object.write.ObjectCommitter;
 
 /** The objects that clients stored without a path: rows of the directory's {@code object_pin}. Thread-safe. */
 public final class ObjectPins implements PinnedObjects {
-    /** The uploader of the drive's own objects: a valid digest that matches no client's {@link Uploader#proof}. */
-    private static final String NODE = "0".repeat(64);
-    private static final String UPLOADS = "SELECT count(DISTINCT root) FROM directory.object_pin WHERE uploader <> ?";
+    private static final String UPLOADS = "SELECT count(DISTINCT root) FROM directory.object_pin";
     private static final String INSERT = """
             INSERT INTO directory.object_pin (pin, root, uploader, stored_at, ends_at)
             VALUES (directory.claim_pin(?), ?, ?, ?, ?)""";
@@ -43,7 +40,6 @@ public final class ObjectPins implements PinnedObjects {
     private static final String UNSETTLED = """
             SELECT (SELECT count(*) FROM directory.pending_release)
                  + (SELECT count(*) FROM directory.released_pin WHERE NOT is_sent)""";
-    private static final String DELETE_ONE = "DELETE FROM directory.object_pin WHERE pin = ? RETURNING pin";
     private static final String DELETE_DUE = """
             DELETE FROM directory.object_pin
              WHERE pin = ANY (ARRAY(
@@ -72,16 +68,6 @@ public final class ObjectPins implements PinnedObjects {
 
     /** Returns a committer whose objects stay for {@code lifetime}; if that is empty, until a client deletes them. */
     public ObjectCommitter<Stored> committer(Optional<Duration> lifetime, Uploader uploader) {
-        return committer(lifetime, uploader::proof);
-    }
-
-    /** Returns a committer for the drive's own objects, which only administrators can delete. */
-    public ObjectCommitter<Stored> internalCommitter(Duration lifetime) {
-        return committer(Optional.of(lifetime), root -> NODE);
-    }
-
-    /** {@code proof} returns the {@link Uploader#proof} for a root. */
-    private ObjectCommitter<Stored> committer(Optional<Duration> lifetime, Function<ChunkId, String> proof) {
         return new ObjectCommitter<>() {
             @Override
             public UUID newPin() {
@@ -91,7 +77,7 @@ public final class ObjectPins implements PinnedObjects {
             @Override
             public Stored commit(StoredObject object, UUID pin) {
                 return database.autocommit(connection ->
-                        add(connection, object, pin, proof.apply(object.id()), lifetime, clock.instant()));
+                        add(connection, object, pin, uploader.proof(object.id()), lifetime, clock.instant()));
             }
 
             @Override
@@ -133,17 +119,12 @@ public final class ObjectPins implements PinnedObjects {
 
     /** Counts the distinct objects that clients stored. Reads every row. */
     public long countUploads() {
-        return database.first(UPLOADS, row -> row.getLong(1), NODE).orElseThrow();
+        return database.first(UPLOADS, row -> row.getLong(1)).orElseThrow();
     }
 
     /** Counts the releases of pins that the directory has not sent yet. */
     public long unsettled() {
         return database.first(UNSETTLED, row -> row.getLong(1)).orElseThrow();
-    }
-
-    /** Deletes one object that a client stored. */
-    public void delete(UUID pin) {
-        delete(DELETE_ONE, pin);
     }
 
     /** Deletes at most {@code limit} objects whose lifetime has ended; returns how many. */

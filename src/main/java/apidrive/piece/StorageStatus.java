@@ -27,12 +27,12 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
         UNPROTECTED,
         /** Copies or pieces are missing, or are in a store whose damage is not fully known yet. */
         DEGRADED,
-        /** Too many pieces of some files are missing. */
+        /** Some files lack a chunk, or too many pieces. */
         UNREADABLE
     }
 
     public State state() {
-        if (report.unreadable() > 0) {
+        if (report.unreadable() > 0 || report.lost() > 0) {
             return State.UNREADABLE;
         }
         if (isIncomplete() || isRechecked()) {
@@ -63,7 +63,7 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
     }
 
     private boolean isIncomplete() {
-        return report.degraded() > 0 || areChunksLacking && report.chunkBytes() > 0;
+        return report.degraded() > 0 || report.unchecked() > 0 || areChunksLacking && report.chunkBytes() > 0;
     }
 
     private boolean isRechecked() {
@@ -85,9 +85,10 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
 
     private String safety() {
         return switch (state()) {
-            case UNREADABLE -> "Some cannot be read until the storage that failed works again.";
-            case DEGRADED -> isIncomplete()
-                    ? "Some lack a copy or piece until the storage that failed is back or replaced."
+            case UNREADABLE -> report.lost() > 0 ? "Some came back from a backup, but their bytes are gone."
+                    : "Some cannot be read until the storage that failed works again.";
+            case DEGRADED -> report.unchecked() > 0 ? "Their copies are being checked after a restore."
+                    : isIncomplete() ? "Some lack a copy or piece until the storage that failed is back or replaced."
                     : "A damaged piece was found, so all pieces in the same storage are being checked.";
             case UNPROTECTED -> unprotected();
             case SAFE -> (haveOldFilesFewerCopies() ? "All files" : "They") + " survive the loss of any "

@@ -1,183 +1,238 @@
 package apidrive.app;
 
-import static apidrive.testing.TestAdmin.adminSession;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestFiles.random;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
-import java.nio.file.Files;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 
-import apidrive.app.launch.WarProcess;
 import apidrive.common.config.ConfigReader;
-import apidrive.common.config.NodeConfig;
 import apidrive.common.config.Settings;
+import apidrive.testing.Ports;
+import apidrive.testing.TestAdmin;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
-import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The server that has all folders and files is lost, and a new one continues from its last dump. */
+/** The commands of {@code apidrive directory}, in drives whose directory is in the database of one machine. */
 class DirectoryRestoreIT {
-    private static final String FILES = "/api/drive/files/public/";
+    private static final String PUBLIC = "/api/drive/files/public/";
     private static final String[] SECRET = {"Apidrive-Secret", "a-secret-that-is-long-enough-for-this-test-0"};
+    private static final byte[] BYTES = random(200_000);
+    private static final int CHUNKS = 5;  // four leaves and the root
 
     @TempDir
     private Path folder;
+    private final Deque<Machine> machines = new ArrayDeque<>();
 
-    @Test
-    void a_new_server_takes_the_place_of_a_lost_one() throws Exception {
-        Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
-        Map<String, String> settings = withWindow(key);
-        byte[] kept = random(200_000);
-        byte[] deleted = random(100_000);
-        try (TestDatabase lost = TestDatabase.withPartitions(); TestDatabase empty = TestDatabase.migrated()) {
-            TestNode first = TestNode.start(lost, settings);
-            try (TestNode second = first.startPeer(Map.of())) {
-                TestClient web = TestClient.of(second);
-                Awaitility.await().until(() -> web.put(FILES + "a/kept?ack=all", kept, SECRET).status() < 300);
-                assertThat(web.put(FILES + "a/deleted?ack=all", deleted, SECRET).status()).isEqualTo(201);
-                dump(first, second, 1);
-                web.delete(FILES + "a/deleted", SECRET);
-                first.close();
-
-                Map<String, String> others = new HashMap<>(settings);
-                others.put("join", second.uri("").toString());
-                assertThat(restoreByCommand(empty, others)).contains("Restored 2 files as they were at ");
-                assertThatThrownBy(() -> DirectoryRestore.run(config(empty, others)))
-                        .hasMessageContaining("uses this database already");
-                try (TestNode restored = TestNode.start(empty, others)) {
-                    for (TestNode node : new TestNode[] {restored, second}) {
-                        Awaitility.await().untilAsserted(() ->
-                                assertThat(TestClient.of(node).get(FILES + "a/kept").bytes()).isEqualTo(kept));
-                        assertThat(TestClient.of(node).get(FILES + "a/deleted").bytes()).isEqualTo(deleted);
-                    }
-                    assertThat(web.delete(FILES + "a/kept", SECRET).status()).isEqualTo(204);
-
-                    try (TestNode old = TestNode.start(lost, others)) {
-                        Awaitility.await().untilAsserted(() ->
-                                assertThat(TestClient.of(old).get("/health/ready").text())
-                                .contains("\"Identity\":\"down\""));
-                        assertThat(TestClient.of(restored).get("/health/ready").text()).doesNotContain("down");
-                    }
-                }
-            }
-        }
+    @AfterEach
+    void removeMachines() {
+        machines.forEach(Machine::stop);
+        machines.forEach(machine -> machine.database.close());
     }
 
     @Test
-    void restores_a_dump_taken_under_load_and_survives_a_second_loss() throws Exception {
-        Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
-        try (TestNetwork network = TestNetwork.start(2, withWindow(key));
-                TestDatabase second = TestDatabase.migrated(); TestDatabase third = TestDatabase.migrated()) {
-            TestNode survivor = network.node(1);
-            Map<String, String> settings = withWindow(key);
-            settings.put("join", survivor.uri("").toString());
-            dumpUnderLoad(network.node(0), survivor);
-            network.stop(0);
+    void a_survivor_takes_over_everything_after_a_clean_stop() {
+        Machine old = new Machine().start();
+        Machine survivor = new Machine(old).start();
+        TestClient ada = invite(administrator(old.node), "ada");
+        assertThat(ada.put("/api/drive/files/ada/diary?ack=all", BYTES).status()).isEqualTo(201);
+        old.put("last");
+        old.stop();
+        old.setDatabaseUp(false);
 
-            DirectoryRestore.run(config(second, settings));
-            try (TestNode restored = TestNode.start(second, settings)) {
-                List<String> names = second.texts("SELECT key FROM directory.entry WHERE version IS NOT NULL");
-                assertThat(names).isNotEmpty().allSatisfy(name -> Awaitility.await().pollDelay(Duration.ZERO)
-                        .untilAsserted(() -> assertThat(TestClient.of(restored).get(FILES + name).bytes())
-                                .isEqualTo(random(Integer.parseInt(name)))));
-                dump(restored, survivor, 2);
-            }
+        assertThat(survivor.restore(null)).contains(old.url() + " does not answer", "Restored 2 files", "epoch 2");
 
-            // Gives the lost server's dump the newest timestamp, as if that server had briefly come back.
-            survivor.database().execute("""
-                    UPDATE apidrive.directory_dump SET stored_at = now() + interval '1 hour'
-                     WHERE stored_at = (SELECT min(stored_at) FROM apidrive.directory_dump)""");
-            DirectoryRestore.run(config(third, settings));
-            assertThat(third.number("SELECT epoch FROM apidrive.node")).isEqualTo(2);
-            assertThat(third.number("SELECT count(*) FROM directory.pending_release")).isPositive();
-        }
-    }
-
-    /** Each client writes a file, whose name is its size, and deletes its previous one. */
-    private static void dumpUnderLoad(TestNode node, TestNode other) throws Exception {
-        TestClient web = TestClient.of(node);
-        AtomicInteger written = new AtomicInteger();
-        AtomicInteger limit = new AtomicInteger(5_000);
-        Runnable client = () -> {
-            String previous = null;
-            for (int number = written.incrementAndGet(); number < limit.get(); number = written.incrementAndGet()) {
-                int size = number + number % 2 * 70_000;
-                assertThat(web.put(FILES + size, random(size), SECRET).status()).isEqualTo(201);
-                if (previous != null) {
-                    assertThat(web.delete(previous, SECRET).status()).isEqualTo(204);
-                }
-                previous = FILES + size;
-            }
-        };
-        List<CompletableFuture<Void>> clients = Stream.generate(() ->
-                CompletableFuture.runAsync(client, task -> new Thread(task).start())).limit(4).toList();
-        try {
-            Awaitility.await().until(() -> written.get() > 20);
-            dump(node, other, 1);
-        } finally {
-            limit.set(written.get() + 20);
-            clients.forEach(CompletableFuture::join);
-        }
-    }
-
-    /** Stores a dump; returns when the other node knows at least {@code count} dumps. */
-    private static void dump(TestNode node, TestNode other, int count) throws Exception {
-        adminSession(node).post("jobs/directory-dump/run");
-        Awaitility.await().until(() ->
-                other.database().number("SELECT count(*) FROM apidrive.directory_dump") >= count);
-    }
-
-    private static Map<String, String> withWindow(Path key) {
-        Map<String, String> settings = new HashMap<>(TestNetwork.closed(key));
-        settings.put("restore-window", "PT1H");
-        return settings;
+        survivor.awaitFile("last");
+        assertThat(survivor.database.texts("SELECT action FROM directory.audit")).contains("create-account");
+        assertThat(survivor.database.number("SELECT count(*) FROM directory.session")).isZero();
+        survivor.put("later");
+        await().until(() -> survivor.database.number("SELECT max(epoch) FROM apidrive.directory_dump") == 2);
+        old.setDatabaseUp(true);
+        old.start().awaitFile("later");
     }
 
     @Test
-    void a_replaced_server_deletes_nothing_although_it_cannot_reach_the_new_one() throws Exception {
-        Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
-        try (TestNetwork network = TestNetwork.startWithDirectory(2, key)) {
-            TestClient old = TestClient.of(network.node(0));
-            TestDatabase peer = network.node(1).database();
-            old.put(FILES + "needed?ack=all", random(1_000), SECRET);
-            peer.execute("INSERT INTO apidrive.directory_dump (root, node, epoch, url, stored_at) VALUES "
-                    + "(gen_random_uuid(), '" + network.node(0).database().texts("SELECT id FROM apidrive.node").get(0)
-                    + "', 9, 'http://127.0.0.1:1', now())");
+    void a_replaced_directory_is_refused_until_it_is_adopted() {
+        Machine old = new Machine().start();
+        Machine storage = new Machine(old).withoutMasterKey().start();
+        old.put("kept");
+        old.stop();
+        Machine successor = new Machine(storage);
+        successor.restore(null);
+        successor.start().awaitFile("kept");
+        successor.stop();
 
-            old.delete(FILES + "needed", SECRET);
+        old.startUnchecked();
 
-            Awaitility.await().until(() -> old.call("PUT", FILES + "new/", null, SECRET).status() == 503);
-            assertThat(peer.number("SELECT count(*) FROM apidrive.released_pin")).isZero();
-        }
+        assertThat(old.web().get(PUBLIC + "kept").status()).isEqualTo(503);
+        assertThat(old.database.texts("SELECT is_behind FROM directory.identity")).containsExactly("t");
+        assertThat(old.command(DirectoryTool::adopt)).contains("epoch 3");
+        old.awaitFile("kept");
     }
 
-    /** Returns what the command of the packaged WAR prints. */
-    private String restoreByCommand(TestDatabase database, Map<String, String> settings) throws Exception {
-        List<String> arguments = new ArrayList<>(List.of("directory", "restore", "--jdbc-url", database.jdbcUrl(),
-                "--jdbc-user", TestDatabase.RUNNER, "--jdbc-owner", TestDatabase.OWNER));
-        settings.forEach((name, value) -> arguments.add("--" + name + "=" + value));
-        try (WarProcess command = WarProcess.command(folder.resolve("log"), arguments.toArray(String[]::new))) {
-            command.awaitExit();
-            return command.output();
-        }
+    @Test
+    void restores_a_chosen_dump_over_the_present_directory_and_back() {
+        Machine lone = new Machine().start();
+        TestClient ada = invite(administrator(lone.node), "ada");
+        lone.put("early");
+        String early = lone.dump(1);
+        lone.put("late");
+        lone.database.execute("INSERT INTO directory.audit (actor, action, subject, outcome) "
+                + "VALUES ('ada', 'revoke-token', 'phone', 'done')");
+
+        assertThatThrownBy(() -> lone.command(tool -> new DirectoryRestore(tool).run(Optional.of(early), () -> false)))
+                .hasMessageContaining("Nothing was restored");
+        assertThat(lone.web().get(PUBLIC + "late").status()).isEqualTo(200);
+        String said = lone.restore(early);
+
+        assertThat(said).contains("has 1 later changes of files", "revoke-token phone");
+        lone.awaitFile("early");
+        assertThat(lone.web().get(PUBLIC + "late").status()).isEqualTo(404);
+        assertThat(ada.get("/api/drive/files/ada/").status()).isEqualTo(401);
+        lone.restore(said.replaceAll("(?s).*is in the dump (\\w+).*", "$1"));
+        lone.awaitFile("late");
     }
 
-    private static NodeConfig config(TestDatabase database, Map<String, String> settings) {
-        Map<String, String> environment = new HashMap<>(Map.of("APIDRIVE_JDBC_URL", database.jdbcUrl(),
-                "APIDRIVE_JDBC_USER", TestDatabase.RUNNER, "APIDRIVE_JDBC_OWNER", TestDatabase.OWNER));
-        settings.forEach((name, value) -> environment.put("APIDRIVE_" + name.toUpperCase().replace('-', '_'), value));
-        return ConfigReader.read(Settings.of(new Properties(), environment));
+    @Test
+    void a_revived_file_gets_its_copies_and_a_lost_one_is_reported() {
+        Machine full = new Machine().start();
+        Machine storage = new Machine(full).withoutMasterKey().start();
+        full.put("revived");
+        assertThat(full.web().put(PUBLIC + "lost?ack=all", "a few bytes".getBytes(), SECRET).status()).isEqualTo(201);
+        String dump = full.dump(2);
+        full.web().delete(PUBLIC + "lost", SECRET);
+        await().until(() -> storage.chunks() == CHUNKS);
+        storage.stop();  // it misses the release, like a backup
+        full.web().delete(PUBLIC + "revived", SECRET);
+        await().until(() -> full.chunks() == 0);
+        full.stop();
+
+        full.restore(dump);
+        storage.start();
+        full.start();
+
+        await().until(() -> full.database.texts("SELECT is_lost FROM directory.revived_pin").equals(List.of("t")));
+        String pin = full.database.texts("SELECT content FROM directory.content WHERE size > 100").get(0);
+        for (Machine machine : List.of(full, storage)) {
+            await().until(() ->
+                    machine.database.number("SELECT count(*) FROM apidrive.pin WHERE pin = '" + pin + "'") == CHUNKS);
+        }
+        assertThat(administrator(full.node).get("/api/drive/storage/spaces/public").text()).contains("unreadable");
+        storage.stop();
+        full.awaitFile("revived");
+    }
+
+    /** The database, data folder and settings of a node, which may be running. */
+    private final class Machine {
+        private final TestDatabase database = TestDatabase.withPartitions().withoutDirectory();
+        private final Map<String, String> settings = new HashMap<>(TestNetwork.closed(TestNode.NETWORK_KEY_FILE));
+        private final int port = Ports.next();
+        private TestNode node;
+
+        Machine(Machine... seeds) {
+            settings.putAll(Map.of("port", Integer.toString(port), "url", url(), "restore-window", "PT0S", "data",
+                    folder.resolve(database.name()).toString(), "master-key-file",
+                    TestNode.MASTER_KEY_FILE.toString()));
+            List.of(seeds).forEach(seed -> settings.put("join", seed.url()));
+            machines.push(this);
+        }
+
+        Machine withoutMasterKey() {
+            settings.put("master-key-file", folder.resolve("missing").toString());
+            return this;
+        }
+
+        String url() {
+            return "http://127.0.0.1:" + port;
+        }
+
+        void startUnchecked() {
+            node = TestNode.start(database, settings);
+        }
+
+        /** Returns when the node is ready, and all running nodes have saved each other. */
+        Machine start() {
+            startUnchecked();
+            await().until(() -> web().get("/health/ready").status() == 200);
+            List<Machine> running = machines.stream().filter(machine -> machine.node != null).toList();
+            running.forEach(one -> running.stream().filter(other -> other != one).forEach(other -> await().until(() ->
+                    one.database.texts("SELECT url FROM apidrive.peer WHERE observed = 'alive'")
+                            .contains(other.url()))));
+            return this;
+        }
+
+        void stop() {
+            if (node != null) {
+                node.close();
+                node = null;
+            }
+        }
+
+        void setDatabaseUp(boolean isUp) {
+            database.executeOutside("ALTER DATABASE " + database.name() + " ALLOW_CONNECTIONS " + isUp);
+            database.executeOutside(
+                    "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '" + database.name() + "'");
+        }
+
+        TestClient web() {
+            return TestClient.of(node);
+        }
+
+        void put(String name) {
+            assertThat(web().put(PUBLIC + name + "?ack=all", BYTES, SECRET).status()).isEqualTo(201);
+        }
+
+        void awaitFile(String name) {
+            await().untilAsserted(() -> assertThat(web().get(PUBLIC + name).bytes()).isEqualTo(BYTES));
+        }
+
+        long chunks() {
+            return database.number("SELECT count(*) FROM apidrive.chunk");
+        }
+
+        /** Has the node dump its directory, which has this many files; returns the id of the dump. */
+        String dump(int files) {
+            TestClient admin = TestAdmin.adminSession(node);
+            return await().until(() -> {
+                admin.post("jobs/directory-dump/run");
+                return database.number("SELECT count(*) FROM apidrive.directory_dump WHERE is_complete") == 0 ? null
+                        : command(DirectoryTool::listDumps).lines().skip(1).findFirst().orElseThrow().split(" +");
+            }, row -> row != null && row.length == 5 && row[3].equals(Integer.toString(files)))[0];
+        }
+
+        /** Restores this dump, or the newest if {@code id} is null. */
+        String restore(String id) {
+            return command(tool -> new DirectoryRestore(tool).run(Optional.ofNullable(id), () -> true));
+        }
+
+        /** Returns what the command prints. */
+        String command(Consumer<DirectoryTool> command) {
+            Map<String, String> environment = new HashMap<>(Map.of("APIDRIVE_JDBC_URL", database.jdbcUrl(),
+                    "APIDRIVE_JDBC_USER", TestDatabase.RUNNER, "APIDRIVE_JDBC_OWNER", TestDatabase.OWNER));
+            settings.forEach((name, value) ->
+                    environment.put("APIDRIVE_" + name.toUpperCase().replace('-', '_'), value));
+            StringWriter out = new StringWriter();
+            try (DirectoryTool tool = new DirectoryTool(ConfigReader.read(Settings.of(new Properties(), environment)),
+                    new PrintWriter(out, true))) {
+                command.accept(tool);
+            }
+            return out.toString();
+        }
     }
 }

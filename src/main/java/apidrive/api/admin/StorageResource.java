@@ -7,7 +7,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Disk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.dump.DumpList;
+import apidrive.directory.dump.DumpStatus;
 import apidrive.object.ObjectPins;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -20,16 +20,16 @@ public final class StorageResource {
     private final Supplier<Capacity> capacity;
     private final CachedQuery<Long> damaged;
     private final CachedQuery<Long> uploads;
-    private final DumpList dumps;
+    private final Database directory;
     private final DatabaseStatistics statistics;
     private final Disk disk;
 
-    public StorageResource(Supplier<Capacity> capacity, Database database, ObjectPins pins, DumpList dumps,
+    public StorageResource(Supplier<Capacity> capacity, Database database, ObjectPins pins, Database directory,
             Disk disk) {
         this.capacity = capacity;
         this.damaged = new CachedQuery<>(new ChunkTable(database)::countDamaged);
         this.uploads = new CachedQuery<>(pins::countUploads);
-        this.dumps = dumps;
+        this.directory = directory;
         this.statistics = new DatabaseStatistics(database);
         this.disk = disk;
     }
@@ -39,7 +39,7 @@ public final class StorageResource {
         Capacity room = capacity.get();
         return new Document().with("TotalBytes", room.total()).with("UsedBytes", room.total() - room.free())
                 .with("DamagedChunks", damaged.result()).with("Uploads", uploads.result())
-                .with("DumpedAt", dumps.lastStoredAt().orElse(null))
+                .with("DumpedAt", DumpStatus.read(directory).dumpedAt().orElse(null))
                 .with("UnsafeSettings", statistics.unsafeSettings()).with("Disk", disk.state().text());
     }
 }

@@ -1,39 +1,55 @@
 package apidrive.app.launch;
 
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.Scanner;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
 import apidrive.app.DirectoryRestore;
+import apidrive.app.DirectoryTool;
 import apidrive.common.config.ConfigException;
 import apidrive.common.config.ConfigReader;
+import apidrive.common.sql.SqlFailure;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-/** {@code directory restore}: restores the directory of a lost node on a new node. */
+/** {@code directory dumps}, {@code directory restore} and {@code directory adopt}. */
 final class DirectoryCommand {
     static final String NAME = "directory";
+    private static final String DUMPS = "dumps";
+    private static final String RESTORE = "restore";
+    private static final String ADOPT = "adopt";
+    private static final String DUMP = "--dump";
+    private static final String YES = "--yes";
     private static final int FAILED = 1;
     /** Silenced, so that only errors appear. The strong references preserve their levels. */
     private static final List<Logger> NOISY_LOGGERS = List.of(Logger.getLogger("apidrive"),
             Logger.getLogger("com.zaxxer.hikari"));
 
-    /** The command with its subcommand. Each setting of a node is an option. */
+    /** The command with its subcommands. Each setting of a node is an option. */
     CommandSpec spec() {
-        CommandSpec restore = CommandSpec.wrapWithoutInspection((Runnable) () -> { });
-        restore.name("restore").mixinStandardHelpOptions(true);
-        restore.usageMessage().description(
-                "Restores all folders and files from the newest dump in the network, after the server that had them "
-                + "is lost: apidrive directory restore --url URL --join TOKEN. URL is the address of the lost server; "
-                + "another server of the network prints TOKEN with the command join-token.",
-                "Then start the server with the same options: apidrive serve --url URL --join TOKEN. It takes the "
-                + "place of the lost one. The network makes a dump every hour; newer files are not restored.");
-        SettingOptions.addTo(restore);
+        CommandSpec restore = subcommand(RESTORE,
+                "Brings back all accounts, folders and files from a dump. Says first what will be lost, and asks.",
+                "The dump replaces the present directory, which is dumped first. If no directory answers, the dump "
+                + "goes into the configured database, or else onto this machine. A new machine needs the two key "
+                + "files and --join URL.");
+        restore.addOption(OptionSpec.builder(DUMP).paramLabel("ID").type(String.class)
+                .description("The dump, as 'directory dumps' lists it. Default: the newest.").build());
+        restore.addOption(OptionSpec.builder(YES).description("Does not ask.").build());
         CommandSpec directory = CommandSpec.create();  // not runnable, so picocli requires a subcommand
         directory.name(NAME).mixinStandardHelpOptions(true);
-        directory.usageMessage().description("Restores the folders and files of a network.");
-        directory.addSubcommand("restore", restore);
+        directory.usageMessage().description("Restores the accounts, folders and files of a drive.",
+                "Run it on the machine of a server that has the master key, with that server's settings. The servers "
+                + "may be running.");
+        directory.addSubcommand(DUMPS, subcommand(DUMPS, "Lists the dumps of the directory on all servers."));
+        directory.addSubcommand(RESTORE, restore);
+        directory.addSubcommand(ADOPT, subcommand(ADOPT,
+                "Lets the servers use a directory that was restored from a backup of its database."));
         return directory;
     }
 
@@ -42,15 +58,39 @@ final class DirectoryCommand {
         SettingOptions.apply(parsed);
         NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
         CommandLine command = parsed.commandSpec().commandLine();
-        try {
-            command.getOut().println(DirectoryRestore.run(ConfigReader.ofProcess()));
+        try (DirectoryTool tool = new DirectoryTool(ConfigReader.ofProcess(), command.getOut())) {
+            switch (parsed.commandSpec().name()) {
+                case DUMPS -> tool.listDumps();
+                case ADOPT -> tool.adopt();
+                default -> new DirectoryRestore(tool).run(Optional.ofNullable(parsed.matchedOptionValue(DUMP, null)),
+                        () -> parsed.hasMatchedOption(YES) || ask(command.getOut()));
+            }
             return CommandLine.ExitCode.OK;
         } catch (ConfigException e) {
             command.getErr().println(e.getMessage());
             return CommandLine.ExitCode.USAGE;
-        } catch (IllegalStateException e) {
-            command.getErr().println("Nothing was restored. " + e.getMessage());
+        } catch (IllegalStateException | UncheckedIOException e) {
+            command.getErr().println(e.getMessage());
+            return FAILED;
+        } catch (SqlFailure e) {
+            command.getErr().println("A database failed: " + e.getMessage() + ". Check that it runs, and that the "
+                    + "settings name the role that owns the directory's tables. Then run the command again.");
             return FAILED;
         }
+    }
+
+    private static CommandSpec subcommand(String name, String... description) {
+        CommandSpec spec = CommandSpec.wrapWithoutInspection((Runnable) () -> { });
+        spec.name(name).mixinStandardHelpOptions(true);
+        spec.usageMessage().description(description);
+        SettingOptions.addTo(spec);
+        return spec;
+    }
+
+    private static boolean ask(PrintWriter out) {
+        out.print("Restore it? Type yes: ");
+        out.flush();
+        Scanner in = new Scanner(System.in);
+        return in.hasNextLine() && in.nextLine().strip().equalsIgnoreCase("yes");
     }
 }

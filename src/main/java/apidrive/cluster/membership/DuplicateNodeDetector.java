@@ -26,8 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Detects a second database that uses this node's key, such as a clone running alongside the original. Whichever
- * node started later stops talking to peers until it is restarted. A node restored from a dump counts as the
- * earlier one.
+ * node started later stops talking to peers until it is restarted.
  *
  * <p>The database stores its node's latest start time, which never decreases between restores. The node requests this
  * time from every URL announced with its key. A time earlier than its own must come from another database. An

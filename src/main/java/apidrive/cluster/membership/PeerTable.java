@@ -32,10 +32,8 @@ public final class PeerTable {
     private static final String START = """
             UPDATE apidrive.node
             SET started_at = greatest(clock_timestamp(), started_at + interval '1 microsecond')""";
-    /** Subtracting {@code node.epoch} makes a restored node appear to have started before the one it replaces. */
-    private static final String STARTED = """
-            SELECT (extract(epoch FROM started_at) * 1000000)::bigint - node.epoch * 10000000000000000
-            FROM apidrive.node""";
+    private static final String STARTED =
+            "SELECT (extract(epoch FROM started_at) * 1000000)::bigint FROM apidrive.node";
     private static final String LEAVE_OTHER_NETWORKS = "DELETE FROM apidrive.peer WHERE network <> ?";
     private static final String ALL_PEERS = """
             SELECT id, announcement, observed, greatest(0, extract(epoch FROM now() - since))::float8
@@ -105,10 +103,7 @@ public final class PeerTable {
         database.update(START);
     }
 
-    /**
-     * The latest start of any of this node's processes, in microseconds since 1970, minus an offset for each restore.
-     * Between restores it only increases.
-     */
+    /** The latest start of any of this node's processes, in microseconds since 1970. */
     long startedAt() {
         return database.autocommit(connection -> Sql.first(connection, STARTED, row -> row.getLong(1)).orElseThrow());
     }

@@ -70,6 +70,7 @@ public final class DirectoryCheck {
     private final MasterKey masterKey;
     private Optional<DirectoryState> last = Optional.empty();
     private int version;  // of the schema; 0 until it is migrated
+    private boolean isCompared;  // with the dumps of the peers
 
     public DirectoryCheck(DirectorySource source, NodeId self, KnownDirectory known, MasterKey masterKey) {
         this.source = source;
@@ -84,6 +85,7 @@ public final class DirectoryCheck {
         try {
             if (!last.equals(Optional.of(UP)) && source.find(last)) {
                 version = 0;
+                isCompared = false;
             }
             Passed passed = check();
             last = Optional.of(UP);
@@ -104,6 +106,11 @@ public final class DirectoryCheck {
         NodeKey key = masterKey.decrypt(row.encryptedKey()).map(HexFormat.of()::parseHex).map(NodeKey::ofEncoded)
                 .orElseThrow(() -> new DirectoryRefusal(WRONG_KEY, "the directory's key cannot be decrypted"));
         requireCurrent(row);
+        if (!isCompared) {  // a node that was restored together with its directory remembers nothing later
+            source.compareWithDumps(database);
+            isCompared = true;
+            return check();
+        }
         DirectoryCopies copies = DirectoryCopies.read(database);
         boolean isShared = source.isRemote() || row.hasOtherNodes();
         Position position = row.position();

@@ -4,6 +4,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 
+import apidrive.common.sql.Database;
+
 /** How a node reaches the database of the directory, which may move. Thread-safe. */
 public interface DirectorySource {
     /**
@@ -16,6 +18,9 @@ public interface DirectorySource {
 
     /** Whether this node, which knows no drive, may start one in the empty database. */
     boolean mayCreate();
+
+    /** Marks the directory as behind if this node or a peer has a dump of a later state. */
+    void compareWithDumps(Database directory);
 
     /** Lends a connection for a request or a job. */
     Connection open() throws SQLException;

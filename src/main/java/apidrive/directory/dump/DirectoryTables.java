@@ -17,7 +17,7 @@ final class DirectoryTables {
             "heartbeat", "session", "sign_in_failure", "lock",
             "join_token", "unknown_pin", "deletion_pause", "dump_status", "revived_pin");
     /** Tables that belong to the database, whichever dump is loaded into it. */
-    private static final Set<String> UNTOUCHED = Set.of("flyway_schema_history", "job_lock");
+    private static final Set<String> UNTOUCHED = Set.of("flyway_schema_history", "job_lock", "running_time");
     private static final String TABLES = """
             SELECT relname, ARRAY(SELECT parent.relname::text
                                     FROM pg_constraint JOIN pg_class AS parent ON parent.oid = confrelid

@@ -1,65 +1,34 @@
 package apidrive.directory.dump;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 
-import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.common.job.Job;
-import apidrive.common.sql.Database;
-import apidrive.common.tree.Label;
-import apidrive.directory.Listing;
-import apidrive.directory.account.Accounts;
-import apidrive.directory.secret.MasterKey;
-import apidrive.object.ObjectPins;
-import apidrive.object.write.ObjectWriter;
-import apidrive.object.write.UploadPreconditions;
 
 /**
- * Stores a dump of the directory in the network once an hour, encrypted with the network's key. If this node is lost,
- * another one can continue from the newest dump.
+ * Dumps the directory whenever it has changed, as often as the cost allows, and has the dump sent to other nodes. The
+ * first step dumps at once, and so does a step that an administrator requests. Thread-safe.
  */
 public final class DumpJob implements Job {
-    private static final Duration INTERVAL = Duration.ofHours(1);
-    // Dumps expire, because a node that restarts no longer knows which ones it has to delete.
-    private static final Duration LIFETIME = Duration.ofDays(7);
-    private static final Duration RETRY_WHEN_ALONE = Duration.ofSeconds(5);  // a node that has just started joins soon
-    private static final int MAX_DUMPS = 3;
-    // The job pauses for at least this multiple of a dump's duration, so huge directories are dumped less often.
-    private static final int PAUSE_FACTOR = 20;
+    /** The time between two steps, and so the shortest time between two dumps. */
+    static final Duration POLL = Duration.ofSeconds(10);
+    private static final Duration MAX_PAUSE = Duration.ofHours(1);
+    private static final int PAUSE_FACTOR = 19;  // dumps take at most a twentieth of the time
 
-    private final Database database;
-    private final Listing listing;
-    private final ObjectWriter writer;
-    private final ObjectPins pins;
-    private final WriteConcern writeConcern;
-    private final byte[] networkKey;
-    private final DumpList list;
-    private final URI url;
-    private final Deque<UUID> stored = new ArrayDeque<>();
+    private final DumpWriter writer;
+    private final DumpSender sender;
+    private Optional<SignedDump> last = Optional.empty();
+    private String writeCounter = "";  // as it was just before the last check
+    private Instant checkedAt = Instant.MIN;
+    private Instant pausedUntil = Instant.MIN;
+    private Instant nextStep = Instant.MIN;
 
-    /** {@code url} is the URL of this node. */
-    public DumpJob(Database database, ObjectWriter writer, ObjectPins pins, WriteConcern writeConcern,
-            byte[] networkKey, DumpList list, URI url) {
-        this.database = database;
-        this.listing = new Listing(database);
+    public DumpJob(DumpWriter writer, DumpSender sender) {
         this.writer = writer;
-        this.pins = pins;
-        this.writeConcern = writeConcern;
-        this.networkKey = networkKey;
-        this.list = list;
-        this.url = url;
+        this.sender = sender;
     }
 
     @Override
@@ -69,46 +38,45 @@ public final class DumpJob implements Job {
 
     @Override
     public String description() {
-        return "Stores a dump of all folders and files in the network, from which another server can continue";
+        return "Stores a dump of all accounts, folders and files on three servers whenever they have changed";
     }
 
     @Override
-    public Duration step(Instant now) {
-        if (listing.isEmpty() && new Accounts(database).all().isEmpty()) {
-            return INTERVAL;
+    public synchronized Duration step(Instant now) {
+        boolean isRequested = now.isBefore(nextStep);
+        nextStep = Instant.MIN;  // a retry after a failure is no request
+        String counter = writer.writeCounter();
+        boolean hasWrites = !counter.equals(writeCounter);
+        if (hasWrites) {
+            writer.markChanged();
         }
-        if (list.isAlone()) {
-            return RETRY_WHEN_ALONE;
-        }
-        long startNanos = System.nanoTime();
-        try {
-            Path file = Files.createTempFile("apidrive-directory-", ".dump");
+        // The hourly check covers a server whose statistics are switched off.
+        if (isRequested || hasWrites && !now.isBefore(pausedUntil) || !now.isBefore(checkedAt.plus(MAX_PAUSE))) {
+            checkedAt = now;
+            long startNanos = System.nanoTime();
             try {
-                database.inTransaction(connection -> write(connection, file));
-                Label label = new Label("application/octet-stream", Optional.empty());
-                try (InputStream in = Files.newInputStream(file)) {
-                    ObjectPins.Stored dump = writer.write(in, UploadPreconditions.NONE, label, writeConcern, () -> { },
-                            pins.internalCommitter(LIFETIME));
-                    list.add(dump.object().id(), url, now);
-                    stored.add(dump.pin());
-                }
-                if (stored.size() > MAX_DUMPS) {
-                    pins.delete(stored.remove());
-                }
+                dumpNow();
             } finally {
-                Files.delete(file);
+                Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
+                pausedUntil = now.plus(took).plus(Collections.min(List.of(took.multipliedBy(PAUSE_FACTOR), MAX_PAUSE)));
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            writeCounter = counter;
+        } else {
+            last.ifPresent(this::send);
         }
-        Duration pause = Duration.ofNanos(System.nanoTime() - startNanos).multipliedBy(PAUSE_FACTOR);
-        return pause.compareTo(INTERVAL) > 0 ? pause : INTERVAL;
+        nextStep = now.plus(POLL);
+        return POLL;
     }
 
-    /** Writes the file from scratch, so the transaction is safe to retry. */
-    private Void write(Connection connection, Path file) throws SQLException {
-        Dump.beginSnapshot(connection);
-        new Dump(file, new MasterKey(networkKey)).write(connection);
-        return null;
+    /** Dumps the directory unless the last dump has all changes, and waits for the copies. Returns their number. */
+    public synchronized int dumpNow() {
+        last = Optional.of(writer.dumpIfChanged());
+        return send(last.get());
+    }
+
+    private int send(SignedDump dump) {
+        int copies = sender.send(dump);
+        writer.recordCopies(dump, copies);
+        return copies;
     }
 }

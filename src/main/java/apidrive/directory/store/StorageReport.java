@@ -25,10 +25,12 @@ import apidrive.directory.right.Caller;
  * @param waitingBytes the size of the contents that the policy will move, now or when they are old enough
  * @param degraded     the number of stripes that lack a piece, but can be read
  * @param unreadable   the number of stripes that cannot be read until a store is back
+ * @param unchecked    the number of contents and parts that may lack copies since the directory was restored
+ * @param lost         the number of restored contents and parts whose bytes are gone
  * @param error        why a move failed last; empty if none is failing
  */
 public record StorageReport(List<Share> stores, List<Layout> layouts, long chunkBytes, long chunks, long movedBytes,
-        long waitingBytes, long degraded, long unreadable, Optional<String> error) {
+        long waitingBytes, long degraded, long unreadable, long unchecked, long lost, Optional<String> error) {
     private static final String LAYOUTS = """
             SELECT DISTINCT location, data_pieces, parity_pieces FROM directory.piece_set
              WHERE space = ? AND state = 'active'""";
@@ -55,6 +57,11 @@ public record StorageReport(List<Share> stores, List<Layout> layouts, long chunk
     private static final String STRIPES = """
             SELECT count(*) FILTER (WHERE available >= needed), count(*) FILTER (WHERE available < needed)
               FROM apidrive_view.incomplete_stripes WHERE space_number = ?""";
+    private static final String REVIVED = """
+            SELECT count(*) FILTER (WHERE NOT is_lost), count(*) FILTER (WHERE is_lost) FROM directory.revived_pin
+              JOIN (SELECT space, content AS pin FROM directory.content
+                     UNION ALL SELECT space, pin FROM directory.part) AS object USING (pin)
+             WHERE space = ? AND lacks_copies""";
     private static final String ERROR = """
             SELECT error FROM directory.piece_set WHERE space = ? AND state = 'writing' AND error IS NOT NULL
              ORDER BY due_at DESC LIMIT 1""";
@@ -72,9 +79,12 @@ public record StorageReport(List<Share> stores, List<Layout> layouts, long chunk
                     Chunk.MAX_BYTES).orElseThrow();
             long[] stripes = Sql.first(connection, STRIPES, row -> new long[] {row.getLong(1), row.getLong(2)}, space)
                     .orElseThrow();
+            long[] revived = Sql.first(connection, REVIVED, row -> new long[] {row.getLong(1), row.getLong(2)}, space)
+                    .orElseThrow();
             return new StorageReport(shares(connection, space),
                     Sql.rows(connection, LAYOUTS, PieceSet::layout, space), bytes[0], bytes[3], bytes[1],
-                    bytes[2], stripes[0], stripes[1], Sql.first(connection, ERROR, row -> row.getString(1), space));
+                    bytes[2], stripes[0], stripes[1], revived[0], revived[1],
+                    Sql.first(connection, ERROR, row -> row.getString(1), space));
         });
     }
 

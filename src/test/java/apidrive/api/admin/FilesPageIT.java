@@ -198,10 +198,7 @@ class FilesPageIT {
 
     @Test
     void warns_of_an_old_dump_until_a_new_one_is_stored() {
-        node.database().execute("""
-                DELETE FROM apidrive.directory_dump;
-                INSERT INTO apidrive.directory_dump (root, node, epoch, url, stored_at)
-                SELECT gen_random_uuid(), id, epoch, '', now() - interval '2 days' FROM apidrive.node""");
+        node.directory().execute("UPDATE directory.dump_status SET dumped_at = now() - interval '2 days'");
         browser.show("overview");
         browser.awaitText("Names and folders were last backed up 2 days ago");
         browser.screenshot("admin-old-dump");

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 class PeerRobustnessTest {
     private static final int CASES = Rounds.of(150, 600);
     private static final String[] ROUTES = {"/api/peer/ping", "/api/peer/ping-request", "/api/peer/exchange",
-        "/api/peer/find-object", "/api/peer/delete-object", "/api/peer/directory-dumps"};
+        "/api/peer/find-object", "/api/peer/delete-object", "/api/peer/announce-dump"};
 
     @Test
     void a_call_with_the_nodes_own_id_deletes_no_object() {

@@ -97,6 +97,11 @@ class JobLockTest {
 
     private final class SameDatabase implements DirectorySource {
         @Override
+        public void compareWithDumps(Database directory) {
+            // there are none
+        }
+
+        @Override
         public boolean find(Optional<DirectoryState> last) {
             return false;
         }

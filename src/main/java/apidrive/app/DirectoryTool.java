@@ -1,0 +1,187 @@
+package apidrive.app;
+
+import java.io.PrintWriter;
+import java.net.InetAddress;
+import java.net.URI;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import javax.net.ssl.SSLContext;
+
+import apidrive.cluster.membership.KnownDirectory;
+import apidrive.cluster.membership.PeerTable;
+import apidrive.cluster.membership.member.NodeKey;
+import apidrive.cluster.transport.PeerAddress;
+import apidrive.cluster.transport.PeerClient;
+import apidrive.cluster.transport.RequestSigner;
+import apidrive.common.config.NodeConfig;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Schema;
+import apidrive.common.sql.SqlFailure;
+import apidrive.directory.dump.Adoption;
+import apidrive.directory.dump.LocalDumps;
+import apidrive.directory.dump.NetworkDumps;
+import apidrive.directory.dump.SignedDump;
+import apidrive.directory.secret.MasterKey;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+
+/**
+ * The databases and peers of a full node's machine, for the commands of {@code apidrive directory}. The node and its
+ * peers may be running or not. Methods throw {@link IllegalStateException} with a message for the operator.
+ */
+public final class DirectoryTool implements AutoCloseable {
+    private static final int MAX_PEERS = 10_000;
+    private static final String IDENTITY = "SELECT id, encrypted_key FROM directory.identity";
+    private static final String EPOCH = "SELECT epoch FROM directory.identity";
+    private static final String ROW = "%-12s  %-20s  %5s  %9s  %13s  %s";
+
+    private record Identity(UUID id, String encryptedKey) {
+    }
+
+    private final NodeConfig config;
+    private final PrintWriter out;
+    private final MasterKey masterKey;
+    private final PeerClient client;
+    private final NodeDatabase node;
+
+    /** On a new machine, this creates the node's database. Messages for the operator go to {@code out}. */
+    public DirectoryTool(NodeConfig config, PrintWriter out) {
+        NodeKeys keys = NodeKeys.read(config);
+        this.config = config;
+        this.out = out;
+        this.masterKey = keys.master().orElseThrow(() -> new IllegalStateException("The master key "
+                + config.access().masterKeyFile() + " is missing. Copy it there, or name it with --master-key-file."));
+        this.node = NodeDatabase.joinOrCreate(config);
+        this.client = client(config.network(), keys);
+    }
+
+    /** Prints all dumps, the newest first. */
+    public void listDumps() {
+        NetworkDumps network = askNodes();
+        if (network.dumps().isEmpty()) {
+            throw noDump();
+        }
+        boolean isOneDrive = network.dumps().stream().map(SignedDump::directory).distinct().count() == 1;
+        out.println(ROW.formatted("ID", "TIME", "EPOCH", "FILES", "BYTES", "").stripTrailing());
+        for (SignedDump dump : network.dumps()) {
+            String note = (isOneDrive ? "" : "directory " + dump.directory() + " ")
+                    + (network.isAvailable(dump) ? "" : "(on no server that answers)");
+            out.println(ROW.formatted(dump.id(), time(dump), dump.epoch(), dump.files(), dump.size(), note)
+                    .stripTrailing());
+        }
+    }
+
+    /** Makes the directory in the database the current one, for example after a DBA has restored a backup. */
+    public void adopt() {
+        NetworkDumps network = askNodes();
+        if (!Schema.DIRECTORY.existsIn(location().database())) {
+            throw new IllegalStateException("The database has no directory. Restore a backup into it first.");
+        }
+        location().migrate();
+        UUID id = present().orElseThrow(() -> new IllegalStateException("The database has no directory."));
+        requireOwn(id);
+        long epoch = location().asOwner(owner -> new Database(owner).inTransaction(connection -> Adoption.adopt(
+                connection, network.nextEpoch(id), config.directory().restoreWindow(), "a restored database")));
+        out.println("Adopted the directory as epoch " + epoch + ". All sessions have ended. Repeat the revocations "
+                + "that were made after the backup.");
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        node.close();
+    }
+
+    /** Collects what the nodes remember, and names those that do not answer. */
+    NetworkDumps askNodes() {
+        Database database = new Database(node.runner());
+        if (!Schema.NODE.existsIn(database)) {
+            node.migrate(Schema.NODE);
+        }
+        Set<URI> urls = new HashSet<>();
+        if (!config.network().isOpen()) {  // there each node has a directory of its own
+            urls.addAll(config.network().join());
+            urls.addAll(new PeerTable(database).randomUrls(config.network().name(), MAX_PEERS));
+        }
+        NetworkDumps network = new NetworkDumps(localDumps(), client, urls, masterKey);
+        network.silent().stream().filter(url -> !url.equals(config.url())).forEach(url ->
+                out.println(url + " does not answer. It may know of a later dump or epoch."));
+        return network;
+    }
+
+    /** Returns the id of the directory in the database; empty if there is none, or the database does not answer. */
+    Optional<UUID> present() {
+        Optional<Identity> found;
+        try {
+            found = location().isKnown() ? location().database().first(IDENTITY,
+                    row -> new Identity(row.getObject(1, UUID.class), row.getString(2))) : Optional.empty();
+        } catch (SqlFailure failure) {
+            return Optional.empty();
+        }
+        if (found.isPresent() && masterKey.decrypt(found.get().encryptedKey()).isEmpty()) {
+            throw new IllegalStateException("The directory in the database has another master key than "
+                    + config.access().masterKeyFile() + ".");
+        }
+        return found.map(Identity::id);
+    }
+
+    /** Returns the epoch of the {@linkplain #present present} directory. */
+    long presentEpoch() {
+        return location().database().first(EPOCH, row -> row.getLong(1)).orElseThrow();
+    }
+
+    /** Throws if this node belongs to another drive. */
+    void requireOwn(UUID directory) {
+        new KnownDirectory(new Database(node.runner())).id().filter(own -> !own.uuid().equals(directory))
+                .ifPresent(own -> {
+                    throw new IllegalStateException("This server belongs to the directory " + own.uuid() + ", not to "
+                            + directory + ". Use another server, or an empty database with the two key files.");
+                });
+    }
+
+    DirectoryLocation location() {
+        return node.directory();
+    }
+
+    LocalDumps localDumps() {
+        return new LocalDumps(new Database(node.runner()));
+    }
+
+    MasterKey masterKey() {
+        return masterKey;
+    }
+
+    NodeConfig config() {
+        return config;
+    }
+
+    PrintWriter out() {
+        return out;
+    }
+
+    IllegalStateException noDump() {
+        return new IllegalStateException(config.network().isOpen() ? "A node of an open network makes no dumps."
+                : "No server that answers has a dump that this master key opens. Start the other servers, or name "
+                        + "one with --join URL.");
+    }
+
+    static String time(SignedDump dump) {
+        return dump.at().truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+
+    private static PeerClient client(NodeConfig.Network network, NodeKeys keys) {
+        RequestSigner signer = new RequestSigner(network.name(), network.partitionBits(), keys.network(),
+                NodeKey.generate(new SecureRandom()), InstantSource.system());
+        try {
+            return new PeerClient(signer, new PeerAddress(network.allowPrivatePeers(), InetAddress::getAllByName),
+                    SSLContext.getDefault(), new SimpleMeterRegistry());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Java has no default settings for TLS", e);
+        }
+    }
+}

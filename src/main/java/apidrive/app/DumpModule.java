@@ -1,0 +1,83 @@
+package apidrive.app;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+import apidrive.cluster.release.PinId;
+import apidrive.cluster.release.RememberedReleases;
+import apidrive.cluster.transport.PeerRoute;
+import apidrive.common.job.JobRunner;
+import apidrive.common.wire.NodeId;
+import apidrive.directory.connection.JobLock;
+import apidrive.directory.dump.DumpJob;
+import apidrive.directory.dump.DumpSender;
+import apidrive.directory.dump.DumpWriter;
+import apidrive.directory.dump.LocalDumps;
+import apidrive.directory.dump.PeerDumps;
+import apidrive.directory.dump.RevivalJob;
+import apidrive.directory.dump.RevivedPins;
+import apidrive.object.write.ObjectRewriter;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The part of a node that makes and keeps dumps of the directory, and repairs the files that a restore revives. */
+final class DumpModule {
+    private static final Logger LOG = LoggerFactory.getLogger(DumpModule.class);
+
+    private final NodeContext context;
+    private final List<PeerRoute> routes = new ArrayList<>();
+    private final Optional<DumpJob> dumps;  // empty in an open network, and on a storage node
+    private final RevivalJob revival;
+
+    DumpModule(NodeContext context, StorageModules storage) {
+        MembershipModule network = storage.network();
+        LocalDumps local = new LocalDumps(context.database());
+        RememberedReleases releases = new RememberedReleases(context.database(), network.view(), network.client());
+        boolean isClosed = !context.config().network().isOpen();
+        this.context = context;
+        this.dumps = context.keys().master().filter(key -> isClosed).map(key -> new DumpJob(
+                new DumpWriter(context.directoryDatabase(), key, local),
+                new DumpSender(local, network.view(), network.client(), context.directoryDatabase())));
+        this.revival = new RevivalJob(new RevivedPins(context.jobLock().database()),
+                new RevivalJob.Network(() -> peers(network), releases, storage.replication().locator(),
+                        new ObjectRewriter(storage.replication().chunks(), storage.objects().reader()),
+                        () -> PinId.create(context.directory().connection().identity().id())),
+                context.config().directory().restoreWindow());
+        routes.add(releases);
+        if (isClosed) {
+            routes.addAll(PeerDumps.routes(local, network.view(), context.directory().known()));
+        }
+    }
+
+    List<PeerRoute> routes() {
+        return routes;
+    }
+
+    void start(JobRunner jobs) {
+        JobLock lock = context.jobLock();
+        dumps.ifPresent(job -> jobs.start(lock.guard(job)));
+        jobs.start(lock.guard(revival));
+    }
+
+    /** Dumps the last changes if this node runs the jobs, or if its machine has the directory. Needs the peers. */
+    void dumpBeforeStop() {
+        DirectoryModule directory = context.directory();
+        if (dumps.isEmpty() || !directory.connection().isUp() || !context.jobLock().isHeld() && !directory.isHere()) {
+            return;
+        }
+        try {
+            LOG.info("directory dumped before the stop copies={}", dumps.get().dumpNow());
+        } catch (RuntimeException e) {
+            LOG.warn("The last changes of the directory are in no dump: {}", e.getMessage());
+        }
+    }
+
+    private static Optional<Set<NodeId>> peers(MembershipModule network) {
+        Set<NodeId> reachable = Set.copyOf(network.view().reachable());
+        boolean hasJoined = !reachable.isEmpty() || !network.view().unreachable().isEmpty()
+                || network.membership().contacts().isEmpty();
+        return hasJoined ? Optional.of(reachable) : Optional.empty();
+    }
+}

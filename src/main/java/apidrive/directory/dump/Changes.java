@@ -1,0 +1,49 @@
+package apidrive.directory.dump;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.Digest;
+
+/** Finds out whether the dumped tables have changed, without triggers that would slow down every write. */
+final class Changes {
+    /** Columns that reading and checking update. They are dumped, but are no reason for a dump. */
+    private static final List<String> IGNORED = List.of("used_at", "verified_at", "checked_at", "healthy_at");
+    private static final String WRITES = """
+            SELECT pg_postmaster_start_time() || ' ' || sum(pg_stat_get_tuples_inserted(oid)
+                   + pg_stat_get_tuples_updated(oid) + pg_stat_get_tuples_deleted(oid))
+              FROM pg_class WHERE relnamespace = 'directory'::regnamespace AND relname = ANY (?)""";
+    private static final String COLUMNS = """
+            SELECT string_agg(quote_ident(attname), ', ' ORDER BY attnum) FROM pg_attribute
+             WHERE attrelid = ?::regclass AND attnum > 0 AND NOT attisdropped AND attname <> ALL (?)""";
+    /** A sum does not depend on the order of the rows. */
+    private static final String HASH = "SELECT sum(hashtextextended(ROW(%s)::text, 0)) FROM %s";
+
+    private Changes() {
+    }
+
+    /**
+     * Returns a text that changes with each write, at the latest about ten seconds after its commit. It comes from
+     * PostgreSQL's statistics and reads no table, so it also changes for a rollback or an ignored column.
+     */
+    static String writeCounter(Connection connection) throws SQLException {
+        Object tables = DirectoryTables.dumped(connection).toArray(String[]::new);
+        return Sql.first(connection, WRITES, row -> row.getString(1), tables).orElseThrow();
+    }
+
+    /** Returns a hash of all rows. The connection must be in a snapshot. */
+    static String fingerprint(Connection connection) throws SQLException {
+        StringBuilder hashes = new StringBuilder();
+        for (String name : DirectoryTables.dumped(connection)) {
+            String table = DirectoryTables.qualified(name);
+            String columns = Sql.first(connection, COLUMNS, row -> row.getString(1), table,
+                    IGNORED.toArray(String[]::new)).orElseThrow();
+            Sql.each(connection, HASH.formatted(columns, table), row -> hashes.append(row.getString(1)).append(' '));
+        }
+        return Digest.of(hashes.toString().getBytes(UTF_8)).toString();
+    }
+}

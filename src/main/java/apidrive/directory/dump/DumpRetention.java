@@ -1,0 +1,56 @@
+package apidrive.directory.dump;
+
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Decides which dumps of a directory a node keeps. Ages count from the newest dump, and only hours and days that have
+ * a dump count. So the node's own clock does not matter, and a drive that was switched off loses no dumps.
+ */
+final class DumpRetention {
+    private static final Duration ALL_WITHIN = Duration.ofMinutes(5);
+    private static final int HOURS = 12;
+    private static final int DAYS = 7;
+    /** As long as nodes keep the chunks that the restored directory does not know. */
+    private static final Duration EARLIER_EPOCHS = Duration.ofDays(30);
+    /** Newer dumps may have been announced, and then been lost with their only node. */
+    private static final int COMPLETE = 3;
+
+    private DumpRetention() {
+    }
+
+    /** Returns the dumps to keep. {@code dumps} says for each whether this node has its bytes; it is not empty. */
+    static Set<SignedDump> kept(Map<SignedDump, Boolean> dumps) {
+        List<SignedDump> sorted = dumps.keySet().stream().sorted(SignedDump.NEWEST_FIRST).toList();
+        SignedDump newest = sorted.get(0);
+        Set<SignedDump> kept = new HashSet<>();
+        within(ALL_WITHIN, newest, sorted).forEach(kept::add);
+        newestOfEach(ChronoUnit.HOURS, sorted).limit(HOURS).forEach(kept::add);
+        newestOfEach(ChronoUnit.DAYS, sorted).limit(DAYS).forEach(kept::add);
+        within(EARLIER_EPOCHS, newest, newestBy(SignedDump::epoch, sorted)).forEach(kept::add);
+        sorted.stream().filter(dumps::get).limit(COMPLETE).forEach(kept::add);
+        return kept;
+    }
+
+    private static Stream<SignedDump> within(Duration age, SignedDump newest, Collection<SignedDump> dumps) {
+        return dumps.stream().filter(dump -> Duration.between(dump.at(), newest.at()).abs().compareTo(age) <= 0);
+    }
+
+    private static Stream<SignedDump> newestOfEach(ChronoUnit period, List<SignedDump> sorted) {
+        return newestBy(dump -> List.of(dump.epoch(), dump.at().truncatedTo(period)), sorted).stream();
+    }
+
+    private static Collection<SignedDump> newestBy(Function<SignedDump, Object> group, List<SignedDump> sorted) {
+        Map<Object, SignedDump> newest = new LinkedHashMap<>();
+        sorted.forEach(dump -> newest.putIfAbsent(group.apply(dump), dump));
+        return newest.values();
+    }
+}
