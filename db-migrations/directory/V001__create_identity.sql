@@ -117,3 +117,13 @@ COMMENT ON COLUMN directory.flyway_schema_history.installed_by IS 'Role that ran
 COMMENT ON COLUMN directory.flyway_schema_history.installed_on IS 'When the migration ran';
 COMMENT ON COLUMN directory.flyway_schema_history.execution_time IS 'Milliseconds that the migration took';
 COMMENT ON COLUMN directory.flyway_schema_history.success IS 'Whether the migration succeeded';
+
+-- Any node can announce that it is a full node, but only one that uses this database can write a row here.
+CREATE TABLE directory.full_node (
+    node        uuid NOT NULL PRIMARY KEY,
+    member_urls text NOT NULL
+);
+
+COMMENT ON TABLE directory.full_node IS 'One row per node that has used this directory, written by that node';
+COMMENT ON COLUMN directory.full_node.node IS 'Id of the node';
+COMMENT ON COLUMN directory.full_node.member_urls IS 'Its addresses for desktop members, separated by spaces';

@@ -202,6 +202,7 @@ public final class Node implements AutoCloseable {
         admin.start();
         if (isFullNode) {
             objects.start(jobs);
+            jobs.start(stores.fullNodes());
             pieces.start(jobs);
             drive.start(jobs);
             dumps.start(jobs);
@@ -247,7 +248,8 @@ public final class Node implements AutoCloseable {
                 traffic.rateLimit(), traffic.metrics(),
                 new BatchResource(replication.chunks(), traffic.rateLimit()),
                 new NodeResource(chunks.service(), load, traffic.metrics(), context.metrics()),
-                new ServersResource(network.membership(), chunks.service(), load, context.clock()),
+                new ServersResource(network.membership(), () -> stores.fullNodes().nodes().keySet(), chunks.service(),
+                        load, context.clock()),
                 new NetworkInfoResource(settings.name(), settings.partitionBits(), settings.copies(), settings.ack(),
                         network.isClosed()),
                 new HealthResource(readiness, context.disk(), context.metrics())));

@@ -15,6 +15,7 @@ import apidrive.common.config.NodeConfig;
 import apidrive.common.sql.Database;
 import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.Sessions;
+import apidrive.directory.connection.FullNodeList;
 import apidrive.directory.store.StoreAddress;
 import apidrive.directory.store.StoreKind;
 import apidrive.directory.store.Stores;
@@ -30,6 +31,7 @@ import apidrive.piece.server.ServerStores;
 /** The part of a node that connects to stores: servers, desktop members and clouds. */
 final class StoreModule implements AutoCloseable {
     private final Stores stores;
+    private final FullNodeList fullNodes;
     private final DesktopModule members;
     private final PieceTable localPieces;
     private final ServerStores servers;
@@ -49,6 +51,8 @@ final class StoreModule implements AutoCloseable {
         this.clouds = new Clouds(context.config().clouds(), stores, context.clock());
         Stream.of(StoreKind.values()).filter(StoreKind::isCloud).forEach(kind -> connectors.put(kind, clouds));
         resources.addAll(cloudResources(context, access));
+        this.fullNodes = new FullNodeList(context.directory().connection(), network.view().self(),
+                context.config().members().urlsFor(context.config().url().getHost()));
         this.members = new DesktopModule(context, stores);
         connectors.put(StoreKind.MEMBER, members.connector());
         resources.add(members.resource(access.authenticator()));
@@ -62,6 +66,10 @@ final class StoreModule implements AutoCloseable {
     /** Opens a store of any kind. */
     ByteStore open(StoreAddress address) {
         return connectors.get(address.kind()).open(address);
+    }
+
+    FullNodeList fullNodes() {
+        return fullNodes;
     }
 
     List<ServerInfo> servers() {

@@ -81,13 +81,19 @@ final class GetCommand implements Callable<Integer> {
         Map<Path, Manifest> wanted = new LinkedHashMap<>();
         Optional<ChunkId> root = root();
         List<ServerUrl> servers = root.isPresent() ? options.serversOrDefault() : List.of();
-        try (Http http = transfer.http(options.tokens())) {
+        try (Http http = http()) {
             report.attempt(source, () -> wanted.putAll(targets(manifests(root, servers, http))));
             for (Map.Entry<Path, Manifest> entry : wanted.entrySet()) {
                 report.attempt(entry.getKey().toString(), () -> get(entry.getValue(), entry.getKey(), http, report));
             }
         }
         return report.finish();
+    }
+
+    /** If the server of the login fails, another full node of its drive answers. */
+    private Http http() {
+        return Login.read().map(login -> transfer.http(options.tokens(), login.server()))
+                .orElseGet(() -> transfer.http(options.tokens()));
     }
 
     /** Returns the argument as the root of an object; empty if it is a file or not an id. */
@@ -129,7 +135,7 @@ final class GetCommand implements Callable<Integer> {
 
     private void get(List<Link> links, Report report) throws InterruptedException {
         boolean isSeveral = links.size() > 1;
-        try (Http http = transfer.http(options.tokens())) {
+        try (Http http = http()) {
             Reachability.requireAny(http, List.of(links.get(0).server()));
             for (Link link : links) {
                 report.attempt(isSeveral ? "file " + (links.indexOf(link) + 1) + " of the link" : "link",

@@ -127,7 +127,7 @@ final class PutCommand extends Subcommand {
         List<ServerUrl> distinct = servers.stream().distinct().toList();
         transfer.validate();
         Report report = new Report(transfer);
-        try (Http http = transfer.http(Tokens.forAll(Optional.ofNullable(tokenFile).map(TokenFile::read)))) {
+        try (Http http = http(distinct)) {
             for (Path file : files) {
                 if (Files.isDirectory(file)) {
                     report.addFailure(file.toString(), ExitCode.FAILED,
@@ -143,6 +143,16 @@ final class PutCommand extends Subcommand {
             }
         }
         return report.finish();
+    }
+
+    /** Another node may answer for a server that only passes the bytes on, but not for one that must keep them. */
+    private Http http(List<ServerUrl> named) {
+        Tokens tokens = Tokens.forAll(Optional.ofNullable(tokenFile).map(TokenFile::read));
+        return asObject || !direct && usesLogin(named) ? transfer.http(tokens, named.get(0)) : transfer.http(tokens);
+    }
+
+    private boolean usesLogin(List<ServerUrl> named) {
+        return tokenFile == null && named.size() == 1 && Login.at(named.get(0)).isPresent();
     }
 
     private void validateLifetime() {
@@ -208,8 +218,7 @@ final class PutCommand extends Subcommand {
                     + " has " + network.size() + " servers that accept chunks");
         }
         Destination all = new NetworkServers(network, named, copies, ackCount);
-        boolean usesLogin = tokenFile == null && named.size() == 1 && Login.at(named.get(0)).isPresent();
-        return usesLogin ? new GatewayServer(named.get(0), all) : all;
+        return usesLogin(named) ? new GatewayServer(named.get(0), all) : all;
     }
 
     private int requestedCopies(NetworkView network) {

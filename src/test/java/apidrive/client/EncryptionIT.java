@@ -282,7 +282,8 @@ class EncryptionIT {
 
         assertThat(ada.fails("cp", ada.file("text"), space + "name")).contains("was encrypted");
 
-        assertThat(proxy.traffic).allMatch(request -> request.startsWith("GET " + KEYS + "\n"));
+        assertThat(proxy.traffic).allMatch(request -> request.startsWith("GET " + KEYS + "\n")
+                || request.startsWith("GET /api/drive/servers?limit=10000&confirmed=true\n"));
         ada.ok("encryption", "forget", space);
         ada.ok("cp", ada.file("text"), space + "name");
     }

@@ -27,6 +27,8 @@ final class RecordingProxy implements AutoCloseable {
     final Queue<String> traffic = new ConcurrentLinkedQueue<>();
     /** Chooses by their request line the requests that get the answer 403. */
     volatile Predicate<String> refused = line -> false;
+    /** Chooses by their request line the requests that reach the node, but whose answers are lost. */
+    volatile Predicate<String> unanswered = line -> false;
     /** Changes the bodies of responses. */
     volatile UnaryOperator<String> lie = body -> body;
     private final TestNode node;
@@ -63,6 +65,9 @@ final class RecordingProxy implements AutoCloseable {
         HttpResponse<byte[]> answer = HTTP.send(request.build(), BodyHandlers.ofByteArray());
         traffic.add(line + "\n" + exchange.getRequestHeaders().entrySet() + new String(body, ISO_8859_1)
                 + answer.headers().map() + new String(answer.body(), ISO_8859_1));
+        if (unanswered.test(line)) {
+            throw new IOException("the answer is lost");
+        }
         answer.headers().map().forEach((header, values) -> exchange.getResponseHeaders()
                 .set(header, values.get(0).replace(node.uri("").toString(), url())));
         exchange.getResponseHeaders().remove("Transfer-Encoding");

@@ -10,8 +10,10 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import apidrive.chunk.ChunkService;
 import apidrive.cluster.membership.Membership;
@@ -48,6 +50,7 @@ public final class ServersResource {
     private static final Duration NEAR_CACHE_TTL = Duration.ofSeconds(30);
 
     private final Membership membership;
+    private final Supplier<Set<NodeId>> fullNodes;
     private final ChunkService chunks;
     private final NodeLoad load;
     private final InstantSource clock;
@@ -55,7 +58,10 @@ public final class ServersResource {
     private final Cache<String, List<NodeId>> near = Caffeine.newBuilder().maximumSize(MAX_CACHED_ZONES)
             .expireAfterWrite(NEAR_CACHE_TTL).executor(Runnable::run).build();
 
-    public ServersResource(Membership membership, ChunkService chunks, NodeLoad load, InstantSource clock) {
+    /** {@code fullNodes} returns the nodes that have proved to use this node's directory. */
+    public ServersResource(Membership membership, Supplier<Set<NodeId>> fullNodes, ChunkService chunks, NodeLoad load,
+            InstantSource clock) {
+        this.fullNodes = fullNodes;
         this.membership = membership;
         this.chunks = chunks;
         this.load = load;
@@ -66,18 +72,21 @@ public final class ServersResource {
      * Returns up to {@code limit} servers (1 to 10,000) with ids above {@code after}, ascending; a Link header points
      * to the next page. With {@code near} (a zone; empty for this node's zone), returns a single page with some
      * servers inside and some outside that zone; the selection changes daily. The ETag changes with the list, but not
-     * with the load of its servers.
+     * with the load of its servers. With {@code confirmed}, returns only the full nodes that the directory knows.
      */
     @GET
     public Response servers(@QueryParam("zone") String zone, @QueryParam("state") String state,
             @QueryParam("near") String nearTo, @QueryParam("after") @DefaultValue("") String after,
-            @QueryParam("limit") @DefaultValue("1000") String limit, @Context HttpServletRequest request) {
-        Predicate<Member> filter = filter(zone, state);
+            @QueryParam("limit") @DefaultValue("1000") String limit, @QueryParam("confirmed") boolean onlyConfirmed,
+            @Context HttpServletRequest request) {
+        Set<NodeId> confirmed = fullNodes.get();
+        Predicate<Member> filter =
+                filter(zone, state).and(member -> !onlyConfirmed || confirmed.contains(member.id()));
         NodeId first = after.isEmpty() ? NodeId.LOWEST
                 : NodeId.parse(after).orElseThrow(() -> MALFORMED.because("after is not a server's id"));
         int maxRows = limit(limit);
         EntityTag tag = new EntityTag(salt + "-" + membership.table().revision()
-                + (nearTo == null ? "" : "-" + today()), true);
+                + (onlyConfirmed ? "-" + confirmed.hashCode() : "") + (nearTo == null ? "" : "-" + today()), true);
         if (Conditions.isNotModified(request, '"' + tag.getValue() + '"')) {
             return Response.notModified(tag).build();
         }
@@ -88,7 +97,8 @@ public final class ServersResource {
         }
         String zoneQuery = zone == null ? "" : "&zone=" + urlEncode(zone);
         String stateQuery = state == null ? "" : "&state=" + urlEncode(state);
-        return page(first, maxRows, filter, zoneQuery + stateQuery).tag(tag).build();
+        return page(first, maxRows, filter, zoneQuery + stateQuery + (onlyConfirmed ? "&confirmed=true" : ""))
+                .tag(tag).build();
     }
 
     private Response.ResponseBuilder page(NodeId first, int maxRows, Predicate<Member> filter, String filters) {

@@ -2,10 +2,17 @@ package apidrive.client.chunks;
 
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 
 import apidrive.client.cli.Progress;
+import apidrive.client.http.DriveNodes;
 import apidrive.client.http.Http;
+import apidrive.client.http.ServerUrl;
 import apidrive.client.http.Tokens;
+import apidrive.client.login.Login;
+import apidrive.client.login.ServerOptions;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -58,11 +65,31 @@ public final class TransferOptions {
         return Duration.ofSeconds(Math.max(0, Math.min(retryTimeoutSeconds, Duration.ofDays(30).toSeconds())));
     }
 
+    /** Returns a client like {@link ServerOptions#http(Duration)}, with the timeouts of the transfer. */
+    public Http http(ServerOptions drive) {
+        drive.setPatience(patience());
+        return drive.http(timeout());
+    }
+
+    /** Returns a client that goes on with the nodes that an earlier command has saved, if this server fails. */
+    public Http http(Tokens tokens, ServerUrl server) {
+        return new Http(timeout(), tokens, Optional.of(Login.nodes(server, patience())));
+    }
+
     public Http http(Tokens tokens) {
+        return new Http(timeout(), tokens);
+    }
+
+    /** A transfer waits for a drive that is not ready no longer than for a busy server. */
+    private DriveNodes.Patience patience() {
+        return new DriveNodes.Patience(Collections.min(List.of(DriveNodes.MAX_WAIT, retryTimeout())), this::note);
+    }
+
+    private Duration timeout() {
         if (timeoutSeconds < 1) {
             throw new ParameterException(spec.commandLine(), "--timeout must be at least 1");
         }
-        return new Http(Duration.ofSeconds(Math.min(timeoutSeconds, Duration.ofDays(1).toSeconds())), tokens);
+        return Duration.ofSeconds(Math.min(timeoutSeconds, Duration.ofDays(1).toSeconds()));
     }
 
     public boolean isJson() {

@@ -1,8 +1,11 @@
 package apidrive.client.cli;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
@@ -19,6 +22,18 @@ public final class UserFolders {
     /** The folder for settings. */
     public static Path config() {
         return folder("XDG_CONFIG_HOME", ".config");
+    }
+
+    /** Replaces a file atomically, with one that only its owner can read. */
+    public static void replace(Path file, byte[] bytes) throws IOException {
+        Path folder = Files.createDirectories(file.getParent());
+        Path unfinished = Files.createTempFile(folder, file.getFileName().toString(), ".new", onlyForOwner());
+        try {
+            Files.write(unfinished, bytes);
+            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(unfinished);
+        }
     }
 
     /**

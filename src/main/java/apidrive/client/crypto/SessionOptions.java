@@ -26,11 +26,11 @@ final class SessionOptions {
     void run(KeyOptions options, Action action) throws InterruptedException {
         Document credentials = new Document().with("Name", options.keys().account())
                 .with("Password", Prompt.secret("Login password (not the encryption password)", OPTION, passwordFile));
-        String jwt = new NodeQuery(options.server(), Tokens.NONE)
+        String jwt = new NodeQuery(options.server(), Tokens.NONE).via(options.nodes())
                 .send("POST", options.server().api("jwt"), credentials)
                 .text("AccessToken").filter(TokenFile::isValid).orElseThrow(() ->
                         new CommandFailure(ExitCode.FAILED, options.server() + ": its answer has no usable session"));
-        NodeQuery session = new NodeQuery(options.server(), jwt);
+        NodeQuery session = new NodeQuery(options.server(), jwt).via(options.nodes());
         try {
             action.run(new KeyRoutes(session));
         } finally {

@@ -71,8 +71,9 @@ final class Registration {
     private DesktopIdentity register(ServerUrl server, String name, PrintWriter out) throws InterruptedException {
         String token = tokenFile != null ? TokenFile.read(tokenFile) : Login.at(server).map(Login::token)
                 .orElseThrow(() -> usage("run apidrive login " + server + " first, or use --token-file"));
-        Document answer = new NodeQuery(server, token).send("POST", server.api("storage/members"), new Document()
-                .with("Name", name).with("Space", space).with("IsShared", isShared).with("Zone", zone));
+        Document answer = new NodeQuery(server, token).via(Login.nodes(server, out))
+                .send("POST", server.api("storage/members"), new Document()
+                        .with("Name", name).with("Space", space).with("IsShared", isShared).with("Zone", zone));
         DesktopIdentity identity = DesktopIdentity.parse(answer, Optional.of(server), "the answer of " + server);
         out.println("registered as '" + name + "' at " + server);
         return identity;

@@ -62,7 +62,7 @@ public final class CpCommand extends Subcommand {
         }
         Path unfinished = UserFolders.resumeFile("cp", drive.server().toString(),
                 Path.of("").toAbsolutePath().toString(), String.join("\n", paths));
-        try (Http http = transfer.http(drive.tokens())) {
+        try (Http http = transfer.http(drive)) {
             if (DrivePath.isOnDrive(target)) {
                 DriveFiles files = drive.writableFiles(http);
                 drive.noteIfPublic(drive.path(target), files);

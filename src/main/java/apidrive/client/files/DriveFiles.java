@@ -24,6 +24,7 @@ import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Table;
 import apidrive.client.crypto.SpaceKey;
+import apidrive.client.files.Change.Outcome;
 import apidrive.client.http.Http;
 import apidrive.client.http.RequestFailure;
 import apidrive.client.http.ServerResponse;
@@ -93,13 +94,13 @@ public final class DriveFiles {
 
     private Optional<DriveFile> find(DrivePath path, Set<Problem> absent) throws InterruptedException {
         if (!path.isFolder()) {
-            ServerResponse answer = send("HEAD", path, "");
+            ServerResponse answer = await(head(path));
             if (answer.status() != NOT_FOUND && answer.status() != FORBIDDEN) {  // a folder may have other rights
                 DriveFile stored = file(path.name(), requireSuccess(path, answer));
                 return Optional.of(decryption(path).map(one -> one.file(path, path.name(), stored)).orElse(stored));
             }
         }
-        ServerResponse answer = send("GET", path.asFolder(), "?limit=1");
+        ServerResponse answer = get(path.asFolder(), "?limit=1");
         if (answer.problem().filter(absent::contains).isPresent()) {
             return Optional.empty();
         }
@@ -127,7 +128,7 @@ public final class DriveFiles {
         Optional<String> after = Optional.of("");
         while (after.isPresent()) {
             String query = "?limit=1000&after=" + ServerUrl.encoded(after.get()) + (isRecursive ? "&recursive" : "");
-            Document page = requireSuccess(folder, send("GET", folder.asFolder(), query)).document();
+            Document page = requireSuccess(folder, get(folder.asFolder(), query)).document();
             if (page.get("Entries", List.class).isEmpty()) {
                 throw new CommandFailure(ExitCode.FAILED, server + " did not answer with a listing of " + folder);
             }
@@ -144,37 +145,45 @@ public final class DriveFiles {
     }
 
     public void createFolder(DrivePath path) throws InterruptedException {
-        requireSuccess(path, send("PUT", path.asFolder(), ""));
+        requireSuccess(path, change("PUT", path.asFolder(), "", Map.of(), () -> Outcome.REPEAT));
     }
 
     /** Renames or moves a file or folder. If there is a file at {@code to}, it gets a new version. */
     void move(DrivePath from, DrivePath to) throws InterruptedException {
-        requireSuccess(from, transfer("move", from, to));
+        requireSuccess(from, transfer("move", from, to, () -> {
+            if (find(to).isEmpty()) {
+                return Outcome.REPEAT;
+            }
+            return find(from).isEmpty() ? Outcome.DONE : Outcome.UNKNOWN;
+        }));
     }
 
     /** Copies a file or folder; a file at {@code to} gets a new version. Does not throw on an error response. */
     ServerResponse copy(DrivePath from, DrivePath to) throws InterruptedException {
-        return transfer("copy", from, to);
+        // A second copy of a folder is refused, because its target exists.
+        return transfer("copy", from, to, () -> from.isFolder() ? Outcome.REPEAT : copied(require(from), to));
     }
 
     /** Copies a file to an unused path in its space. Throws {@link FileChanged} if it changed since the listing. */
     public void copyIfUnchanged(DrivePath from, DriveFile listed, DrivePath to) throws InterruptedException {
-        requireSuccess(from, send("POST", from, "?copy=" + ServerUrl.encoded(stored(to).path()),
-                listed.ifUnchanged()));
+        requireSuccess(from, change("POST", from, "?copy=" + ServerUrl.encoded(stored(to).path()),
+                listed.ifUnchanged(), () -> copied(listed, to)));
     }
 
     void moveToTrash(DrivePath path) throws InterruptedException {
-        requireSuccess(path, send("POST", path, "?trash"));
+        requireSuccess(path, change("POST", path, "?trash", Map.of(), () -> removed(path, Outcome.UNKNOWN)));
     }
 
     /** Moves a file to the trash; false if it is gone. Throws {@link FileChanged} if it has changed. */
     public boolean moveToTrashIfUnchanged(DrivePath path, DriveFile listed) throws InterruptedException {
-        return isRemoved(path, send("POST", path, "?trash", listed.ifUnchanged()));
+        return isRemoved(path, change("POST", path, "?trash", listed.ifUnchanged(),
+                () -> removed(path, Outcome.REPEAT)));
     }
 
     /** Deletes an empty folder; returns false if it is gone or not empty. */
     public boolean deleteIfEmpty(DrivePath folder) throws InterruptedException {
-        return isRemoved(folder, send("DELETE", folder.asFolder(), ""));
+        return isRemoved(folder, change("DELETE", folder.asFolder(), "", Map.of(),
+                () -> removed(folder.asFolder(), Outcome.REPEAT)));
     }
 
     /**
@@ -186,7 +195,7 @@ public final class DriveFiles {
         Optional<String> after = Optional.of("0");
         while (after.isPresent()) {
             Document page = requireSuccess(top,
-                    send("GET", top, "?trash&limit=1000&after=" + after.get())).document();
+                    get(top, "?trash&limit=1000&after=" + after.get())).document();
             for (Document item : ServerResponse.documents(page, "Entries")) {
                 Optional<Document> plain = decryption(top).map(one -> one.trashItem(item)).orElse(Optional.of(item));
                 plain.ifPresent(items);
@@ -199,12 +208,19 @@ public final class DriveFiles {
 
     /** Moves an item of the trash back to its old path. */
     void restore(DrivePath top, Document item) throws InterruptedException {
-        requireSuccess(top, send("POST", top, "?restore=" + item.number("Number").orElseThrow()));
+        requireSuccess(top, change("POST", top, "?restore=" + item.number("Number").orElseThrow(), Map.of(),
+                () -> Outcome.UNKNOWN));
     }
 
     /** Deletes a file with all its versions, or a folder with everything in it. */
     void delete(DrivePath path) throws InterruptedException {
-        requireSuccess(path, send("DELETE", path, path.isFolder() ? "?recursive" : ""));
+        requireSuccess(path, change("DELETE", path, path.isFolder() ? "?recursive" : "", Map.of(),
+                () -> removed(path, Outcome.UNKNOWN)));
+    }
+
+    /** Asks for the headers of a file. */
+    CompletableFuture<ServerResponse> head(DrivePath path) {
+        return http.exchange("HEAD", url(path, ""), BodyPublishers.noBody(), headers(Map.of()), 0);
     }
 
     /** Writes a file, or only checks rights and quota if {@code query} says so. */
@@ -252,27 +268,40 @@ public final class DriveFiles {
         return true;
     }
 
-    private ServerResponse transfer(String operation, DrivePath from, DrivePath to) throws InterruptedException {
+    private Outcome copied(DriveFile source, DrivePath to) throws InterruptedException {
+        return find(to).filter(copy -> !copy.isFolder() && copy.storedSha256().equals(source.storedSha256()))
+                .isPresent() ? Outcome.DONE : Outcome.REPEAT;
+    }
+
+    private Outcome removed(DrivePath path, Outcome otherwise) throws InterruptedException {
+        return find(path).isEmpty() ? Outcome.DONE : otherwise;
+    }
+
+    private ServerResponse transfer(String operation, DrivePath from, DrivePath to, Change.Check check)
+            throws InterruptedException {
         String query = "?overwrite&" + operation + "=" + ServerUrl.encoded(stored(to).path());
         if (space(from).equals(space(to))) {
-            return send("POST", from, query);
+            return change("POST", from, query, Map.of(), check);
         }
         if (key(from).isPresent() || key(to).isPresent()) {
             throw new CommandFailure(ExitCode.FAILED, "the server cannot copy or move files into or out of an "
                     + "encrypted space; copy them to this computer first");
         }
         URI url = url(from, query + "&space=" + ServerUrl.encoded(space(to)));
-        return await(http.slowExchange("POST", url, headers(Map.of()), MAX_ANSWER_BYTES));
+        return new Change(server, () -> http.slowExchange("POST", url, headers(Map.of()), MAX_ANSWER_BYTES), check)
+                .send();
     }
 
-    private ServerResponse send(String method, DrivePath path, String query) throws InterruptedException {
-        return send(method, path, query, Map.of());
+    private ServerResponse change(String method, DrivePath path, String query, Map<String, String> condition,
+            Change.Check check) throws InterruptedException {
+        URI url = url(path, query);
+        return new Change(server, () -> http.exchange(method, url, BodyPublishers.noBody(), headers(condition),
+                MAX_ANSWER_BYTES), check).send();
     }
 
-    private ServerResponse send(String method, DrivePath path, String query, Map<String, String> condition)
-            throws InterruptedException {
-        return await(http.exchange(method, url(path, query), BodyPublishers.noBody(), headers(condition),
-                method.equals("HEAD") ? 0 : MAX_ANSWER_BYTES));
+    private ServerResponse get(DrivePath path, String query) throws InterruptedException {
+        return await(http.exchange("GET", url(path, query), BodyPublishers.noBody(), headers(Map.of()),
+                MAX_ANSWER_BYTES));
     }
 
     private ServerResponse await(CompletableFuture<ServerResponse> exchange) throws InterruptedException {

@@ -11,7 +11,10 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 import apidrive.client.chunks.ObjectPut;
 import apidrive.client.chunks.UploadSource;
@@ -56,13 +59,20 @@ public final class Upload {
         UploadSource bytes = key.isPresent() ? EncryptedUpload.of(key.get(), source, target.path())
                 : new UploadSource.Plain(source);
         long storedSize = bytes.size();
-        if (size <= MAX_SINGLE_REQUEST_BYTES && tryPut(bytes, target, condition)) {
+        boolean isSmall = size <= MAX_SINGLE_REQUEST_BYTES;
+        if (isSmall && (tryPut(bytes, target, condition) || isStored(target, bytes.sha256()))) {
             progress.advance(size);
             return true;
         }
-        DriveFiles.requireSuccess(target, new RetryPolicy(retryTimeout).send(files.server(), () ->
-                files.put(target, "?check&size=" + storedSize, BodyPublishers.noBody(), condition)));
-        putResumably(source, bytes, target, condition, progress);
+        try {
+            DriveFiles.requireSuccess(target, new RetryPolicy(retryTimeout).send(files.server(), () ->
+                    files.put(target, "?check&size=" + storedSize, BodyPublishers.noBody(), condition)));
+            putResumably(source, bytes, target, condition, progress);
+        } catch (FileChanged e) {
+            if (!isStored(target, bytes.sha256())) {  // else an attempt without an answer has made that change
+                throw e;
+            }
+        }
         progress.advance(size - storedSize);  // the total does not count what encryption adds
         return true;
     }
@@ -78,8 +88,7 @@ public final class Upload {
         ObjectPut.Done object = upload.put(bytes, journal, progress);
         Map<String, String> headers = headers(bytes, object.sha256(), condition);
         object.key().ifPresent(key -> headers.put(ObjectPut.KEY, key));
-        ServerResponse answer = new RetryPolicy(retryTimeout).send(files.server(), () ->
-                files.link(target, object.root(), headers));
+        ServerResponse answer = link(target, object, headers);
         if (answer.isSuccess() || answer.problem().filter(Problem.DIGEST_MISMATCH::equals).isPresent()) {
             Files.delete(journal);
             if (isPrivate) {
@@ -89,6 +98,29 @@ public final class Upload {
         DriveFiles.requireSuccess(target, answer);
     }
 
+    /** Before each further attempt, looks whether the last one has succeeded, which would add a version twice. */
+    private ServerResponse link(DrivePath target, ObjectPut.Done object, Map<String, String> headers)
+            throws InterruptedException {
+        Supplier<CompletableFuture<ServerResponse>> link = () -> files.link(target, object.root(), headers);
+        AtomicBoolean isRepeated = new AtomicBoolean();
+        return new RetryPolicy(retryTimeout).send(files.server(), () -> !isRepeated.getAndSet(true) ? link.get()
+                : files.head(target).thenCompose(head -> describes(head, object.sha256()) || isTransient(head)
+                        ? CompletableFuture.completedFuture(head) : link.get()));
+    }
+
+    /** Whether the file has these bytes, as it does if a request without an answer has succeeded. */
+    private boolean isStored(DrivePath target, String sha256) throws InterruptedException {
+        return describes(new RetryPolicy(retryTimeout).send(files.server(), () -> files.head(target)), sha256);
+    }
+
+    private static boolean describes(ServerResponse head, String sha256) {
+        return head.isSuccess() && head.headers().allValues("ETag").contains('"' + sha256 + '"');
+    }
+
+    private static boolean isTransient(ServerResponse answer) {
+        return !answer.isSuccess() && RetryPolicy.isTransient(RequestFailure.of(answer));
+    }
+
     /** Sends the file in one request; returns false after a failure that is worth a retry. */
     private boolean tryPut(UploadSource source, DrivePath target, Map<String, String> condition)
             throws IOException, InterruptedException {
@@ -96,7 +128,7 @@ public final class Upload {
         BodyPublisher body = ObjectPut.body(source, 0, source.size());
         try {
             ServerResponse answer = files.put(target, "", body, headers).get();
-            if (!answer.isSuccess() && RetryPolicy.isTransient(RequestFailure.of(answer))) {
+            if (isTransient(answer)) {
                 return false;
             }
             DriveFiles.requireSuccess(target, answer);

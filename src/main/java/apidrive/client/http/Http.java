@@ -10,8 +10,10 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -23,6 +25,7 @@ import java.util.concurrent.TimeoutException;
 
 import apidrive.common.job.Threads;
 import apidrive.common.net.Hosts;
+import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 
 /** Sends asynchronous HTTP/1.1 requests, each with a timeout and a response size limit. Follows no redirects. */
@@ -31,6 +34,7 @@ public final class Http implements Closeable {
     public static final int MAX_CHUNK_ANSWER = 512 * 1_024;
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration SLOW_TIMEOUT = Duration.ofHours(6);  // a terabyte at 50 MB/s
+    private static final Duration LIST_TIMEOUT = Duration.ofSeconds(5);  // so a frozen node is left early
     private static final String KEEP_ALIVE = "jdk.httpclient.keepalive.timeout";
     // servers close idle connections after 20 s (Tomcat) or more
     private static final String KEEP_ALIVE_SECONDS = "10";
@@ -50,9 +54,16 @@ public final class Http implements Closeable {
     private final ScheduledThreadPoolExecutor timer;
     private final Duration timeout;
     private final Tokens tokens;
+    private final Optional<DriveNodes> nodes;
 
     /** {@code timeout} limits each request from the first byte sent to the last byte received. */
     public Http(Duration timeout, Tokens tokens) {
+        this(timeout, tokens, Optional.empty());
+    }
+
+    /** Requests for the server of {@code nodes} go on with another node if it fails: see {@link Failover}. */
+    public Http(Duration timeout, Tokens tokens, Optional<DriveNodes> nodes) {
+        this.nodes = nodes;
         this.timeout = timeout;
         this.tokens = tokens;
         this.executor = Executors.newFixedThreadPool(Math.max(MIN_THREADS, Runtime.getRuntime().availableProcessors()),
@@ -140,6 +151,16 @@ public final class Http implements Closeable {
         }
     }
 
+    /** Asks the drive for its full nodes. After a failure, the nodes that are known stay in use. */
+    public void learnNodes() {
+        nodes.ifPresent(drive -> {
+            HttpRequest.Builder request = HttpRequest.newBuilder(ServerPage.first(drive.server(), "&confirmed=true"));
+            send(request.header("Accept", Format.JSON_TYPE), collectBody(MAX_CHUNK_ANSWER), LIST_TIMEOUT)
+                    .thenApply(answer -> answer.isSuccess() ? ServerPage.of(answer).servers() : List.<Document>of())
+                    .thenAccept(drive::learn).exceptionally(failure -> null).join();
+        });
+    }
+
     /** Whether a request to this URL carries a token. */
     public boolean sendsToken(URI url) {
         return tokens.of(HttpRequest.newBuilder(url).build()).isPresent();
@@ -166,8 +187,15 @@ public final class Http implements Closeable {
 
     /** Collects a body of at most {@code maxBytes}. */
     public static BodyHandler<byte[]> collectBody(int maxBytes) {
-        return head -> new BoundedBody(maxBytes,
-                head.headers().firstValueAsLong("Content-Length").orElse(BoundedBody.UNKNOWN));
+        return new Collector(maxBytes);
+    }
+
+    private record Collector(int maxBytes) implements BodyHandler<byte[]> {
+        @Override
+        public HttpResponse.BodySubscriber<byte[]> apply(HttpResponse.ResponseInfo head) {
+            return new BoundedBody(maxBytes,
+                    head.headers().firstValueAsLong("Content-Length").orElse(BoundedBody.UNKNOWN));
+        }
     }
 
     private CompletableFuture<ServerResponse> send(HttpRequest.Builder request, BodyHandler<byte[]> handler) {
@@ -181,9 +209,22 @@ public final class Http implements Closeable {
             return CompletableFuture.failedFuture(new IOException("invalid address: " + Hosts.RULE));
         }
         tokens.of(request.build()).ifPresent(text -> request.header("Authorization", "Bearer " + text));
+        HttpRequest complete = request.build();
+        Optional<String> route = nodes.flatMap(drive -> drive.route(complete.uri()));
+        if (route.isEmpty()) {
+            return sendOnce(complete, handler, limit);
+        }
+        // A body that goes to a sink cannot begin again; its reader resumes by itself.
+        boolean isRepeatable = Set.of("GET", "HEAD").contains(complete.method()) && handler instanceof Collector;
+        return new Failover(nodes.get(), route.get(), isRepeatable,
+                url -> sendOnce(request.copy().uri(url).build(), handler, limit), this::after).start();
+    }
+
+    private CompletableFuture<ServerResponse> sendOnce(HttpRequest request, BodyHandler<byte[]> handler,
+            Duration limit) {
         CompletableFuture<HttpResponse<byte[]>> exchange;
         try {
-            exchange = client.sendAsync(request.build(), handler);
+            exchange = client.sendAsync(request, handler);
         } catch (IllegalArgumentException e) {
             return CompletableFuture.failedFuture(new IOException("invalid address: " + e.getMessage(), e));
         }

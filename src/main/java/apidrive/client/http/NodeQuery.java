@@ -16,17 +16,26 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 
-/** Single requests to one server. Methods throw a {@link CommandFailure} if the server refuses or does not answer. */
-public record NodeQuery(ServerUrl server, Tokens tokens, Duration timeout) {
+/**
+ * Single requests to one server. Methods throw a {@link CommandFailure} if the server refuses or does not answer.
+ *
+ * @param nodes the nodes that may answer in its place
+ */
+public record NodeQuery(ServerUrl server, Tokens tokens, Duration timeout, Optional<DriveNodes> nodes) {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
     private static final int MAX_ANSWER_BYTES = 16 << 20;  // a list of a hundred thousand servers
 
     public NodeQuery(ServerUrl server, Tokens tokens) {
-        this(server, tokens, DEFAULT_TIMEOUT);
+        this(server, tokens, DEFAULT_TIMEOUT, Optional.empty());
     }
 
     public NodeQuery(ServerUrl server, String token) {
         this(server, Tokens.forServers(List.of(server), Optional.of(token)));
+    }
+
+    /** Returns a copy that goes on with another of these nodes if the server fails. */
+    public NodeQuery via(DriveNodes drive) {
+        return new NodeQuery(server, tokens, timeout, Optional.of(drive));
     }
 
     public Document get(URI url) throws InterruptedException {
@@ -35,12 +44,13 @@ public record NodeQuery(ServerUrl server, Tokens tokens, Duration timeout) {
 
     /** {@code reader} may throw {@link ProblemException}. */
     public <T> T get(URI url, Function<ServerResponse, T> reader) throws InterruptedException {
-        return read(answer(http -> http.get(url, MAX_ANSWER_BYTES)), reader);
+        return read(answer("", http -> http.get(url, MAX_ANSWER_BYTES)), reader);
     }
 
     /** Sends a JSON document and returns the answer, which may be empty. */
     public Document send(String method, URI url, Document body) throws InterruptedException {
-        return read(answer(http -> http.sendJson(method, url, Format.JSON.write(body), MAX_ANSWER_BYTES)),
+        String note = method.equals("GET") ? "" : RequestFailure.UNKNOWN_OUTCOME;
+        return read(answer(note, http -> http.sendJson(method, url, Format.JSON.write(body), MAX_ANSWER_BYTES)),
                 answer -> answer.body().length == 0 ? new Document() : answer.document());
     }
 
@@ -57,14 +67,18 @@ public record NodeQuery(ServerUrl server, Tokens tokens, Duration timeout) {
     }
 
     private ServerResponse sendDelete(URI url, Map<String, String> headers) throws InterruptedException {
-        return answer(http -> http.exchange("DELETE", url, BodyPublishers.noBody(), headers, MAX_ANSWER_BYTES));
+        return answer(RequestFailure.UNKNOWN_OUTCOME,
+                http -> http.exchange("DELETE", url, BodyPublishers.noBody(), headers, MAX_ANSWER_BYTES));
     }
 
-    private ServerResponse answer(Function<Http, CompletableFuture<ServerResponse>> call) throws InterruptedException {
-        try (Http http = new Http(timeout, tokens)) {
+    /** {@code note} ends the message about a request that may have arrived. */
+    private ServerResponse answer(String note, Function<Http, CompletableFuture<ServerResponse>> call)
+            throws InterruptedException {
+        try (Http http = new Http(timeout, tokens, nodes)) {
             return call.apply(http).get();
         } catch (ExecutionException e) {
-            throw new CommandFailure(ExitCode.FAILED, RequestFailure.of(e.getCause()).messageFor(server));
+            throw new CommandFailure(ExitCode.FAILED, RequestFailure.of(e.getCause()).messageFor(server)
+                    + (RequestFailure.isUnsent(e) ? "" : note));
         }
     }
 

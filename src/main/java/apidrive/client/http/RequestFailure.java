@@ -2,11 +2,14 @@ package apidrive.client.http;
 
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.http.HttpConnectTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
 
 import apidrive.common.job.Futures;
 import apidrive.common.problem.Problem;
@@ -18,6 +21,9 @@ import apidrive.common.problem.Problem;
  * @param retryAfter how long the server asks to wait; empty if it does not say
  */
 public record RequestFailure(Kind kind, String message, Optional<Duration> retryAfter) {
+    /** Ends the message about a change that was sent, but got no answer. */
+    public static final String UNKNOWN_OUTCOME = "; the change may have been made, so check before you repeat it";
+
     public enum Kind {
         /** The server does not have the chunk. */
         ABSENT,
@@ -65,6 +71,12 @@ public record RequestFailure(Kind kind, String message, Optional<Duration> retry
             return wrong("its answer is too long");
         }
         return new RequestFailure(Kind.UNREACHABLE, describe(cause), Optional.empty());
+    }
+
+    /** Whether a request without a response certainly did not reach the server. */
+    public static boolean isUnsent(Throwable failure) {
+        return Stream.of(ConnectException.class, HttpConnectTimeoutException.class, SSLHandshakeException.class,
+                UnresolvedAddressException.class).anyMatch(type -> hasCause(failure, type));
     }
 
     /** Returns the message with the name of the server. */

@@ -21,6 +21,8 @@ public record ServerResponse(int status, HttpHeaders headers, byte[] body, Docum
     private static final int MAX_DETAIL_CHARS = 200;
     private static final int OK = 200;
     private static final int UNAUTHORIZED = 401;
+    private static final int BAD_GATEWAY = 502;
+    private static final int GATEWAY_TIMEOUT = 504;
     private static final String REPLICAS_HEADER = "Chunk-Replicas";
     private static final int MAX_REPLICAS = 16;
     private static final byte[] NO_BODY = new byte[0];
@@ -44,6 +46,22 @@ public record ServerResponse(int status, HttpHeaders headers, byte[] body, Docum
 
     public boolean isUnauthorized() {
         return status == UNAUTHORIZED;
+    }
+
+    /** Whether the request may or may not have had its effect: a proxy lost the node, or the node its database. */
+    public boolean isOutcomeUnknown() {
+        return status >= BAD_GATEWAY && status <= GATEWAY_TIMEOUT
+                && problem().map(Problem.OUTCOME_UNKNOWN::equals).orElse(true);
+    }
+
+    /** Returns the full nodes that a storage node names in its refusal. Skips invalid URLs. */
+    List<ServerUrl> fullNodes() {
+        try {
+            return document().get("Servers", List.class).map(ServerResponse::texts).orElse(List.of()).stream()
+                    .flatMap(text -> ServerUrl.tryParse(text).stream()).toList();
+        } catch (ProblemException e) {
+            return List.of();
+        }
     }
 
     /** The documents in the array with this name. */

@@ -90,7 +90,15 @@ public record ServerUrl(URI base) {
 
     /** Whether requests leave this computer without encryption. */
     public boolean isInsecure() {
-        return base.getScheme().equals("http") && !LOOPBACK.matcher(base.getHost()).matches();
+        return !isHttps() && !isLoopback();
+    }
+
+    boolean isHttps() {
+        return base.getScheme().equals("https");
+    }
+
+    boolean isLoopback() {
+        return LOOPBACK.matcher(base.getHost()).matches();
     }
 
     /** A route of the native API; {@code path} has no slash before it, and may have a query. */

@@ -7,6 +7,10 @@
  * not know about batches. All chunks share one {@code Server} object per server, with its latency and back-off, so one
  * failure keeps the other chunks away from that server.
  *
+ * <p>Every full node answers for the files of a drive. {@code DriveNodes} knows them, and {@code Failover} sends a
+ * request for the server of a command to another one if that server fails. Callers keep using the server's URLs, so
+ * tokens, journals and keys stay bound to the one name that the user chose.
+ *
  * <p>{@code Discovery} finds out whether servers form a network. {@code Tokens} decides which token a request carries.
  */
 package apidrive.client.http;

@@ -1,6 +1,7 @@
 package apidrive.client.login;
 
 import java.time.Duration;
+import java.util.Optional;
 
 import apidrive.client.http.NodeQuery;
 import apidrive.common.wire.Document;
@@ -9,7 +10,7 @@ import apidrive.common.wire.Document;
 public final class AdminOptions extends ServerOptions {
     /** Calls an admin route for the network. Throws a {@link apidrive.client.cli.CommandFailure} on a refusal. */
     public Document send(String method, String path, Document body, Duration timeout) throws InterruptedException {
-        return new NodeQuery(server(), requiredTokens(), timeout).send(method, server().network(path), body);
+        return query(timeout).send(method, server().network(path), body);
     }
 
     /** Creates a join token. Throws a {@link apidrive.client.cli.CommandFailure} on a refusal. */
@@ -23,6 +24,11 @@ public final class AdminOptions extends ServerOptions {
      * {@link apidrive.client.cli.CommandFailure}.
      */
     public Document fsck(Document page, Duration timeout) throws InterruptedException {
-        return new NodeQuery(server(), requiredTokens(), timeout).send("POST", server().fsck(), page);
+        return query(timeout).send("POST", server().fsck(), page);
+    }
+
+    /** These routes concern the server itself, so no other node may answer. */
+    private NodeQuery query(Duration timeout) {
+        return new NodeQuery(server(), requiredTokens(), timeout, Optional.empty());
     }
 }

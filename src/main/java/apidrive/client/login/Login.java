@@ -1,15 +1,17 @@
 package apidrive.client.login;
 
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.UserFolders;
+import apidrive.client.http.DriveNodes;
 import apidrive.client.http.ServerUrl;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Document;
@@ -42,21 +44,28 @@ public record Login(ServerUrl server, String account, String token) {
                 "name a server with --server URL, or run apidrive login URL"));
     }
 
+    /** Returns the nodes for a server. If the login is for that server, they are read from it and saved with it. */
+    public static DriveNodes nodes(ServerUrl server, DriveNodes.Patience patience) {
+        return new DriveNodes(server, at(server).map(login -> SavedNodes.read(server)).orElse(List.of()),
+                found -> at(server).ifPresent(login -> SavedNodes.write(server, found)), patience);
+    }
+
+    /** Returns the nodes for a server, for a command that waits the usual time and prints notes on {@code err}. */
+    public static DriveNodes nodes(ServerUrl server, PrintWriter err) {
+        return nodes(server, new DriveNodes.Patience(DriveNodes.MAX_WAIT, note -> {
+            err.println(note);
+            err.flush();
+        }));
+    }
+
     static Path file() {
         return UserFolders.config().resolve("login.json");
     }
 
     /** Replaces the saved login atomically, with a file that only its owner can read. */
     void save() throws IOException {
-        Path folder = Files.createDirectories(file().getParent());
-        Path unfinished = Files.createTempFile(folder, "login", ".new", UserFolders.onlyForOwner());
-        try {
-            Files.write(unfinished, Format.JSON.write(
-                    new Document().with("Url", server.toString()).with("Name", account).with("Token", token)));
-            Files.move(unfinished, file(), StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(unfinished);
-        }
+        UserFolders.replace(file(), Format.JSON.write(
+                new Document().with("Url", server.toString()).with("Name", account).with("Token", token)));
     }
 
     /** Omits the token. */

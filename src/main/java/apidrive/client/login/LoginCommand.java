@@ -12,6 +12,8 @@ import apidrive.client.cli.Prompt;
 import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.UserFolders;
 import apidrive.client.crypto.Keyring;
+import apidrive.client.http.DriveNodes;
+import apidrive.client.http.Http;
 import apidrive.client.http.NodeQuery;
 import apidrive.client.http.ServerUrl;
 import apidrive.client.http.Tokens;
@@ -37,6 +39,8 @@ public final class LoginCommand extends Subcommand {
             + "reads it from standard input. Default: ask for it.")
     private String passwordFile;
 
+    private DriveNodes nodes;
+
     @Override
     public Integer call() throws InterruptedException {
         Optional<Login> earlier = Login.read();
@@ -49,7 +53,8 @@ public final class LoginCommand extends Subcommand {
                     + "name of your account instead of your e-mail address");
         }
         Document credentials = new Document().with("Name", name).with("Password", Prompt.password(passwordFile));
-        Document session = new NodeQuery(server, Tokens.NONE).send("POST", server.api("jwt"), credentials);
+        nodes = Login.nodes(server, err());
+        Document session = new NodeQuery(server, Tokens.NONE).via(nodes).send("POST", server.api("jwt"), credentials);
         String jwt = member(session, "AccessToken");
         try {
             save(createToken(jwt, name));
@@ -59,13 +64,17 @@ public final class LoginCommand extends Subcommand {
         if (earlier.isPresent()) {
             revoke(earlier.get().server(), earlier.get().token(), "the earlier token of " + earlier.get());
         }
+        try (Http http = new Http(DriveNodes.MAX_WAIT, Tokens.ofLogin(), Optional.of(nodes))) {
+            http.learnNodes();
+        }
         return ExitCode.DONE;
     }
 
     /** Refuses a token for another account: {@code drive:/} would then be a space that may not be encrypted. */
     private Login createToken(String jwt, String name) throws InterruptedException {
         Document request = new Document().with("Kind", "token").with("Name", "apidrive on " + computerName());
-        Document token = new NodeQuery(server, jwt).send("POST", server.api("account/credentials"), request);
+        Document token = new NodeQuery(server, jwt).via(nodes)
+                .send("POST", server.api("account/credentials"), request);
         Login login = new Login(server, member(token, "User"), member(token, "Secret"));
         if (!isEmail(name) && !login.account().equals(name)) {
             revoke(server, login.token(), "the new token");
@@ -91,7 +100,7 @@ public final class LoginCommand extends Subcommand {
 
     private void revoke(ServerUrl issuer, String token, String description) throws InterruptedException {
         try {
-            new NodeQuery(issuer, token).revokeToken();
+            new NodeQuery(issuer, token).via(issuer.equals(server) ? nodes : Login.nodes(issuer, err())).revokeToken();
         } catch (CommandFailure e) {
             warn(description + " is still valid; remove it on your account page (" + e.getMessage() + ")");
         }

@@ -24,12 +24,14 @@ public final class LogoutCommand extends Subcommand {
             return ExitCode.DONE;
         }
         try {
-            new NodeQuery(login.get().server(), login.get().token()).revokeToken();
+            new NodeQuery(login.get().server(), login.get().token()).via(Login.nodes(login.get().server(), err()))
+                    .revokeToken();
         } catch (CommandFailure e) {
             throw new CommandFailure(ExitCode.FAILED, "the token is deleted from this computer, but still valid; "
                     + "remove it on your account page (" + e.getMessage() + ")");
         } finally {
             Files.deleteIfExists(Login.file());
+            Files.deleteIfExists(SavedNodes.file());
         }
         out().println("Logged out " + login.get() + ".");
         return ExitCode.DONE;

@@ -6,11 +6,14 @@ import java.util.Optional;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
+import apidrive.client.http.DriveNodes;
 import apidrive.client.http.Http;
 import apidrive.client.http.NodeQuery;
 import apidrive.client.http.ServerUrl;
 import apidrive.client.http.Tokens;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options that say which server a command calls, and with which token. Both default to the login. */
 public class ServerOptions {
@@ -24,7 +27,11 @@ public class ServerOptions {
             + "login; - reads it from standard input.")
     private String tokenFile;
 
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
+
     private String token;
+    private DriveNodes nodes;
 
     public ServerUrl server() {
         if (server == null) {
@@ -41,13 +48,26 @@ public class ServerOptions {
         return Optional.ofNullable(token);
     }
 
+    /** The full nodes that may answer in place of the server. */
+    public DriveNodes nodes() {
+        if (nodes == null) {
+            nodes = Login.nodes(server(), command.commandLine().getErr());
+        }
+        return nodes;
+    }
+
+    /** Chooses how {@link #nodes} waits; call it before any request. */
+    public void setPatience(DriveNodes.Patience patience) {
+        nodes = Login.nodes(server(), patience);
+    }
+
     public Tokens tokens() {
         return Tokens.forServers(List.of(server()), givenToken());
     }
 
     /** Throws a {@link CommandFailure} if the command has no token for its server. */
     Tokens requiredTokens() {
-        if (givenToken().isEmpty() && Login.at(server()).isEmpty()) {
+        if (!hasToken()) {
             throw new CommandFailure(ExitCode.USAGE, "run apidrive login " + server() + " first, or name the file of "
                     + "a token with --token-file");
         }
@@ -56,15 +76,28 @@ public class ServerOptions {
 
     /** Calls the server, with a token if there is one. */
     public NodeQuery query() {
-        return new NodeQuery(server(), tokens());
+        return new NodeQuery(server(), tokens()).via(nodes());
     }
 
     /** Calls routes that need a token. Throws a {@link CommandFailure} if there is none. */
     public NodeQuery authenticated() {
-        return new NodeQuery(server(), requiredTokens());
+        return new NodeQuery(server(), requiredTokens()).via(nodes());
     }
 
     public Http http() {
-        return new Http(TIMEOUT, tokens());
+        return http(TIMEOUT);
+    }
+
+    /** Returns a client that goes on with another node if the server fails. With a token, it asks which there are. */
+    public Http http(Duration timeout) {
+        Http http = new Http(timeout, tokens(), Optional.of(nodes()));
+        if (hasToken()) {
+            http.learnNodes();
+        }
+        return http;
+    }
+
+    private boolean hasToken() {
+        return givenToken().isPresent() || Login.at(server()).isPresent();
     }
 }

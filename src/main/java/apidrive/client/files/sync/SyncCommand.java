@@ -58,7 +58,7 @@ public final class SyncCommand extends Subcommand {
         }
         Report report = new Report(transfer);
         FolderSync.Request request = new FolderSync.Request(source, target, isDelete, isDryRun);
-        try (Http http = transfer.http(drive.tokens())) {
+        try (Http http = transfer.http(drive)) {
             SyncDirection<?, ?> direction = DrivePath.isOnDrive(target) ? toDrive(http, report)
                     : fromDrive(http, report);
             report.attempt(source, () -> new FolderSync<>(direction, request, transfer, report).run());
