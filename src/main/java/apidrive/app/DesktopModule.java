@@ -4,15 +4,19 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 import apidrive.api.storage.DesktopResource;
 import apidrive.common.config.DesktopConfig;
+import apidrive.common.wire.Digest;
+import apidrive.directory.connection.FullNodeList;
 import apidrive.directory.store.Store;
 import apidrive.directory.store.StoreStates;
 import apidrive.directory.store.Stores;
 import apidrive.http.auth.Authenticator;
-import apidrive.piece.StoreConnector;
 import apidrive.piece.desktop.DesktopListener;
+import apidrive.piece.desktop.DesktopNodes;
+import apidrive.piece.desktop.DesktopRelay;
 import apidrive.piece.desktop.DesktopTls;
 import apidrive.piece.desktop.Desktops;
 import apidrive.piece.desktop.ServerCertificate;
@@ -22,24 +26,31 @@ final class DesktopModule implements AutoCloseable {
     private final DesktopConfig config;
     private final Stores stores;
     private final Desktops members;
+    private final DesktopNodes nodes;
+    private final DesktopRelay relay;
+    private final Supplier<Digest> fingerprint;
     private final Optional<DesktopTls> tls;
     private DesktopListener listener;
     private volatile ServerCertificate selfSigned;
 
-    DesktopModule(NodeContext context, Stores stores) {
+    DesktopModule(NodeContext context, Stores stores, FullNodeList fullNodes, MembershipModule network) {
         this.config = context.config().members();
         this.stores = stores;
+        this.nodes = new DesktopNodes(fullNodes, network.view());
         this.members = new Desktops(id -> stores.find(id).map(Store::address),
-                new StoreStates(context.directoryDatabase())::markHealthy);
+                new StoreStates(context.directoryDatabase())::markHealthy, nodes::addresses);
+        this.relay = new DesktopRelay(members, nodes, network.client(), context.directory().connection()::identity);
+        this.fingerprint = () -> selfSigned(context).fingerprint();
         this.tls = config.tlsPort().map(port -> createTls(context));
     }
 
-    StoreConnector connector() {
-        return members;
+    /** Opens members as stores, and is the route through which other nodes reach the members of this one. */
+    DesktopRelay relay() {
+        return relay;
     }
 
     Object resource(Authenticator authenticator) {
-        return new DesktopResource(authenticator, stores, config, tls);
+        return new DesktopResource(authenticator, stores, config, nodes, fingerprint);
     }
 
     /** Opens the ports. Throws {@link IllegalStateException} with a message for the operator if that fails. */

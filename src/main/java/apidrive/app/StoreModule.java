@@ -36,7 +36,7 @@ final class StoreModule implements AutoCloseable {
     private final PieceTable localPieces;
     private final ServerStores servers;
     private final Clouds clouds;
-    private final List<PeerRoute> peerRoutes;
+    private final List<PeerRoute> peerRoutes = new ArrayList<>();
     private final Map<StoreKind, StoreConnector> connectors = new EnumMap<>(StoreKind.class);
     private final List<Object> resources = new ArrayList<>();
 
@@ -46,15 +46,18 @@ final class StoreModule implements AutoCloseable {
                 network.view()::acceptsChunks);
         this.servers = new ServerStores(localPieces, context.directory().connection()::identity,
                 network.membership(), network.view(), network.client());
-        this.peerRoutes = network.isClosed() ? PieceRoutes.of(localPieces, context.epochs()) : List.of();
         connectors.put(StoreKind.SERVER, servers);
         this.clouds = new Clouds(context.config().clouds(), stores, context.clock());
         Stream.of(StoreKind.values()).filter(StoreKind::isCloud).forEach(kind -> connectors.put(kind, clouds));
         resources.addAll(cloudResources(context, access));
         this.fullNodes = new FullNodeList(context.directory().connection(), network.view().self(),
                 context.config().members().urlsFor(context.config().url().getHost()));
-        this.members = new DesktopModule(context, stores);
-        connectors.put(StoreKind.MEMBER, members.connector());
+        this.members = new DesktopModule(context, stores, fullNodes, network);
+        connectors.put(StoreKind.MEMBER, members.relay());
+        if (network.isClosed()) {
+            peerRoutes.addAll(PieceRoutes.of(localPieces, context.epochs()));
+            peerRoutes.add(members.relay());
+        }
         resources.add(members.resource(access.authenticator()));
     }
 
@@ -81,7 +84,7 @@ final class StoreModule implements AutoCloseable {
         return localPieces;
     }
 
-    /** The routes through which other nodes store pieces on this one; none in an open network. */
+    /** The routes through which other nodes store pieces on this one and its members; none in an open network. */
     List<PeerRoute> peerRoutes() {
         return peerRoutes;
     }

@@ -7,9 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import apidrive.common.config.DesktopConfig;
 import apidrive.common.net.DesktopUrl;
+import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.account.Identity;
@@ -18,7 +21,7 @@ import apidrive.directory.store.Stores;
 import apidrive.http.Fields;
 import apidrive.http.auth.Authenticator;
 import apidrive.piece.desktop.DesktopClient;
-import apidrive.piece.desktop.DesktopTls;
+import apidrive.piece.desktop.DesktopNodes;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
@@ -33,15 +36,17 @@ public final class DesktopResource {
     private final Authenticator authenticator;
     private final Stores stores;
     private final DesktopConfig config;
-    private final Optional<DesktopTls> tls;
+    private final DesktopNodes nodes;
+    private final Supplier<Digest> fingerprint;
 
-    /** {@code tls} is empty if the node has no TLS port for members. */
+    /** {@code fingerprint} is that of the certificate which all full nodes show to members. */
     public DesktopResource(Authenticator authenticator, Stores stores, DesktopConfig config,
-            Optional<DesktopTls> tls) {
+            DesktopNodes nodes, Supplier<Digest> fingerprint) {
         this.authenticator = authenticator;
         this.stores = stores;
         this.config = config;
-        this.tls = tls;
+        this.nodes = nodes;
+        this.fingerprint = fingerprint;
     }
 
     @POST
@@ -62,8 +67,8 @@ public final class DesktopResource {
         stores.add(space(fields, identity), draft, authenticator.requireCaller(request));
         Document answer = new Document().with("Id", address.id().toString()).with("Name", draft.name())
                 .with("Client", client.text()).with("Guid", guid.toString()).with("Servers", servers);
-        return client == DesktopClient.APIDRIVE
-                ? answer.with("Fingerprint", tls.orElseThrow().fingerprint().toString()) : answer;
+        return client == DesktopClient.APIDRIVE ? answer.with("Fingerprint", fingerprint.get().toString())
+                : answer;
     }
 
     private static Optional<String> space(Fields fields, Identity identity) {
@@ -78,10 +83,11 @@ public final class DesktopResource {
 
     private List<String> servers(DesktopClient client, String requestedHost) {
         boolean needsTls = client == DesktopClient.APIDRIVE;
-        List<String> servers = config.urlsFor(requestedHost).stream().filter(url -> url.isTls() || !needsTls)
-                .map(DesktopUrl::toString).toList();
-        if (servers.isEmpty() || needsTls && tls.isEmpty()) {
-            throw NO_MEMBER_PORT.because("this server has no port for this client; its operator can set "
+        List<DesktopUrl> own = needsTls && config.tlsPort().isEmpty() ? List.of() : config.urlsFor(requestedHost);
+        List<String> servers = Stream.concat(own.stream(), nodes.otherUrls().stream())
+                .filter(url -> url.isTls() || !needsTls).map(DesktopUrl::toString).distinct().toList();
+        if (servers.isEmpty()) {
+            throw NO_MEMBER_PORT.because("no server has a port for this client; the operator can set "
                     + (needsTls ? "APIDRIVE_MEMBER_TLS_PORT" : "APIDRIVE_MEMBER_PORT or APIDRIVE_MEMBER_TLS_PORT"));
         }
         return servers;

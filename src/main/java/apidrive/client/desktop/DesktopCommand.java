@@ -10,13 +10,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorCompletionService;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
@@ -34,7 +28,6 @@ import picocli.CommandLine.Mixin;
             + "--path and --size."})
 public final class DesktopCommand extends Subcommand {
     private static final String LOCK_FILE = "member.lock";
-    private static final long STOP_SECONDS = 30;
 
     @Mixin
     private DesktopSettings settings;
@@ -73,7 +66,7 @@ public final class DesktopCommand extends Subcommand {
                     + " used" + (stat.capacity() < size ? "; the disk has room for " + Progress.bytes(stat.capacity())
                     : ""));
             out.flush();
-            run(identity.servers().stream().map(url -> new ServerLink(url, identity, pieces, out)).toList());
+            new ServerLinks(folder, identity, pieces, out).run();
         }
     }
 
@@ -89,21 +82,5 @@ public final class DesktopCommand extends Subcommand {
     private static Path createPieceFolder(Path folder, DesktopIdentity identity) throws IOException {
         return DurableFiles.createFolder(identity.isExtended() ? folder.resolve("pieces")
                 : DurableFiles.createFolder(folder.resolve(".cloudstrype")).resolve(identity.guid().toString()));
-    }
-
-    /** Runs the links until one of them throws, or until this thread is interrupted. */
-    private static void run(List<ServerLink> links) throws IOException, InterruptedException, ExecutionException {
-        ExecutorService threads = Executors.newCachedThreadPool();
-        try {
-            CompletionService<Void> results = new ExecutorCompletionService<>(threads);
-            links.forEach(link -> results.submit(link, null));
-            results.take().get();
-        } finally {
-            threads.shutdown();
-            for (ServerLink link : links) {
-                link.stop();
-            }
-            threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
-        }
     }
 }

@@ -14,6 +14,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 import apidrive.client.cli.Report;
+import apidrive.common.net.DesktopAddresses;
 import apidrive.common.net.DesktopUrl;
 import apidrive.common.wire.DesktopFrame;
 import apidrive.common.wire.DesktopFrame.Status;
@@ -26,19 +27,26 @@ final class ServerLink implements Runnable {
     private static final Duration FIRST_DELAY = Duration.ofMillis(500);
     private static final Duration MAX_DELAY = Duration.ofSeconds(60);
 
+    /** Gets the addresses that the node tells. */
+    interface Listener {
+        void learn(DesktopAddresses addresses) throws IOException;
+    }
+
     private final DesktopUrl url;
     private final DesktopIdentity identity;
     private final PieceFolder pieces;
     private final PrintWriter out;
+    private final Listener listener;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private volatile Socket tcp = new Socket();
     private String lastLine = "";
 
-    ServerLink(DesktopUrl url, DesktopIdentity identity, PieceFolder pieces, PrintWriter out) {
+    ServerLink(DesktopUrl url, DesktopIdentity identity, PieceFolder pieces, PrintWriter out, Listener listener) {
         this.url = url;
         this.identity = identity;
         this.pieces = pieces;
         this.out = out;
+        this.listener = listener;
     }
 
     /** Connects again after each failure, with exponential back-off, until {@link #stop}. */
@@ -112,6 +120,7 @@ final class ServerLink implements Runnable {
                 case PING -> command.reply(Status.SUCCESS);
                 case STAT -> command.reply(pieces.stat().bytes());
                 case LIST -> command.reply(DesktopProtocol.page(pieces.idsAfter(command.id())));
+                case ADDRESSES -> answerAddresses(command);
             };
         } catch (IOException e) {
             print(command.type() + " failed: " + Report.describe(e));
@@ -123,6 +132,15 @@ final class ServerLink implements Runnable {
         Optional<byte[]> data = pieces.get(command.id());
         return data.isPresent() ? command.reply(data.get())
                 : command.reply(identity.isExtended() ? Status.MISSING : Status.ERROR);
+    }
+
+    /** Only a node with the pinned key may say where to connect. */
+    private DesktopFrame answerAddresses(DesktopFrame command) throws IOException {
+        if (!identity.isExtended()) {
+            return command.reply(Status.ERROR);
+        }
+        listener.learn(DesktopAddresses.parse(command.data()));
+        return command.reply(Status.SUCCESS);
     }
 
     private boolean isStopped() {

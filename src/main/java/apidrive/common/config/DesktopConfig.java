@@ -11,7 +11,7 @@ import apidrive.common.net.DesktopUrl;
  * The ports to which desktop members connect.
  *
  * @param host            the address to listen on
- * @param urls            the addresses that new members get; empty for the ports of this node
+ * @param urls            the addresses at which members reach this node; empty for its ports
  * @param publicHost      the host of the node's URL; empty if that URL is not set
  * @param certificateFile present exactly if {@code keyFile} is
  */
@@ -21,7 +21,7 @@ public record DesktopConfig(String host, Optional<Integer> port, Optional<Intege
         return port.isPresent() || tlsPort.isPresent();
     }
 
-    /** Returns the addresses for a new member. {@code requestedHost} is the name by which it has reached the node. */
+    /** Returns this node's addresses. {@code requestedHost} is the name by which a client has reached the node. */
     public List<DesktopUrl> urlsFor(String requestedHost) {
         String name = publicHost.orElse(requestedHost);
         return !urls.isEmpty() ? urls : Stream.concat(tlsPort.stream().map(one -> new DesktopUrl(true, name, one)),

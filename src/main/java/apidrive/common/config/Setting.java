@@ -95,9 +95,8 @@ public enum Setting {
     MEMBER_TLS_PORT("", "Port to which desktop members connect with TLS, usually 8766; empty: none"),
     MEMBER_PORT("", "Port to which Cloudstrype's array client connects without TLS, usually 8765; empty: none"),
     MEMBER_HOST("0.0.0.0", "Address that MEMBER_TLS_PORT and MEMBER_PORT listen on"),
-    MEMBER_URLS("", "Addresses that new desktop members connect to, comma-separated: one such as "
-            + "ssl://a.example.org:8766 for each WAR that uses the database of the directory; empty: the ports "
-            + "of this node"),
+    MEMBER_URLS("", "Addresses at which desktop members reach this node, such as ssl://a.example.org:8766, "
+            + "comma-separated; empty: its ports on the host of URL"),
     MEMBER_CERTIFICATE_FILE("", "PEM file with the certificate chain that Cloudstrype's array client gets on "
             + "MEMBER_TLS_PORT; empty: a self-signed certificate"),
     MEMBER_KEY_FILE("", "PEM file with the unencrypted PKCS #8 key of MEMBER_CERTIFICATE_FILE"),

@@ -21,6 +21,8 @@ public record DesktopFrame(Type type, Status status, String id, byte[] data) {
     public static final int MAX_DATA_BYTES = 1 << 20;
     private static final int MAX_ID_BYTES = 255;
     private static final int HEADER_BYTES = 10;
+    /** The size of the largest frame. */
+    public static final int MAX_BYTES = HEADER_BYTES + MAX_ID_BYTES + MAX_DATA_BYTES;
     private static final byte[] NO_DATA = new byte[0];
 
     /** The ordinals are the numbers on the wire. */
@@ -32,7 +34,9 @@ public record DesktopFrame(Type type, Status status, String id, byte[] data) {
         /** The reply has the capacity and the bytes in use, as little-endian 64-bit numbers. */
         STAT,
         /** Only in the extended protocol. The reply has the next ids above the command's id: see DesktopProtocol. */
-        LIST
+        LIST,
+        /** Only in the extended protocol. The command's data says where to connect: see DesktopAddresses. */
+        ADDRESSES
     }
 
     /** The ordinals are the numbers on the wire. */
@@ -97,10 +101,14 @@ public record DesktopFrame(Type type, Status status, String id, byte[] data) {
 
     /** Sends the frame in one write, because Cloudstrype's client reads a header with a single read. */
     public void write(OutputStream out) throws IOException {
-        out.write(ByteBuffer.allocate(HEADER_BYTES + id.length() + data.length).order(ByteOrder.LITTLE_ENDIAN)
-                .put((byte) type.ordinal()).put((byte) status.ordinal()).putInt(id.length()).putInt(data.length)
-                .put(id.getBytes(ISO_8859_1)).put(data).array());
+        out.write(bytes());
         out.flush();
+    }
+
+    public byte[] bytes() {
+        return ByteBuffer.allocate(HEADER_BYTES + id.length() + data.length).order(ByteOrder.LITTLE_ENDIAN)
+                .put((byte) type.ordinal()).put((byte) status.ordinal()).putInt(id.length()).putInt(data.length)
+                .put(id.getBytes(ISO_8859_1)).put(data).array();
     }
 
     static byte[] readFully(InputStream in, int length) throws IOException {

@@ -11,8 +11,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
+import apidrive.common.net.DesktopAddresses;
 import apidrive.common.wire.DesktopFrame;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +30,7 @@ final class DesktopConnection {
     private final PendingCommands pending;
     private final Semaphore window = new Semaphore(MAX_UNANSWERED, true);
     private final Object writeLock = new Object();
+    private final AtomicReference<DesktopAddresses> addresses = new AtomicReference<>();
 
     DesktopConnection(Handshake handshake, Timeouts timeouts) {
         this.store = handshake.store();
@@ -100,6 +103,19 @@ final class DesktopConnection {
 
     void ping() {
         send(DesktopFrame.command(DesktopFrame.Type.PING, ""), new CompletableFuture<>());
+    }
+
+    /** Whether the member lacks these addresses and understands them; the caller then calls {@link #sendAddresses}. */
+    boolean claimAddresses(DesktopAddresses current) {
+        return isExtended() && !current.equals(addresses.getAndSet(current));
+    }
+
+    /** Sends the addresses that were claimed last, so the member ends with the newest. */
+    void sendAddresses() {
+        synchronized (writeLock) {
+            send(DesktopFrame.command(DesktopFrame.Type.ADDRESSES, "", addresses.get().bytes()),
+                    new CompletableFuture<>());
+        }
     }
 
     /** Fails all commands and closes the socket. Never blocks. */

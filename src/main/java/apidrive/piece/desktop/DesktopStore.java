@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 import apidrive.common.problem.ProblemException;
@@ -24,15 +24,16 @@ final class DesktopStore implements ByteStore {
     private static final int MAX_PAGES = 20_000;  // 20 million pieces; ends the list of a member that invents ids
     private static final Pattern KEY = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
-    private final Supplier<DesktopConnection> connection;
+    private final Function<DesktopFrame, Optional<DesktopFrame>> member;
 
-    DesktopStore(Supplier<DesktopConnection> connection) {
-        this.connection = connection;
+    /** {@code member} sends a command like {@link Desktops#call}. */
+    DesktopStore(Function<DesktopFrame, Optional<DesktopFrame>> member) {
+        this.member = member;
     }
 
     @Override
     public void put(UUID key, byte[] data) {
-        if (!connection.get().call(command(Type.PUT, key.toString(), data)).isSuccess()) {
+        if (!call(command(Type.PUT, key.toString(), data)).isSuccess()) {
             StoreUsage usage = usage();
             boolean isFull = usage.capacity().filter(capacity -> capacity - usage.used() < data.length).isPresent();
             throw isFull ? STORE_FULL.because("the desktop member is full") : failed("write a piece");
@@ -41,12 +42,11 @@ final class DesktopStore implements ByteStore {
 
     @Override
     public Optional<byte[]> get(UUID key) {
-        DesktopConnection member = connection.get();
-        DesktopFrame reply = member.call(command(Type.GET, key.toString()));
+        DesktopFrame reply = call(command(Type.GET, key.toString()));
         if (reply.isSuccess()) {
             return Optional.of(reply.data());
         }
-        if (reply.status() == (member.isExtended() ? Status.MISSING : Status.ERROR)) {
+        if (reply.status() == Status.MISSING) {
             return Optional.empty();
         }
         throw failed("read a piece");
@@ -55,20 +55,20 @@ final class DesktopStore implements ByteStore {
     @Override
     public void delete(UUID key) {
         // Cloudstrype's client also reports an error for an unknown key.
-        if (!connection.get().call(command(Type.DELETE, key.toString())).isSuccess() && get(key).isPresent()) {
+        if (!call(command(Type.DELETE, key.toString())).isSuccess() && get(key).isPresent()) {
             throw failed("delete a piece");
         }
     }
 
     @Override
     public boolean list(Consumer<List<UUID>> pages) {
-        DesktopConnection member = connection.get();
-        if (!member.isExtended()) {
-            return false;
-        }
         String last = "";
         for (int page = 0; page < MAX_PAGES; page++) {
-            List<String> ids = idsAfter(member, last);
+            DesktopFrame reply = call(command(Type.LIST, last));
+            if (page == 0 && reply.status() == Status.MISSING) {
+                return false;
+            }
+            List<String> ids = idsAfter(reply, last);
             if (ids.isEmpty()) {
                 return true;
             }
@@ -80,7 +80,7 @@ final class DesktopStore implements ByteStore {
 
     @Override
     public StoreUsage usage() {
-        return usage(connection.get().call(command(Type.STAT, "")));
+        return usage(call(command(Type.STAT, "")));
     }
 
     /** Reads the reply to STAT. Throws STORE_UNAVAILABLE if it is an error. */
@@ -93,8 +93,11 @@ final class DesktopStore implements ByteStore {
                 used);
     }
 
-    private static List<String> idsAfter(DesktopConnection member, String last) {
-        DesktopFrame reply = member.call(command(Type.LIST, last));
+    private DesktopFrame call(DesktopFrame command) {
+        return member.apply(command).orElseThrow(() -> STORE_UNAVAILABLE.because("the computer is not connected"));
+    }
+
+    private static List<String> idsAfter(DesktopFrame reply, String last) {
         List<String> ids = DesktopProtocol.readPage(reply.data());
         if (!reply.isSuccess() || ids.size() > DesktopProtocol.IDS_PER_PAGE
                 || !ids.stream().allMatch(id -> DesktopProtocol.isId(id) && id.compareTo(last) > 0)) {

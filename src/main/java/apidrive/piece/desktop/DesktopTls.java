@@ -17,7 +17,6 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedKeyManager;
 
 import apidrive.common.wire.DesktopProtocol;
-import apidrive.common.wire.Digest;
 
 /**
  * TLS for members. Clients of the extended protocol always get the drive's self-signed certificate, so renewing the
@@ -28,7 +27,6 @@ public final class DesktopTls {
     private static final String CONFIGURED = "configured";
 
     private final SSLContext context;
-    private final Supplier<ServerCertificate> selfSigned;
 
     /**
      * {@code configured} is for clients of the original protocol; if it is empty, they get {@code selfSigned}, which
@@ -36,16 +34,10 @@ public final class DesktopTls {
      */
     public DesktopTls(Supplier<ServerCertificate> selfSigned, Optional<ServerCertificate> configured)
             throws GeneralSecurityException {
-        this.selfSigned = selfSigned;
         this.context = SSLContext.getInstance("TLS");
         KeyManager keys =
                 new Keys(Map.of(SELF_SIGNED, selfSigned, CONFIGURED, () -> configured.orElseGet(selfSigned)));
         context.init(new KeyManager[] {keys}, new TrustManager[0], null);
-    }
-
-    /** The value that members pin. */
-    public Digest fingerprint() {
-        return DesktopProtocol.fingerprint(selfSigned.get().chain().get(0).getPublicKey());
     }
 
     /** Returns a server socket on top of an accepted one. The first read performs the TLS handshake. */

@@ -1,7 +1,5 @@
 package apidrive.piece.desktop;
 
-import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
-
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -11,19 +9,22 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
+import apidrive.common.net.DesktopAddresses;
+import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.SqlFailure;
+import apidrive.common.wire.DesktopFrame;
 import apidrive.directory.store.StoreAddress;
 import apidrive.directory.store.StoreUsage;
-import apidrive.piece.ByteStore;
-import apidrive.piece.StoreConnector;
 
 /** The members that are connected to this process, each with its newest connection. Thread-safe. */
-public final class Desktops implements StoreConnector {
+public final class Desktops {
     private static final int MAX_CONNECTED = 1_000;  // each has a thread
 
     private final Function<UUID, Optional<StoreAddress>> stores;
     private final BiConsumer<UUID, StoreUsage> markHealthy;
+    private final Supplier<Optional<DesktopAddresses>> addresses;
     private final Map<UUID, DesktopConnection> connections = new ConcurrentHashMap<>();
     private final Lock lookupLock = new ReentrantLock();  // a flood of GUIDs gets only one database connection
     private boolean isStopped;
@@ -31,21 +32,26 @@ public final class Desktops implements StoreConnector {
     /**
      * @param stores      looks up a registered store by its id
      * @param markHealthy gets the id and usage of a member that has just connected; its exceptions are ignored
+     * @param addresses   returns at once where members should connect; empty while that is not known
      */
-    public Desktops(Function<UUID, Optional<StoreAddress>> stores, BiConsumer<UUID, StoreUsage> markHealthy) {
+    public Desktops(Function<UUID, Optional<StoreAddress>> stores, BiConsumer<UUID, StoreUsage> markHealthy,
+            Supplier<Optional<DesktopAddresses>> addresses) {
+        this.addresses = addresses;
         this.stores = stores;
         this.markHealthy = markHealthy;
     }
 
-    @Override
-    public ByteStore open(StoreAddress address) {
-        return new DesktopStore(() -> connection(address.id()));
+    /**
+     * Sends a command and returns the reply; empty if the member is not connected. For a client of the original
+     * protocol, MISSING answers a GET that fails, and every LIST. Throws STORE_UNAVAILABLE if no reply arrives.
+     */
+    Optional<DesktopFrame> call(UUID store, DesktopFrame command) {
+        return connection(store).map(member -> member.isExtended() ? member.call(command)
+                : callOriginal(member, command));
     }
 
-    /** Throws STORE_UNAVAILABLE if the member is not connected. */
-    DesktopConnection connection(UUID store) {
-        return Optional.ofNullable(connections.get(store))
-                .orElseThrow(() -> STORE_UNAVAILABLE.because("the computer is not connected"));
+    Optional<DesktopConnection> connection(UUID store) {
+        return Optional.ofNullable(connections.get(store));
     }
 
     /** Whether the member is registered, and may use this protocol. */
@@ -68,10 +74,16 @@ public final class Desktops implements StoreConnector {
         }
     }
 
-    /** Closes the connections whose members are late, and pings the idle ones on {@code executor}. Never blocks. */
+    /**
+     * Closes the connections whose members are late. On {@code executor}, pings the idle ones, and sends the addresses
+     * to those that do not have the current ones. Never blocks.
+     */
     void check(Executor executor) {
+        Optional<DesktopAddresses> current = addresses.get();
         for (DesktopConnection connection : connections.values()) {
             connection.closeIfLate();
+            current.filter(connection::claimAddresses)
+                    .ifPresent(changed -> executor.execute(connection::sendAddresses));
             if (connection.claimPing()) {
                 executor.execute(() -> pingUnlessRemoved(connection));
             }
@@ -82,6 +94,15 @@ public final class Desktops implements StoreConnector {
     synchronized void disconnectAll() {
         isStopped = true;
         connections.values().forEach(connection -> connection.close("the node stops"));
+    }
+
+    private static DesktopFrame callOriginal(DesktopConnection member, DesktopFrame command) {
+        if (command.type() == DesktopFrame.Type.LIST) {
+            return command.reply(DesktopFrame.Status.MISSING);
+        }
+        DesktopFrame reply = member.call(command);
+        boolean isMissing = command.type() == DesktopFrame.Type.GET && reply.status() == DesktopFrame.Status.ERROR;
+        return isMissing ? command.reply(DesktopFrame.Status.MISSING) : reply;
     }
 
     private synchronized void add(DesktopConnection connection) {
@@ -111,7 +132,7 @@ public final class Desktops implements StoreConnector {
         }
         try {
             return stores.apply(connection.store()).isEmpty();
-        } catch (SqlFailure e) {
+        } catch (SqlFailure | ProblemException e) {
             return false;
         } finally {
             lookupLock.unlock();

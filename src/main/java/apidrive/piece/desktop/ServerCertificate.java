@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import apidrive.common.wire.DesktopProtocol;
+import apidrive.common.wire.Digest;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1Integer;
 import org.bouncycastle.asn1.DERBitString;
@@ -86,6 +88,11 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
                 new ASN1Encodable[] {content, ECDSA, new DERBitString(signer.generateSignature())}).getEncoded());
         return new ServerCertificate(parseKey(PrivateKeyInfoFactory.createPrivateKeyInfo(key).getEncoded(), chain),
                 chain);
+    }
+
+    /** The value that members pin. */
+    public Digest fingerprint() {
+        return DesktopProtocol.fingerprint(chain.get(0).getPublicKey());
     }
 
     /** Omits the key. */

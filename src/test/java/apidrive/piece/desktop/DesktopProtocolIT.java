@@ -54,8 +54,8 @@ class DesktopProtocolIT {
     private final CompletableFuture<StoreUsage> firstUsage = new CompletableFuture<>();
     private final Desktops members =
             new Desktops(id -> Optional.of(ADDRESS).filter(one -> one.id().equals(id) && isRegistered.get()),
-                    (id, usage) -> firstUsage.complete(usage));
-    private final ByteStore store = members.open(ADDRESS);
+                    (id, usage) -> firstUsage.complete(usage), Optional::empty);
+    private final ByteStore store = new DesktopStore(command -> members.call(ADDRESS.id(), command));
     private final int port = Ports.next();
     private final List<Wire> wires = new ArrayList<>();
     private DesktopListener listener;
@@ -262,7 +262,8 @@ class DesktopProtocolIT {
     }
 
     private CompletableFuture<DesktopFrame> call(DesktopFrame command) {
-        return async(() -> members.connection(ADDRESS.id()).call(command));
+        return async(() -> members.connection(ADDRESS.id()).orElseThrow(
+                () -> Problem.STORE_UNAVAILABLE.because("not connected")).call(command));
     }
 
     private static <T> CompletableFuture<T> async(Supplier<T> call) {

@@ -46,22 +46,22 @@ class DesktopStoreIT extends ByteStoreContract {
     private static final int PORT = Ports.next();
     private static final Map<UUID, StoreAddress> REGISTERED = new ConcurrentHashMap<>();
     private static final Desktops MEMBERS =
-            new Desktops(id -> Optional.ofNullable(REGISTERED.get(id)), (id, usage) -> { });
+            new Desktops(id -> Optional.ofNullable(REGISTERED.get(id)), (id, usage) -> { }, Optional::empty);
 
-    private static DesktopTls tls;
+    private static ServerCertificate certificate;
     private static DesktopListener listener;
 
     @TempDir
     private Path folder;
     private final UUID guid = UUID.randomUUID();
     private final StoreAddress address = DesktopClient.APIDRIVE.address(guid);
-    private final ByteStore store = MEMBERS.open(address);
+    private final ByteStore store = new DesktopStore(command -> MEMBERS.call(address.id(), command));
     private Optional<TestDesktop> member = Optional.empty();
 
     @BeforeAll
     static void listen() throws Exception {
-        ServerCertificate certificate = ServerCertificate.derive(bytes(64), "127.0.0.1");
-        tls = new DesktopTls(() -> certificate, Optional.empty());
+        certificate = ServerCertificate.derive(bytes(64), "127.0.0.1");
+        DesktopTls tls = new DesktopTls(() -> certificate, Optional.empty());
         listener = new DesktopListener(MEMBERS);
         listener.listen(new InetSocketAddress("127.0.0.1", PORT), Optional.of(tls));
     }
@@ -198,13 +198,14 @@ class DesktopStoreIT extends ByteStoreContract {
 
     @Test
     void ends_the_list_of_a_member_that_repeats_a_page() throws IOException {
-        Desktops members = new Desktops(id -> Optional.empty(), (id, usage) -> { });
+        Desktops members = new Desktops(id -> Optional.empty(), (id, usage) -> { }, Optional::empty);
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Wire wire = Wire.connect(port.getLocalPort()); Socket accepted = port.accept()) {
             Handshake handshake = new Handshake(accepted, accepted, address.id(), true);
             new Thread(() -> members.serve(new DesktopConnection(handshake, Timeouts.DEFAULT))).start();
             wire.expect(Wire.STAT).send(Wire.STAT_REPLY);
-            CompletableFuture<?> list = CompletableFuture.runAsync(() -> keys(members.open(address)), THREAD);
+            ByteStore lying = new DesktopStore(command -> members.call(address.id(), command));
+            CompletableFuture<?> list = CompletableFuture.runAsync(() -> keys(lying), THREAD);
 
             wire.expect("05 00 00000000 00000000").send("05 01 00000000 04000000 'aaaa'")
                     .expect("05 00 04000000 00000000 'aaaa'").send("05 01 04000000 04000000 'aaaa' 'aaaa'");
@@ -222,7 +223,7 @@ class DesktopStoreIT extends ByteStoreContract {
 
     private Object[] options(String size) {
         REGISTERED.put(address.id(), address);
-        return new Object[] {"-s", "ssl://127.0.0.1:" + PORT, "-n", guid, "--fingerprint", tls.fingerprint(),
+        return new Object[] {"-s", "ssl://127.0.0.1:" + PORT, "-n", guid, "--fingerprint", certificate.fingerprint(),
             "-p", folder, "-z", size};
     }
 
