@@ -30,6 +30,7 @@
     <menu name="Run a node">
       <item name="Install" href="install.html"/>
       <item name="Run a network" href="network.html"/>
+      <item name="Restore the directory" href="restoring.html"/>
       <item name="Settings" href="settings.html"/>
       <item name="Accounts and groups" href="accounts.html"/>
       <item name="Security" href="security.html"/>

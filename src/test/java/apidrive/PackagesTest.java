@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 
 import apidrive.app.AdminAccess;
 import apidrive.app.DirectoryRestore;
+import apidrive.app.DirectoryTool;
 import apidrive.app.KeyReplacement;
 import apidrive.cluster.status.Capacity;
 import apidrive.cluster.transport.OutgoingHttp;
@@ -74,7 +75,8 @@ class PackagesTest {
             .should().dependOnClassesThat(resideInAPackage("apidrive..")
                     .and(not(resideInAnyPackage("apidrive.app.*", "apidrive.client..", "apidrive.common..")))
                     .or(resideInAPackage("apidrive.common.sql"))
-                    .and(not(belongToAnyOf(AdminAccess.class, KeyReplacement.class, DirectoryRestore.class))));
+                    .and(not(belongToAnyOf(AdminAccess.class, KeyReplacement.class, DirectoryRestore.class,
+                            DirectoryTool.class))));
 
     /** Only values of the lower layers may pass, and the guarded HTTP client with which dtfc calls its peers. */
     @ArchTest

@@ -1,24 +1,17 @@
 package apidrive.app;
 
 import java.io.PrintWriter;
-import java.net.InetAddress;
 import java.net.URI;
-import java.security.NoSuchAlgorithmException;
-import java.security.SecureRandom;
-import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import javax.net.ssl.SSLContext;
+import java.util.function.Consumer;
 
 import apidrive.cluster.membership.KnownDirectory;
 import apidrive.cluster.membership.PeerTable;
-import apidrive.cluster.membership.member.NodeKey;
-import apidrive.cluster.transport.PeerAddress;
 import apidrive.cluster.transport.PeerClient;
-import apidrive.cluster.transport.RequestSigner;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Schema;
@@ -28,13 +21,12 @@ import apidrive.directory.dump.LocalDumps;
 import apidrive.directory.dump.NetworkDumps;
 import apidrive.directory.dump.SignedDump;
 import apidrive.directory.secret.MasterKey;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
 /**
  * The databases and peers of a full node's machine, for the commands of {@code apidrive directory}. The node and its
  * peers may be running or not. Methods throw {@link IllegalStateException} with a message for the operator.
  */
-public final class DirectoryTool implements AutoCloseable {
+public final class DirectoryTool {
     private static final int MAX_PEERS = 10_000;
     private static final String IDENTITY = "SELECT id, encrypted_key FROM directory.identity";
     private static final String EPOCH = "SELECT epoch FROM directory.identity";
@@ -49,15 +41,24 @@ public final class DirectoryTool implements AutoCloseable {
     private final PeerClient client;
     private final NodeDatabase node;
 
-    /** On a new machine, this creates the node's database. Messages for the operator go to {@code out}. */
-    public DirectoryTool(NodeConfig config, PrintWriter out) {
-        NodeKeys keys = NodeKeys.read(config);
+    private DirectoryTool(NodeConfig config, PrintWriter out) {
         this.config = config;
         this.out = out;
-        this.masterKey = keys.master().orElseThrow(() -> new IllegalStateException("The master key "
+        this.masterKey = NodeKeys.read(config).master().orElseThrow(() -> new IllegalStateException("The master key "
                 + config.access().masterKeyFile() + " is missing. Copy it there, or name it with --master-key-file."));
         this.node = NodeDatabase.joinOrCreate(config);
-        this.client = client(config.network(), keys);
+        this.client = CommandPeers.client(config);
+    }
+
+    /** Runs a command, whose messages go to {@code out}. On a new machine, this creates the node's database. */
+    public static void run(NodeConfig config, PrintWriter out, Consumer<DirectoryTool> command) {
+        DirectoryTool tool = new DirectoryTool(config, out);
+        try (tool.node; tool.client) {
+            command.accept(tool);
+        } catch (SqlFailure e) {
+            throw new IllegalStateException("A database failed: " + e.getMessage() + ". Check that it runs, and that "
+                    + "the settings name the role that owns the directory's tables. Then run the command again.", e);
+        }
     }
 
     /** Prints all dumps, the newest first. */
@@ -89,12 +90,6 @@ public final class DirectoryTool implements AutoCloseable {
                 connection, network.nextEpoch(id), config.directory().restoreWindow(), "a restored database")));
         out.println("Adopted the directory as epoch " + epoch + ". All sessions have ended. Repeat the revocations "
                 + "that were made after the backup.");
-    }
-
-    @Override
-    public void close() {
-        client.close();
-        node.close();
     }
 
     /** Collects what the nodes remember, and names those that do not answer. */
@@ -172,16 +167,5 @@ public final class DirectoryTool implements AutoCloseable {
 
     static String time(SignedDump dump) {
         return dump.at().truncatedTo(ChronoUnit.SECONDS).toString();
-    }
-
-    private static PeerClient client(NodeConfig.Network network, NodeKeys keys) {
-        RequestSigner signer = new RequestSigner(network.name(), network.partitionBits(), keys.network(),
-                NodeKey.generate(new SecureRandom()), InstantSource.system());
-        try {
-            return new PeerClient(signer, new PeerAddress(network.allowPrivatePeers(), InetAddress::getAllByName),
-                    SSLContext.getDefault(), new SimpleMeterRegistry());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Java has no default settings for TLS", e);
-        }
     }
 }

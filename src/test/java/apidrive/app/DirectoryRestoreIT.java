@@ -1,6 +1,7 @@
 package apidrive.app;
 
 import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.appPassword;
 import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestFiles.random;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +12,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +21,8 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Consumer;
 
+import apidrive.DocumentedCommands;
+import apidrive.app.launch.WarProcess;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.Settings;
 import apidrive.testing.Ports;
@@ -47,7 +51,7 @@ class DirectoryRestoreIT {
     }
 
     @Test
-    void a_survivor_takes_over_everything_after_a_clean_stop() {
+    void a_survivor_takes_over_everything_after_a_clean_stop() throws Exception {
         Machine old = new Machine().start();
         Machine survivor = new Machine(old).start();
         TestClient ada = invite(administrator(old.node), "ada");
@@ -56,12 +60,13 @@ class DirectoryRestoreIT {
         old.stop();
         old.setDatabaseUp(false);
 
-        assertThat(survivor.restore(null)).contains(old.url() + " does not answer", "Restored 2 files", "epoch 2");
+        assertThat(survivor.runWar(DocumentedCommands.blocks("restoring.md").get(0) + " --yes"))
+                .contains(old.url() + " does not answer", "Restored 2 files", "epoch 2");
 
         survivor.awaitFile("last");
         assertThat(survivor.database.texts("SELECT action FROM directory.audit")).contains("create-account");
         assertThat(survivor.database.number("SELECT count(*) FROM directory.session")).isZero();
-        survivor.put("later");
+        assertThat(survivor.web().put(PUBLIC + "later?ack=1", BYTES, SECRET).status()).isEqualTo(201);
         await().until(() -> survivor.database.number("SELECT max(epoch) FROM apidrive.directory_dump") == 2);
         old.setDatabaseUp(true);
         old.start().awaitFile("later");
@@ -114,9 +119,12 @@ class DirectoryRestoreIT {
         Machine full = new Machine().start();
         Machine storage = new Machine(full).withoutMasterKey().start();
         full.put("revived");
-        assertThat(full.web().put(PUBLIC + "lost?ack=all", "a few bytes".getBytes(), SECRET).status()).isEqualTo(201);
+        TestClient admin = administrator(full.node);
+        TestClient ada = invite(admin, "ada");
+        assertThat(ada.put("/api/drive/files/ada/lost?ack=all", random(10_000)).status()).isEqualTo(201);
+        String authorization = "Bearer " + appPassword(ada);
         String dump = full.dump(2);
-        full.web().delete(PUBLIC + "lost", SECRET);
+        assertThat(admin.delete("/api/admin/files/ada?path=lost").status()).isEqualTo(204);
         await().until(() -> storage.chunks() == CHUNKS);
         storage.stop();  // it misses the release, like a backup
         full.web().delete(PUBLIC + "revived", SECRET);
@@ -128,12 +136,13 @@ class DirectoryRestoreIT {
         full.start();
 
         await().until(() -> full.database.texts("SELECT is_lost FROM directory.revived_pin").equals(List.of("t")));
-        String pin = full.database.texts("SELECT content FROM directory.content WHERE size > 100").get(0);
+        String pin = full.database.texts("SELECT content FROM directory.content WHERE size > 10000").get(0);
         for (Machine machine : List.of(full, storage)) {
             await().until(() ->
                     machine.database.number("SELECT count(*) FROM apidrive.pin WHERE pin = '" + pin + "'") == CHUNKS);
         }
-        assertThat(administrator(full.node).get("/api/drive/storage/spaces/public").text()).contains("unreadable");
+        assertThat(full.web().get("/api/drive/storage/spaces/ada", "Authorization", authorization).text())
+                .contains("their bytes are gone");
         storage.stop();
         full.awaitFile("revived");
     }
@@ -186,8 +195,8 @@ class DirectoryRestoreIT {
 
         void setDatabaseUp(boolean isUp) {
             database.executeOutside("ALTER DATABASE " + database.name() + " ALLOW_CONNECTIONS " + isUp);
-            database.executeOutside(
-                    "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '" + database.name() + "'");
+            database.executeOutside("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '"
+                    + database.name() + "'");
         }
 
         TestClient web() {
@@ -221,6 +230,19 @@ class DirectoryRestoreIT {
             return command(tool -> new DirectoryRestore(tool).run(Optional.ofNullable(id), () -> true));
         }
 
+        /** Runs a documented command line with this machine's settings; returns what it prints. */
+        String runWar(String line) throws Exception {
+            List<String> arguments =
+                    new ArrayList<>(List.of(line.replace("java -jar apidrive.war ", "").split("\\s+")));
+            arguments.addAll(List.of("--jdbc-url", database.jdbcUrl(), "--jdbc-user", TestDatabase.RUNNER,
+                    "--jdbc-owner", TestDatabase.OWNER));
+            settings.forEach((name, value) -> arguments.add("--" + name + "=" + value));
+            try (WarProcess command = WarProcess.command(folder.resolve("log"), arguments.toArray(String[]::new))) {
+                command.awaitExit();
+                return command.output();
+            }
+        }
+
         /** Returns what the command prints. */
         String command(Consumer<DirectoryTool> command) {
             Map<String, String> environment = new HashMap<>(Map.of("APIDRIVE_JDBC_URL", database.jdbcUrl(),
@@ -228,10 +250,8 @@ class DirectoryRestoreIT {
             settings.forEach((name, value) ->
                     environment.put("APIDRIVE_" + name.toUpperCase().replace('-', '_'), value));
             StringWriter out = new StringWriter();
-            try (DirectoryTool tool = new DirectoryTool(ConfigReader.read(Settings.of(new Properties(), environment)),
-                    new PrintWriter(out, true))) {
-                command.accept(tool);
-            }
+            DirectoryTool.run(ConfigReader.read(Settings.of(new Properties(), environment)),
+                    new PrintWriter(out, true), command);
             return out.toString();
         }
     }

@@ -12,7 +12,6 @@ import apidrive.app.DirectoryRestore;
 import apidrive.app.DirectoryTool;
 import apidrive.common.config.ConfigException;
 import apidrive.common.config.ConfigReader;
-import apidrive.common.sql.SqlFailure;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -58,23 +57,20 @@ final class DirectoryCommand {
         SettingOptions.apply(parsed);
         NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
         CommandLine command = parsed.commandSpec().commandLine();
-        try (DirectoryTool tool = new DirectoryTool(ConfigReader.ofProcess(), command.getOut())) {
-            switch (parsed.commandSpec().name()) {
-                case DUMPS -> tool.listDumps();
-                case ADOPT -> tool.adopt();
-                default -> new DirectoryRestore(tool).run(Optional.ofNullable(parsed.matchedOptionValue(DUMP, null)),
+        try {
+            DirectoryTool.run(ConfigReader.ofProcess(), command.getOut(), switch (parsed.commandSpec().name()) {
+                case DUMPS -> DirectoryTool::listDumps;
+                case ADOPT -> DirectoryTool::adopt;
+                default -> tool -> new DirectoryRestore(tool).run(
+                        Optional.ofNullable(parsed.matchedOptionValue(DUMP, null)),
                         () -> parsed.hasMatchedOption(YES) || ask(command.getOut()));
-            }
+            });
             return CommandLine.ExitCode.OK;
         } catch (ConfigException e) {
             command.getErr().println(e.getMessage());
             return CommandLine.ExitCode.USAGE;
         } catch (IllegalStateException | UncheckedIOException e) {
             command.getErr().println(e.getMessage());
-            return FAILED;
-        } catch (SqlFailure e) {
-            command.getErr().println("A database failed: " + e.getMessage() + ". Check that it runs, and that the "
-                    + "settings name the role that owns the directory's tables. Then run the command again.");
             return FAILED;
         }
     }

@@ -15,7 +15,7 @@ import apidrive.common.sql.Sql;
  * and they serve all reads meanwhile. They are released only while all pieces are intact. Thread-safe.
  */
 public final class ChunkReleases {
-    /** Two intervals of the directory's dump: after this time, a dump knows where new pieces are. */
+    /** Twice the longest pause between dumps of the directory: after this time, a dump knows where new pieces are. */
     private static final Duration DUMP_DELAY = Duration.ofHours(2);
     private static final Duration RETRY = Duration.ofHours(1);
     private static final String DUE = """

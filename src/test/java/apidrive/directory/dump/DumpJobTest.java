@@ -1,0 +1,146 @@
+package apidrive.directory.dump;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+
+import apidrive.cluster.membership.member.NodeKey;
+import apidrive.cluster.replication.SmallNetwork;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Database;
+import apidrive.common.wire.Digest;
+import apidrive.directory.secret.MasterKey;
+import apidrive.testing.TestDatabase;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** When a lone node dumps its directory, and which dumps it keeps and believes. */
+class DumpJobTest {
+    private static final MasterKey MASTER = new MasterKey(new byte[32]);
+    private static final NodeKey KEY = NodeKey.generate(new SecureRandom());
+    private static final Instant NOON = Instant.parse("2026-01-31T12:00:00Z");
+
+    private final TestDatabase database = TestDatabase.migrated();
+    private final Database directory = new Database(database.runner());
+    private final LocalDumps local = new LocalDumps(directory);
+    private final DumpJob job = new DumpJob(new DumpWriter(directory, MASTER, local),
+            new DumpSender(local, alone(), null, directory));
+
+    @BeforeEach
+    void createDirectory() {
+        directory.update("INSERT INTO directory.identity (id, encrypted_key) VALUES (?, ?)", KEY.id().uuid(),
+                MASTER.encrypt(HexFormat.of().formatHex(KEY.encoded())));
+        database.execute("INSERT INTO directory.credential (id, kind, name, hash, administers) "
+                + "VALUES (gen_random_uuid(), 'token', 'old', '', false)");
+    }
+
+    @AfterEach
+    void dropDatabase() {
+        database.close();
+    }
+
+    @Test
+    void dumps_a_change_long_before_the_hour_is_over() {
+        assertThat(job.step(NOON)).isLessThan(Duration.ofMinutes(1));
+        database.execute("UPDATE directory.credential SET name = 'new'");
+
+        AtomicReference<Instant> now = new AtomicReference<>(NOON);
+        await().until(() -> {
+            job.step(now.updateAndGet(time -> time.plus(DumpJob.POLL)));
+            return dumps().size() == 2;
+        });
+
+        assertThat(now.get()).isBefore(NOON.plus(Duration.ofHours(1)));
+        assertThat(DumpStatus.read(directory).changedAt()).isEmpty();
+    }
+
+    @Test
+    void makes_no_dump_for_heartbeats_and_times_of_use() {
+        job.step(NOON);
+        database.execute("""
+                UPDATE directory.credential SET used_at = now(); UPDATE directory.job_lock SET ends_at = now();
+                INSERT INTO directory.heartbeat VALUES (gen_random_uuid(), 1)""");
+
+        job.step(NOON.plus(Duration.ofHours(2)));
+        job.dumpNow();
+
+        assertThat(dumps()).hasSize(1);
+        assertThat(DumpStatus.read(directory).changedAt()).isEmpty();
+    }
+
+    @Test
+    void thins_out_old_dumps_but_keeps_an_earlier_epoch() {
+        SignedDump earlierEpoch = dump(KEY, 1, 7, NOON.minus(Duration.ofDays(20)));
+        local.announce(earlierEpoch);
+        for (int halfHours = 9 * 48; halfHours >= 0; halfHours -= halfHours > 48 ? 24 : 1) {
+            local.announce(dump(KEY, 2, 1_000 - halfHours, NOON.minus(Duration.ofMinutes(30L * halfHours))));
+        }
+        local.announce(dump(KEY, 2, 1_001, NOON.plusSeconds(10)));
+
+        int lastMinutes = 2;
+        int furtherHours = 11;
+        int furtherDays = 6;
+        assertThat(dumps()).contains(earlierEpoch).hasSize(lastMinutes + furtherHours + furtherDays + 1);
+    }
+
+    @Test
+    void dumps_of_another_directory_hide_none_and_stop_nothing() {
+        job.step(NOON);
+        SignedDump good = dumps().iterator().next();
+        NodeKey newcomer = NodeKey.generate(new SecureRandom());
+
+        for (int day = 1; day < 20; day++) {
+            local.announce(dump(newcomer, 9, day, good.at().plus(Duration.ofDays(day))));
+        }
+        LaterDumps.compare(directory, List.of(local.list()));
+
+        assertThat(local.list().dumps()).containsEntry(good, true);
+        assertThat(database.texts("SELECT is_behind FROM directory.identity")).containsExactly("f");
+    }
+
+    @Test
+    void a_later_dump_of_the_same_epoch_marks_the_directory_behind() {
+        job.step(NOON);
+
+        LaterDumps.compare(directory, List.of(new DumpHolder.Memory(1, Map.of(dump(KEY, 1, 2, NOON), false))));
+
+        assertThat(database.texts("SELECT is_behind FROM directory.identity")).containsExactly("t");
+    }
+
+    @Test
+    void refuses_a_changed_description_and_wrong_bytes() {
+        SignedDump dump = dump(KEY, 1, 1, NOON);
+        byte[] changed = dump.encoded();
+        changed[changed.length / 2]++;
+        local.announce(dump);
+
+        assertThatThrownBy(() -> new SignedDump(changed)).isInstanceOf(ProblemException.class);
+        assertThatThrownBy(() -> local.store(dump.sha256(), 0, new byte[1])).hasMessageContaining("SHA-256");
+        assertThat(local.list().dumps()).containsEntry(dump, false);
+    }
+
+    private static SmallNetwork alone() {
+        SmallNetwork network = new SmallNetwork();
+        network.unreachable.addAll(network.ranking());
+        return network;
+    }
+
+    private Set<SignedDump> dumps() {
+        return local.list().dumps().keySet();
+    }
+
+    private static SignedDump dump(NodeKey key, long epoch, long number, Instant at) {
+        return SignedDump.sign(new Dump.Summary(key.id().uuid(), epoch, at, 0), number,
+                new SignedDump.File(Digest.of((epoch + " " + number).getBytes()), 1), key, MASTER);
+    }
+}
