@@ -6,7 +6,7 @@ import apidrive.common.sql.Database;
 final class EmptyDrive {
     private static final String HAS_DATA = """
             SELECT EXISTS (SELECT FROM directory.account) OR EXISTS (SELECT FROM directory.entry WHERE version > 0)
-                OR EXISTS (SELECT FROM directory.object_pin WHERE uploader <> repeat('0', 64))
+                OR EXISTS (SELECT FROM directory.object_pin)
                 OR EXISTS (SELECT FROM directory.upload) OR EXISTS (SELECT FROM directory.multipart_upload)""";
     private static final String KNOWS_DRIVE = "SELECT FROM apidrive.known_directory";
     private static final String HAS_PEERS = "SELECT FROM apidrive.peer WHERE id <> (SELECT id FROM apidrive.node)";

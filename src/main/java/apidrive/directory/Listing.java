@@ -16,10 +16,6 @@ import apidrive.directory.right.Rights;
 
 /** Reads files and folders of the directory. Methods throw FILE_NOT_FOUND and FORBIDDEN. Thread-safe. */
 public final class Listing {
-    private static final String ANY = """
-            SELECT entry.entry
-              FROM directory.entry AS top JOIN directory.entry ON entry.space = top.space AND entry.parent = top.entry
-             WHERE top.parent IS NULL AND top.key = '/' LIMIT 1""";
     private static final String VERSIONS = """
             SELECT %s FROM directory.version JOIN directory.content USING (space, content)
              WHERE space = ? AND entry = ? ORDER BY version DESC""".formatted(FileRows.COLUMNS);
@@ -49,12 +45,6 @@ public final class Listing {
 
     public Listing(Database database) {
         this.database = database;
-    }
-
-    /** Whether all spaces are empty, ignoring the trash. */
-    public boolean isEmpty() {
-        return database.inSnapshot(connection ->
-                Sql.first(connection, ANY, row -> row.getLong(1)).isEmpty());
     }
 
     /** Returns a version of a file that the caller may read; the current one if {@code version} is empty. */

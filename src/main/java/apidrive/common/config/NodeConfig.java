@@ -76,10 +76,6 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
      * @param storeRepairDelay how long a desktop member or cloud may fail before its pieces are rebuilt
      */
     public record Directory(Optional<Jdbc> jdbc, int pool, Duration restoreWindow, Duration storeRepairDelay) {
-        /** Whether the directory is in this node's own database. */
-        public boolean isLocal() {
-            return jdbc.isEmpty();
-        }
     }
 
     /** The file {@code masterKeyFile} does not exist on a storage node. */

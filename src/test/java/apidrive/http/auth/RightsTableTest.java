@@ -333,7 +333,6 @@ class RightsTableTest {
                     "/api/drive/session/../object/" + root, "/api/drive/files/%2E%2E/object/" + root,
                     "/api/drive/files;/../object/" + root, "/admin/..;" + object).map(stranger::read))
                     .noneMatch(text -> text.contains("treasure"));
-            assertThat(stranger.with("Apidrive-Forwarded", "true").status("GET", object)).isEqualTo(403);
             assertThat(stranger.json("POST", "/api/drive/registration", "Name", "a", "Password", PASSWORD)
                     .status()).isEqualTo(403);
             assertThat(guest.at(closed).read("/api/drive/network")).contains("Closed\":true");

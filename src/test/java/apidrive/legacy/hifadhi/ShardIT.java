@@ -269,10 +269,10 @@ class ShardIT {
                 "GOSSIP_INSTANCE", kalahari.address());
                 TestInstance second = TestInstance.start("Second", "network-key-file", key.toString(),
                         "directory-jdbc-url", first.node().database().jdbcUrl(), "directory-jdbc-user",
-                        TestDatabase.RUNNER, "GOSSIP_INSTANCE", kalahari.address(), "public-access", "none")) {
+                        TestDatabase.RUNNER, "public-access", "none")) {
             assertThat(first.store("one", "filename=n")).isEqualTo("200 First@n");
             assertThat(second.store("two", "filename=n")).isEqualTo("200 Second@n");
-            second.runJob("hifadhi-shard");
+            first.runJob("hifadhi-shard");
 
             eventually(() -> assertThat(sahara.get("stream/Second@n")).isEqualTo("200 two"));
             assertThat(first.get("stream/Second@n")).isEqualTo("200 two");
