@@ -73,7 +73,7 @@ public final class Main {
         List<String> libraries = new ArrayList<>(COMMAND_LIBRARIES);
         switch (args.length == 0 ? "" : args[0]) {
             case "serve" -> libraries.add(SERVER_LIBRARIES);
-            case "admin-link", "demo" -> libraries.add(ALL_LIBRARIES);
+            case "admin-link", "join-token", "keys", "demo" -> libraries.add(ALL_LIBRARIES);
             case "directory" -> libraries.addAll(List.of(ALL_LIBRARIES, SERVER_LIBRARIES + "jakarta.servlet-api-"));
             default -> { }
         }
