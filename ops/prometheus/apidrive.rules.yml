@@ -66,6 +66,50 @@ groups:
           summary: "{{ $labels.node }} cannot store or serve files"
           action: "GET /health/ready says what is missing. Usually PostgreSQL is down or not responding: check its service and log."
 
+      # One alert for the drive, because all full nodes lose the directory together. A failover takes less than a minute.
+      - alert: ApiDriveDirectoryAway
+        expr: count by (job, state) (apidrive_directory_state{job="apidrive", state!~"up|storage-node"} == 1)
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "Files and accounts are unavailable on {{ $value }} nodes; the directory is {{ $labels.state }}"
+          action: "GET /health/ready on a node says what happened and what to do. See 'When the directory is away' in operations.md."
+
+      - alert: ApiDriveNoDump
+        expr: >-
+          max by (job) (
+            apidrive_directory_undumped_seconds{job="apidrive"} > 600
+            and on (job, node, instance) apidrive_directory_dump_copies{job="apidrive"} == 0
+          )
+        labels: {severity: page}
+        annotations:
+          summary: "The directory has had no dump for {{ $value | humanizeDuration }}"
+          action: "If the directory is lost now, so are all files. Check the job directory-dump on the admin page, and the log."
+
+      # Dumps follow changes within an hour.
+      - alert: ApiDriveDumpOverdue
+        expr: max by (job) (apidrive_directory_undumped_seconds{job="apidrive"} > 2 * 3600)
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Changes of the last {{ $value | humanizeDuration }} are in no dump"
+          action: "If the directory is lost now, so are these changes. Check the job directory-dump on the admin page, and the log."
+
+      # Fires for a directory that has standbys, or had synchronous ones within the last day.
+      - alert: ApiDriveCommitsNotSynchronous
+        expr: >-
+          max by (job) (
+            apidrive_directory_synchronous{job="apidrive"} == 0 and on (job, node, instance) (
+              apidrive_directory_copies{job="apidrive"} > 1
+              or max_over_time(apidrive_directory_synchronous{job="apidrive"}[1d]) == 1
+            )
+          )
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "The directory confirms changes before a standby has them"
+          action: "A failover can lose confirmed changes. Set synchronous_standby_names, or synchronous_mode_strict in Patroni."
+
       - alert: ApiDriveInternalErrors
         expr: sum by (job, node, instance) (rate(apidrive_http_requests_seconds_count{job="apidrive", status="500"}[5m])) > 0
         for: 5m

@@ -1,9 +1,10 @@
 // The account page. The URL fragment names a view. Without one, a signed-in user goes on to the Files page.
 
 import { el } from '../shared/dom.js';
+import { DriveUnavailable } from '../shared/http.js';
 import { faceTile, icon } from '../shared/icons.js';
 import { router, errorCard } from '../shared/parts.js';
-import { loadSession, signOut } from '../shared/session.js';
+import { loadSession, missingDirectory, signOut } from '../shared/session.js';
 import { consentForm } from './consent.js';
 import { passwordLinkForm, providerFailure, registrationForm, signInForm } from './sign-in.js';
 import { apps } from './views/apps.js';
@@ -19,6 +20,9 @@ const show = router(async () => {
   const [wanted, ...rest] = location.hash.slice(1).split('/');
   const isPasswordLink = wanted.startsWith('apidrive_');
   const isSignedIn = session.Account !== null && !isPasswordLink;
+  if (!isSignedIn && await missingDirectory()) {
+    throw new DriveUnavailable(); // a form could not work
+  }
   byId('side').hidden = !isSignedIn || ['authorize', 'provider-failed'].includes(wanted);
   byId('sign-out').hidden = !isSignedIn;
   if (isPasswordLink) {

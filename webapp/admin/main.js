@@ -1,8 +1,9 @@
 // Signs in, and shows one view at a time. The URL fragment names the view, then the item to show: #files/public/
 
-import { withMessages } from '../shared/http.js';
-import { signIn } from '../shared/session.js';
+import { DriveUnavailable, RETRY_PAUSE, withMessages } from '../shared/http.js';
+import { missingDirectory, signIn } from '../shared/session.js';
 import * as api from './api.js';
+import { isStorageServer, lacksDirectory, showSignInForms, viewWithoutDirectory } from './directory.js';
 import { el } from './dom.js';
 import { icon } from './icons.js';
 import { overview } from './views/overview.js';
@@ -92,7 +93,7 @@ async function openSession(authenticate, quietly = false) {
     byId('where').textContent = `${node.Url} · ${node.Version}`;
     await show();
   } catch (error) {
-    showSignIn(quietly && error.status === 401 ? '' : error.message);
+    await showSignIn(lacksDirectory(error) || (quietly && error.status === 401) ? '' : error.message);
   }
 }
 
@@ -100,10 +101,22 @@ function suggestAccount() {
   byId('no-account').hidden = !lacksAccount || !['', '#overview', '#people'].includes(location.hash);
 }
 
-function showSignIn(reason) {
-  latestRender++;
+/** Without the directory no form can work: says why instead, and starts again when the directory is back. */
+async function showSignIn(reason) {
+  const render = ++latestRender;
   closeView();
   closeView = () => {};
+  const directory = await missingDirectory();
+  if (render !== latestRender) {
+    return;
+  }
+  showSignInForms(directory, reason);
+  if (directory && !isStorageServer(directory)) {
+    setTimeout(async () => {
+      const isAway = await missingDirectory();
+      return render === latestRender && (isAway ? showSignIn(reason) : start());
+    }, RETRY_PAUSE);
+  }
   byId('app').hidden = true;
   byId('who').hidden = true;
   byId('sign-in').hidden = false;
@@ -140,7 +153,8 @@ async function show() {
   }
   byId('view').replaceChildren(view);
   await attempt(async () => {
-    const close = (await VIEWS[name].show(view, { attempt, notify, reload: show, place })) ?? (() => {});
+    const tools = { attempt, notify, reload: show, place, leave: () => showSignIn('') };
+    const close = (await VIEWS[name].show(view, tools).catch((error) => explain(error, name, view))) ?? (() => {});
     if (render === latestRender) {
       closeView = close;
     } else {
@@ -153,6 +167,16 @@ async function show() {
   }
 }
 
+/** Says in `view` that it needs the directory, and tries again later; rethrows any other error. */
+function explain(error, name, view) {
+  if (!lacksDirectory(error)) {
+    throw error;
+  }
+  view.replaceChildren(...viewWithoutDirectory(VIEWS[name].title, error));
+  const timer = setInterval(async () => (await missingDirectory()) || (view.isConnected && show()), RETRY_PAUSE);
+  return () => clearInterval(timer);
+}
+
 /** Runs an action and shows its error, if any. Returns whether it succeeded. */
 async function attempt(action) {
   try {
@@ -162,7 +186,7 @@ async function attempt(action) {
     if (error.status === 401) {
       showSignIn('The session has ended: sign in again.');
     } else {
-      notify(error.message, 'bad');
+      notify(error instanceof DriveUnavailable ? `This needs the directory. ${error.detail}` : error.message, 'bad');
     }
     return false;
   }

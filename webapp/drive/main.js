@@ -4,7 +4,8 @@ import { isFolder } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
 import { sentence } from '../shared/format.js';
 import { button } from '../shared/forms.js';
-import { errorCard } from '../shared/parts.js';
+import { DriveUnavailable, RETRY_PAUSE } from '../shared/http.js';
+import { UNAVAILABLE, errorCard } from '../shared/parts.js';
 import { loadSession } from '../shared/session.js';
 import { undoLast } from '../shared/toast.js';
 import { account, isSame, loadAccount, may } from './account.js';
@@ -119,12 +120,17 @@ async function viewAfter(failure, hash) {
     return { ...blank, title: 'Not found', nextStep: el('a', { class: 'button primary', href: '#' }, 'Go to my files'),
       empty: ['folder', 'This folder is not here', 'It was moved or deleted, or it is not shared with you.'] };
   }
+  if (failure instanceof DriveUnavailable) {
+    const failedLoad = latestLoad;
+    setTimeout(() => failedLoad === latestLoad && load(), RETRY_PAUSE);
+  }
   if (hash === view?.hash && !view.nextStep) {
     return { ...view, retry: button('Try again', load),
       about: `This list may be out of date. ${sentence(failure.message)}` };
   }
   return { ...blank, title: 'Files', nextStep: button('Try again', load, 'primary'),
-    empty: ['server', 'This cannot be loaded now', sentence(failure.message)] };
+    empty: ['server', ...(failure instanceof DriveUnavailable ? UNAVAILABLE
+      : ['This cannot be loaded now', sentence(failure.message)])] };
 }
 
 async function showStored(file) {
@@ -163,5 +169,9 @@ function start(session) {
   load();
 }
 
-loadSession().then((session) => (session.Account === null ? goToSignIn() : start(session)),
-  (failure) => main.replaceChildren(errorCard(failure, () => location.reload())));
+/** The card takes the place of the page's frame, so the page is loaded anew once the server answers. */
+function showFailure(failure) {
+  main.replaceChildren(errorCard(failure, () => loadSession().then(() => location.reload(), showFailure)));
+}
+
+loadSession().then((session) => (session.Account === null ? goToSignIn() : start(session)), showFailure);

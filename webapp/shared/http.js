@@ -4,6 +4,7 @@
 // A placeholder token: any token suppresses the Basic challenge, and with it the browser's password dialog.
 const SIGNED_OUT = 'none';
 const GATEWAY_ERRORS = [502, 504];
+const NO_DIRECTORY = 'urn:apidrive:problem:directory-unavailable';
 let csrf = SIGNED_OUT;
 
 /** An error response, with a message for the user. Status 0 means that there was no response. */
@@ -13,6 +14,17 @@ export class HttpError extends Error {
     this.status = status;
   }
 }
+
+/** The server cannot use its directory. `detail` tells an operator what happened and what to do. */
+export class DriveUnavailable extends HttpError {
+  constructor(detail) {
+    super(503, 'The drive is unavailable at the moment.');
+    this.detail = detail;
+  }
+}
+
+/** How long a page waits before it asks an unavailable drive again, in ms. */
+export const RETRY_PAUSE = 3_000;
 
 /** Sets the token of all later requests; null if there is no session. A worker gets it from its page. */
 export function useCsrf(token) {
@@ -56,7 +68,8 @@ export const unreachable = () => new HttpError(0, 'The server cannot be reached.
 export function httpError(status, body) {
   const plain = GATEWAY_ERRORS.includes(status) ? unreachable().message : `The server answered ${status}.`;
   try {
-    return new HttpError(status, JSON.parse(body).detail ?? plain);
+    const { type, detail } = JSON.parse(body);
+    return type === NO_DIRECTORY ? new DriveUnavailable(detail) : new HttpError(status, detail ?? plain);
   } catch {
     return new HttpError(status, plain); // a proxy answered
   }

@@ -2,7 +2,7 @@
 
 import { el } from './dom.js';
 import { button } from './forms.js';
-import { send } from './http.js';
+import { DriveUnavailable, RETRY_PAUSE, send } from './http.js';
 import { icon } from './icons.js';
 import { sentence } from './format.js';
 
@@ -30,8 +30,19 @@ export function pageCard(title, text, ...children) {
   return el('div', { class: 'card lone stack' }, el('div', {}, el('h1', {}, title), el('p', {}, text)), children);
 }
 
-export function errorCard(failure, retry, title = 'This cannot be loaded now') {
-  return pageCard(title, sentence(failure.message), button('Try again', retry, 'primary'));
+/** The title and text for a drive that cannot use its directory. */
+export const UNAVAILABLE = ['The drive is unavailable',
+  'This page tries again by itself. If it takes longer than a few minutes, tell the administrator.'];
+
+/** A card with the failure. While the drive is unavailable, the card retries by itself as long as it is shown. */
+export function errorCard(failure, retry, title = null) {
+  if (failure instanceof DriveUnavailable && title === null) {
+    const card = pageCard(...UNAVAILABLE);
+    setTimeout(() => card.isConnected && retry(), RETRY_PAUSE);
+    return card;
+  }
+  return pageCard(title ?? 'This cannot be loaded now', sentence(failure.message),
+    button('Try again', retry, 'primary'));
 }
 
 /**

@@ -15,6 +15,13 @@ export async function loadSession() {
   return use(await send('GET', drive('session')));
 }
 
+/** Resolves with {State, Reason, Advice} if the server says that it has no usable directory, and else with null. */
+export async function missingDirectory() {
+  const health = await fetch(new URL('../health/ready', import.meta.url), { cache: 'no-store' })
+    .then((answer) => answer.json()).catch(() => null);
+  return health?.Directory && health.Directory.State !== 'up' ? health.Directory : null;
+}
+
 /** Posts to a route that answers with a new session, and returns that session. */
 export async function startSession(route, body) {
   return use(await send('POST', drive(route), body));

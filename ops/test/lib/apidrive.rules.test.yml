@@ -41,6 +41,105 @@ tests:
               summary: a cannot store or serve files
               action: "GET /health/ready says what is missing. Usually PostgreSQL is down or not responding: check its service and log."
 
+  - name: a failover, then a directory that stays away; a storage node never has one
+    interval: 1m
+    input_series:
+      - series: apidrive_directory_state{job="apidrive", instance="a", node="a", state="unreachable"}
+        values: 0x2 1 0x4 1x10
+      - series: apidrive_directory_state{job="apidrive", instance="b", node="b", state="unreachable"}
+        values: 0x2 1 0x4 1x10
+      - series: apidrive_directory_state{job="apidrive", instance="c", node="c", state="storage-node"}
+        values: 1x20
+      - series: apidrive_directory_state{job="apidrive", instance="a", node="a", state="up"}
+        values: 1x2 0 1x4 0x10
+    alert_rule_test:
+      - {eval_time: 5m, alertname: ApiDriveDirectoryAway}
+      - eval_time: 13m
+        alertname: ApiDriveDirectoryAway
+        exp_alerts:
+          - exp_labels: {job: apidrive, state: unreachable, severity: page}
+            exp_annotations:
+              summary: Files and accounts are unavailable on 2 nodes; the directory is unreachable
+              action: "GET /health/ready on a node says what happened and what to do. See 'When the directory is away' in operations.md."
+
+  - name: a new drive that gets no dump
+    interval: 1m
+    input_series:
+      - series: apidrive_directory_undumped_seconds{job="apidrive", instance="a", node="a"}
+        values: 0+60x20
+      - series: apidrive_directory_dump_copies{job="apidrive", instance="a", node="a"}
+        values: 0x20
+    alert_rule_test:
+      - {eval_time: 5m, alertname: ApiDriveNoDump}
+      - eval_time: 15m
+        alertname: ApiDriveNoDump
+        exp_alerts:
+          - exp_labels: {job: apidrive, severity: page}
+            exp_annotations:
+              summary: The directory has had no dump for 15m 0s
+              action: "If the directory is lost now, so are all files. Check the job directory-dump on the admin page, and the log."
+
+  - name: dumps that stop
+    interval: 1m
+    input_series:
+      - series: apidrive_directory_undumped_seconds{job="apidrive", instance="a", node="a"}
+        values: 0+60x140
+      - series: apidrive_directory_dump_copies{job="apidrive", instance="a", node="a"}
+        values: 3x140
+    alert_rule_test:
+      - {eval_time: 70m, alertname: ApiDriveNoDump}
+      - {eval_time: 70m, alertname: ApiDriveDumpOverdue}
+      - eval_time: 130m
+        alertname: ApiDriveDumpOverdue
+        exp_alerts:
+          - exp_labels: {job: apidrive, severity: ticket}
+            exp_annotations:
+              summary: Changes of the last 2h 10m 0s are in no dump
+              action: "If the directory is lost now, so are these changes. Check the job directory-dump on the admin page, and the log."
+
+  - name: a directory without standbys
+    interval: 1m
+    input_series:
+      - series: apidrive_directory_synchronous{job="apidrive", instance="a", node="a"}
+        values: 0x20
+      - series: apidrive_directory_copies{job="apidrive", instance="a", node="a"}
+        values: 1x20
+    alert_rule_test:
+      - {eval_time: 15m, alertname: ApiDriveCommitsNotSynchronous}
+
+  - name: standbys that no commit waits for
+    interval: 1m
+    input_series:
+      - series: apidrive_directory_synchronous{job="apidrive", instance="a", node="a"}
+        values: 0x20
+      - series: apidrive_directory_copies{job="apidrive", instance="a", node="a"}
+        values: 3x20
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: ApiDriveCommitsNotSynchronous
+        exp_alerts:
+          - exp_labels: {job: apidrive, severity: page}
+            exp_annotations:
+              summary: The directory confirms changes before a standby has them
+              action: "A failover can lose confirmed changes. Set synchronous_standby_names, or synchronous_mode_strict in Patroni."
+
+  - name: a cluster that gives up synchronous commits when its standbys fail
+    interval: 1m
+    input_series:
+      - series: apidrive_directory_synchronous{job="apidrive", instance="a", node="a"}
+        values: 1x10 0x10
+      - series: apidrive_directory_copies{job="apidrive", instance="a", node="a"}
+        values: 3x10 1x10
+    alert_rule_test:
+      - {eval_time: 10m, alertname: ApiDriveCommitsNotSynchronous}
+      - eval_time: 18m
+        alertname: ApiDriveCommitsNotSynchronous
+        exp_alerts:
+          - exp_labels: {job: apidrive, severity: page}
+            exp_annotations:
+              summary: The directory confirms changes before a standby has them
+              action: "A failover can lose confirmed changes. Set synchronous_standby_names, or synchronous_mode_strict in Patroni."
+
   - name: two WARs on one database that is nearly full
     interval: 1m
     input_series:

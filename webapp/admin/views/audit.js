@@ -3,6 +3,7 @@
 import * as api from '../api.js';
 import { card, el, head, table } from '../dom.js';
 import { at } from '../format.js';
+import { host } from './network/servers.js';
 
 const ROWS = 50;
 
@@ -19,6 +20,7 @@ export const audit = {
         { title: 'From', kind: 'mono', cell: (row) => row.Client?.replace(/\/32$/, '') ?? 'this machine' },
         { title: 'Action', cell: (row) => row.Action },
         { title: 'Subject', kind: 'mono', cell: (row) => row.Subject },
+        { title: 'Server', has: (row) => row.Server, cell: (row) => host(row.Server) },
         { title: 'Outcome',
           cell: (row) => (/^(done|begun)$/.test(row.Outcome) ? row.Outcome
             : el('span', { class: 'pill bad' }, row.Outcome)) },

@@ -3,6 +3,7 @@
 import * as api from '../api.js';
 import { card, el, head, table } from '../dom.js';
 import { ago, at, count, ms } from '../format.js';
+import { host } from './network/servers.js';
 
 const REFRESH_MS = 5_000;
 
@@ -16,13 +17,14 @@ export const jobs = {
       box.replaceChildren(table('Jobs', [
         { title: 'Job', cell: (job) => [el('strong', {}, job.Name), el('p', { class: 'hint' }, job.Description)] },
         { title: 'State', cell: state },
-        { title: 'Last run', kind: 'nowrap', has: (job) => job.LastRun,
+        { title: 'Last run', kind: 'nowrap', has: (job) => job.RunsHere && job.LastRun,
           cell: (job) => el('span', { title: at(job.LastRun) }, `${ago(job.LastRun)}, ${ms(job.LastMs)}`) },
-        { title: 'Next run', kind: 'nowrap',
+        { title: 'Next run', kind: 'nowrap', has: (job) => job.RunsHere,
           cell: (job) => el('span', { title: at(job.NextRun) }, job.Running ? 'now' : ago(job.NextRun)) },
-        { title: 'Steps', kind: 'number', has: (job) => job.Steps, cell: (job) => count(job.Steps) },
+        { title: 'Steps', kind: 'number', has: (job) => job.RunsHere && job.Steps,
+          cell: (job) => count(job.Steps) },
         { title: 'Failures', kind: 'number', has: (job) => job.Failures, cell: (job) => count(job.Failures) },
-        { title: 'Actions', spoken: true, kind: 'actions',
+        { title: 'Actions', spoken: true, kind: 'actions', has: (job) => job.RunsHere,
           cell: (job) => el('button', { class: 'small quiet', type: 'button', 'aria-label': `Run ${job.Name} now`,
             click: () => run(job) }, 'Run now') },
       ], list, 'There are no jobs.'));
@@ -40,6 +42,9 @@ export async function runJob({ Name }, { notify }) {
 }
 
 function state(job) {
+  if (!job.RunsHere) {
+    return el('span', { class: 'soft' }, job.RunsOn ? `runs on ${host(job.RunsOn)}` : 'waits for the directory');
+  }
   if (job.LastError) {
     return [el('span', { class: 'pill bad' }, 'failed'), el('p', { class: 'error' }, job.LastError)];
   }

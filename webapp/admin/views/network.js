@@ -30,7 +30,8 @@ export const network = {
 
     /** Reloads the values that change every second. */
     const refresh = async () => {
-      const [here, repair] = await Promise.all([api.get('network'), api.get('network/repair'), servers.load()])
+      const [here, repair, directory] = await Promise.all(
+        [api.get('network'), api.get('network/repair'), api.get('directory'), servers.load()])
         .catch((error) => {
           morphChildren(box.copies, [copiesUnknown(error)]);
           throw error;
@@ -40,7 +41,7 @@ export const network = {
         : { ...list, servers: list.servers.map(({ Id }) => known.get(Id)) };
       morphChildren(box.copies, [copiesCard(repair.Copies, here.Members)]);
       morphChildren(box.count, [countServers(list, here)]);
-      morphChildren(box.servers, servers.draw(node.Id, risk.Servers));
+      morphChildren(box.servers, servers.draw(node.Id, risk.Servers, directory));
       const used = known.get(node.Id)?.Slots.Used ?? repair.Drain.Left;
       morphChildren(box.state, ownState(here, node, repair.Drain, used));
     };

@@ -2,6 +2,7 @@
 
 import { unreachable } from '../../shared/http.js';
 import * as api from '../api.js';
+import { isStorageServer, lacksDirectory } from '../directory.js';
 import { el } from '../dom.js';
 import { morphChildren } from '../morph.js';
 import { poll } from '../poll.js';
@@ -17,6 +18,7 @@ const TIMEOUT = 30_000;
 const PATIENCE = 3_000; // the first drawing waits this long for all sources, so that the page does not jump
 /** Each source is read on its own, so that a slow or failing one does not hold up the others. */
 const SOURCES = {
+  directory: { subject: 'the directory', interval: OFTEN, read: () => api.get('directory') },
   here: { subject: 'the network', interval: OFTEN, read: () => api.get('network') },
   repair: { subject: 'copies', interval: OFTEN, read: () => api.get('network/repair') },
   servers: { subject: 'servers', interval: OFTEN, read: async () => (await fetchServers()).servers },
@@ -45,18 +47,23 @@ export const overview = {
         failures.set(name, { subject: SOURCES[name].subject, error });
         if (error.status === 401 && view.isConnected) {
           tools.attempt(() => Promise.reject(error));
+        } else if (name === 'directory' && lacksDirectory(error) && view.isConnected) {
+          tools.leave(); // the server can no longer tell who is signed in
         }
       }
     };
     const draw = () => {
-      const problems = problemsOf(known, [...failures.values()], tools);
+      const isExplained = ({ error }) => lacksDirectory(error) && known.directory && known.directory.State !== 'up';
+      const problems = problemsOf(known, [...failures.values()].filter((failure) => !isExplained(failure)), tools);
+      const isComplete = names.every((name) => name in known || failures.has(name));
       morphChildren(view, [
-        stateLine(known, problems, names.every((name) => name in known)),
+        stateLine(known, problems, isComplete),
+        namesLine(known.directory),
         problems.length === 0 ? null
           : el('ul', { class: 'problems', 'data-key': 'problems', 'aria-label': 'Needs attention' },
             problems.map((problem) => problemItem(problem, tools))),
         known.masterKey ? masterKeyCard(known.masterKey, tools) : null,
-        known.servers ? serversCard(known.servers) : null,
+        known.servers ? serversCard(known.servers, known.directory) : null,
         el('div', { class: 'grid wide', 'data-key': 'more' },
           known.spaces && spacesCard(known.spaces), known.samples && activityCard(known.samples))]);
     };
@@ -81,17 +88,31 @@ const inTime = (request) => new Promise((resolve, reject) => {
   request.then(resolve, reject);
 });
 
-/** Used space, files, copies and state. The state is "healthy" only if all sources answered and show no problem. */
-function stateLine({ storage, spaces, repair }, problems, isComplete) {
-  const files = storage && spaces && spaces.reduce((all, space) => all + space.Files, storage.Uploads);
+/**
+ * Used space, files, copies and state. The state is "healthy" only if all sources answered and show no problem, and
+ * the line says how many copies the names have. A storage server cannot know that.
+ */
+function stateLine({ storage, spaces, repair, directory }, problems, isComplete) {
+  const safety = directory?.Safety;
+  const files = storage && spaces && spaces.reduce((all, space) => all + space.Files, storage.Uploads ?? 0);
   const parts = [
     storage && `${bytes(storage.UsedBytes)} of ${bytes(storage.TotalBytes)}`,
     files > 0 && plural(files, 'file', 'files'),
-    repair && (repair.Copies.UnderReplicated ? 'up to ' : '') + plural(repair.Copies.Wanted, 'copy', 'copies'),
+    repair && !safety?.Alone
+      && (repair.Copies.UnderReplicated ? 'up to ' : '') + plural(repair.Copies.Wanted, 'copy', 'copies'),
+    safety?.Headline,
   ];
-  const calm = isComplete ? ['good', 'healthy'] : ['soft', 'checking…'];
-  const [kind, state] = problems.length > 0 ? ['warn', problems[0].state] : calm;
+  const unknown = ['soft', isComplete && isStorageServer(directory) ? 'storage server' : 'checking…'];
+  const calm = isComplete && safety ? ['good', 'healthy'] : unknown;
+  const [kind, state] = problems.length > 0 ? [problems[0].kind ?? 'warn', problems[0].state] : calm;
   return el('h1', { class: 'state' },
     parts.filter(Boolean).flatMap((part) => [el('span', {}, part, el('span', { class: 'dot' }, ' ·')), ' ']),
     el('span', { class: kind, 'data-key': 'state', 'aria-live': 'polite' }, state));
+}
+
+/** Where the names are, and what the loss of that place would cost. */
+function namesLine(directory) {
+  const text = isStorageServer(directory) ? `${directory.Reason} A full server shows the state of the drive.`
+    : directory?.Safety?.Summary;
+  return text ? el('p', { class: 'names', 'data-key': 'names' }, text) : null;
 }

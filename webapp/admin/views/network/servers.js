@@ -64,8 +64,11 @@ export class Servers {
     return this.#next === null && this.#pages.length === 1 && !this.#zone.value && !this.#state.value;
   }
 
-  /** Builds the table. `own` is this server's id; `risk` counts the chunks whose only copy is on each server. */
-  draw(own, risk) {
+  /**
+   * Builds the table. `own` is this server's id; `risk` counts the chunks whose only copy is on each server;
+   * `directory` is the answer of that route.
+   */
+  draw(own, risk, directory) {
     const lost = new Map(risk.map(({ Id, Chunks }) => [Id, Chunks]));
     morphChildren(this.#zones,
       [...new Set(this.#rows.map((server) => server.Zone))].map((zone) => el('option', { value: zone })));
@@ -73,6 +76,7 @@ export class Servers {
     return [
       table('Servers', [
         { title: 'Server', cell: (server) => nameCell(server, own) },
+        { title: 'Role', cell: (server) => role(server, directory) },
         { title: 'Zone', cell: (server) => [server.Zone,
           server.Group === DEFAULT_GROUP ? null : el('p', { class: 'under' }, `group ${server.Group}`)] },
         { title: 'State', cell: (server) => state(server.State) },
@@ -101,6 +105,13 @@ export class Servers {
 /** A badge for a state, highlighted if the state needs attention. */
 export function state(name) {
   return el('span', { class: `pill ${STATE_CLASSES[name] ?? 'warm'}` }, name);
+}
+
+/** What a server does: its role, and below it what it does for the directory. */
+export function role({ Id, Role }, directory) {
+  const duties = [Id === directory?.Server && 'has the directory',
+    Id === directory?.JobServer && (Id === directory.Server ? 'runs its jobs' : 'runs the directory’s jobs')];
+  return el('div', {}, Role, duties.filter(Boolean).map((duty) => el('p', { class: 'under' }, duty)));
 }
 
 /** A URL without its scheme and trailing slash. */

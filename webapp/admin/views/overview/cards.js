@@ -3,7 +3,7 @@
 import { el, meter, svg, table } from '../../dom.js';
 import { bytes, plural } from '../../format.js';
 import { addServer } from '../network/dialogs.js';
-import { host, spaceUsed, state } from '../network/servers.js';
+import { host, role, spaceUsed, state } from '../network/servers.js';
 
 const MAX_SERVERS = 8;
 const MAX_SPACES = 5;
@@ -11,17 +11,17 @@ const SAMPLES = 720; // in an hour
 const SAMPLE_SECONDS = 5;
 const HEIGHT = 36; // of a small chart
 
-export function serversCard(servers) {
+export function serversCard(servers, directory) {
   const sorted = servers.toSorted((one, other) => one.Url.localeCompare(other.Url));
   return summary('Servers', el('button', { class: 'button', type: 'button', click: addServer }, 'Add a server'),
     table('Servers', [
       { title: 'Name', cell: ({ Url, Zone }) => el('div', { class: 'named' }, el('div', {},
         el('a', { href: '#network' }, host(Url)), ' ', Zone !== 'default' && el('span', { class: 'soft' }, Zone))) },
+      { title: 'Role', has: () => servers.length > 1, cell: (server) => role(server, directory) },
       { title: 'State', cell: (server) => state(server.State) },
       { title: 'Space used', kind: 'half', cell: (server) => spaceUsed(server.Slots) },
     ], sorted.slice(0, MAX_SERVERS), '', (server) => server.Id),
-    servers.length > MAX_SERVERS && el('p', {}, el('a', { href: '#network' }, 'All servers')),
-    servers.length === 1 && el('p', { class: 'hint' }, 'With one server, files are only as safe as its backups.'));
+    servers.length > MAX_SERVERS && el('p', {}, el('a', { href: '#network' }, 'All servers')));
 }
 
 export function spacesCard(spaces) {

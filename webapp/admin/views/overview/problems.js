@@ -1,10 +1,11 @@
-// Finds what needs attention. A problem is {key, state, title, text, progress, actions}: `state` is its short form for
-// the first line, and an action is a label with a function or an address.
+// Finds what needs attention. A problem is {key, kind, state, title, text, note, progress, actions}: `kind` is "bad"
+// for an outage, `state` is the short form for the first line, and an action is a label with a function or an address.
 
 import { sentence } from '../../../shared/format.js';
 import * as api from '../../api.js';
+import { withCommands } from '../../directory.js';
 import { el } from '../../dom.js';
-import { ago, bytes, date, plural } from '../../format.js';
+import { bytes, date, plural } from '../../format.js';
 import { icon } from '../../icons.js';
 import { freeDeleted } from '../files.js';
 import { runJob } from '../jobs.js';
@@ -12,12 +13,11 @@ import { missingCopies } from '../network/copies.js';
 import { addServer, forget } from '../network/dialogs.js';
 import { host } from '../network/servers.js';
 import { edit } from '../people/dialogs.js';
+import { directoryAway, directoryWarnings } from './directory.js';
 
 const NEARLY_FULL = 0.9;
 const RECENT_SAMPLES = 60; // five minutes
 const FAILED_SAMPLES = 6; // a busy server refuses requests now and then, and clients retry them
-const DUMP_JOB = 'directory-dump';
-const MAX_DUMP_AGE = 6 * 3_600_000; // ms; the job runs hourly, and less often for a huge directory
 const PUBLIC_SPACES = ['public', 'sos', 'dtfc', 'hifadhi']; // they have no account
 const NAMED_STORES = 3;
 const STORAGE_GUIDE = [['What to do', '../docs/storage.html#when-a-store-fails']];
@@ -25,26 +25,27 @@ const list = new Intl.ListFormat('en-GB');
 
 /** Returns the problems, the gravest first. A source that has not answered is missing from the first argument. */
 export function problemsOf(
-  { here, repair, storage, stores, servers = [], jobs = [], spaces = [], owners = [], samples = [] }, failures, tools,
+  { directory, here, repair, storage, stores, servers = [], jobs = [], spaces = [], owners = [], samples = [] },
+  failures, tools,
 ) {
   const away = servers.filter(({ State }) => State === 'dead' || State === 'suspect');
-  const dumpJob = jobs.find(({ Name }) => Name === DUMP_JOB);
-  const needsDump = servers.filter(({ State }) => State === 'active').length > 1 && spaces.some(({ Files }) => Files);
+  const outage = directory && directoryAway(directory);
   return [
+    outage,
     failures.length > 0 && unchecked(failures, tools),
     stores?.UnreadableStripes > 0 && unreadable(stores.UnreadableStripes),
     storage?.DamagedChunks > 0 && damaged(storage.DamagedChunks),
     ['low', 'full'].includes(storage?.Disk) && diskFull(storage.Disk === 'low' ? 'nearly full' : 'full', tools),
     ...away.map((server) => serverAway(server, away.length, tools)),
     here && repair && copies(repair, here),
+    ...(directory ? directoryWarnings(directory, jobs, storage?.UnsafeSettings ?? [], tools) : []),
     stores?.DegradedStripes > 0 && degraded(stores.DegradedStripes),
     stores?.FailingStores > 0 && storesFailing(stores),
     ...servers.filter(({ State, Slots }) => State === 'active' && isNearlyFull(Slots.Used, Slots.Total))
       .map((server) => serverFull(server, tools)),
-    dumpJob && (dumpJob.LastError || (needsDump && isStale(storage?.DumpedAt)))
-      && dumpOverdue(dumpJob, storage?.DumpedAt, tools),
-    ...jobs.filter((job) => job.LastError && job !== dumpJob).map((job) => jobFailed(job, tools)),
-    samples.slice(-RECENT_SAMPLES).filter(({ Failures }) => Failures > 0).length >= FAILED_SAMPLES && requestsFailed(),
+    ...jobs.filter((job) => job.LastError && !outage).map((job) => jobFailed(job, tools)),
+    !outage && samples.slice(-RECENT_SAMPLES).filter(({ Failures }) => Failures > 0).length >= FAILED_SAMPLES
+      && requestsFailed(),
     here?.Mismatch && incompatible(here),
     here && here.State !== 'active' && notActive(here, tools),
     storage?.UnsafeSettings.length > 0 && unsafeDatabase(storage.UnsafeSettings),
@@ -53,17 +54,16 @@ export function problemsOf(
   ].filter(Boolean);
 }
 
-export function problemItem({ key, title, text, progress, actions }, { attempt }) {
-  return el('li', { class: 'card', 'data-key': key }, icon('warn'),
-    el('div', {}, el('h2', {}, title), text ? el('p', {}, text) : null),
+export function problemItem({ key, kind = '', title, text, note, progress, actions }, { attempt }) {
+  return el('li', { class: `card ${kind}`, 'data-key': key }, icon('warn'),
+    el('div', {}, el('h2', {}, title), text ? el('p', {}, withCommands(text)) : null,
+      note ? el('p', { class: 'hint' }, note) : null),
     el('div', { class: 'remedies' }, progress, actions.map(([label, action]) => (typeof action === 'string'
       ? el('a', { class: 'button', 'data-key': label, href: action }, label)
       : el('button', { class: 'button', type: 'button', 'data-key': label, click: () => attempt(action) }, label)))));
 }
 
 const isNearlyFull = (used, limit) => limit > 0 && used >= NEARLY_FULL * limit;
-
-const isStale = (dumpedAt) => dumpedAt && Date.now() - new Date(dumpedAt) > MAX_DUMP_AGE;
 
 const fullness = (used, limit) => (used >= limit ? 'full' : 'nearly full');
 
@@ -135,14 +135,6 @@ const serverFull = ({ Id, Url, Slots: { Used, Total } }, tools) => ({
 const jobFailed = (job, tools) => ({
   key: `job ${job.Name}`, state: 'a job failed', title: `The job “${job.Name}” failed`, text: sentence(job.LastError),
   actions: [['Run it again', () => runJob(job, tools)]],
-});
-
-const dumpOverdue = (job, dumpedAt, tools) => ({
-  key: 'dump', state: 'names not backed up',
-  title: `Names and folders ${dumpedAt ? `were last backed up ${ago(dumpedAt)}` : 'are not backed up'}`,
-  text: 'If this server is lost, the others cannot restore recent changes to files and accounts.'
-    + (job.LastError ? ` ${sentence(job.LastError)}` : ''),
-  actions: [['Back up now', () => runJob(job, tools)]],
 });
 
 const unsafeDatabase = (settings) => ({

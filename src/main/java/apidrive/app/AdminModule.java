@@ -13,6 +13,7 @@ import apidrive.api.admin.ChunkAdminResource;
 import apidrive.api.admin.ChunkTable;
 import apidrive.api.admin.ClientResource;
 import apidrive.api.admin.DatabaseResource;
+import apidrive.api.admin.DirectoryResource;
 import apidrive.api.admin.DocumentReader;
 import apidrive.api.admin.FsckResource;
 import apidrive.api.admin.HealResource;
@@ -29,17 +30,20 @@ import apidrive.api.admin.StorageResource;
 import apidrive.api.admin.auth.FirstLink;
 import apidrive.api.admin.auth.SessionResource;
 import apidrive.api.admin.auth.TokenResource;
+import apidrive.api.node.DirectoryStatusJob;
 import apidrive.api.node.NodeResource;
 import apidrive.chunk.LeaseClock;
 import apidrive.chunk.postgres.PinCheck;
 import apidrive.chunk.postgres.PostgresPins;
 import apidrive.chunk.postgres.SlotCheck;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.fsck.Check;
 import apidrive.common.job.JobRunner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Disk;
 import apidrive.common.sql.SqlFailure;
+import apidrive.common.wire.NodeId;
 import apidrive.directory.Contents;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.LoginThrottle;
@@ -66,7 +70,6 @@ final class AdminModule implements AutoCloseable {
     private final NodeResource.Identity identity;
     private final Database database;
     private final Disk disk;
-    private final BooleanSupplier isDirectoryHere;
     private final Database directory;
     private final StorageModules storage;
     private final PieceTable pieces;
@@ -74,7 +77,9 @@ final class AdminModule implements AutoCloseable {
     private final InstantSource clock;
     private final LeaseClock leaseClock;
     private final Instant startedAt;
+    private final DirectoryModule directoryModule;
     private final DirectoryConnection connection;
+    private final DirectoryStatusJob directoryStatus;
     private final JobLock lock;
     private final Audit audit;
     private final MetricHistory history;
@@ -85,7 +90,6 @@ final class AdminModule implements AutoCloseable {
                 new NodeResource.Identity(storage.network().membership().id(), config.url(), config.zone(), version);
         this.database = context.database();
         this.disk = context.disk();
-        this.isDirectoryHere = context.directory()::isHere;
         this.directory = context.directoryDatabase();
         this.storage = storage;
         this.pieces = pieces;
@@ -94,6 +98,8 @@ final class AdminModule implements AutoCloseable {
         this.leaseClock = context.leaseClock();
         this.startedAt = clock.instant();
         this.connection = context.directory().connection();
+        this.directoryModule = context.directory();
+        this.directoryStatus = new DirectoryStatusJob(connection);
         this.lock = context.jobLock();
         this.audit = new Audit(connection, config.url());
         this.history = new MetricHistory(context.metrics());
@@ -105,6 +111,10 @@ final class AdminModule implements AutoCloseable {
                 maintenanceResources(stored), drive.adminResources(audit)).flatMap(List::stream).toList();
     }
 
+    DirectoryStatusJob directoryStatus() {
+        return directoryStatus;
+    }
+
     void start() {
         jobs.start(history);
     }
@@ -112,6 +122,7 @@ final class AdminModule implements AutoCloseable {
     /** Starts the jobs of a full node. For a new drive, logs a link to the admin page. */
     void startWithDirectory() {
         jobs.start(lock.guard(new SessionExpiry(lock.database(), new LoginThrottle(lock.database(), clock))));
+        jobs.start(directoryStatus);
         FirstLink link = new FirstLink(connection, config.url());
         try {
             link.step(clock.instant());  // so that the link is in the log when the node has started
@@ -142,10 +153,11 @@ final class AdminModule implements AutoCloseable {
                 new NodeAdminResource(identity, startedAt, config.settings(), storage.local().service(), table,
                         storage.network().membership()),
                 new StorageResource(new NetworkCapacity(storage.network().membership(), storage.local().service(),
-                        config.network().copies()), database, storage.objects().pins(), directory,
-                        disk),
+                        config.network().copies()), database, storage.objects().pins(), connection, disk),
                 new HistoryResource(history),
-                new JobResource(jobs, audit),
+                new JobResource(jobs, connection, lock, this::url, audit),
+                new DirectoryResource(connection, directoryStatus, lock, () -> directoryModule.place(this::url),
+                        storage.network().membership().table()::reachable),
                 new ClientResource(database, traffic.quota(), traffic.limits(), clock, audit),
                 new ChunkAdminResource(table, storage.replication().chunks(), audit),
                 new BlockResource(table, storage.replication().blocker(), audit),
@@ -158,9 +170,11 @@ final class AdminModule implements AutoCloseable {
         ReplicationModule replication = storage.replication();
         ObjectModule objects = storage.objects();
         int copies = config.network().copies();
-        BooleanSupplier hostsData = () -> isDirectoryHere.getAsBoolean() && EmptyDrive.hasData(directory);
-        BooleanSupplier isNeeded = () -> hostsData.getAsBoolean()
-                || isDirectoryHere.getAsBoolean() && objects.pins().unsettled() > 0;
+        // A directory that is away may have data.
+        BooleanSupplier hostsData =
+                () -> directoryModule.isHere() && (!connection.isUp() || EmptyDrive.hasData(directory));
+        BooleanSupplier isNeeded =
+                () -> hostsData.getAsBoolean() || directoryModule.isHere() && objects.pins().unsettled() > 0;
         return List.of(
                 new NetworkResource(config.network().name(), network.isClosed(), network.membership(), hostsData,
                         audit),
@@ -176,16 +190,31 @@ final class AdminModule implements AutoCloseable {
         return List.of(fsckResource(stored), new ReleaseResource(database, directory, clock, audit));
     }
 
+    private String url(NodeId node) {
+        return storage.network().membership().table().find(node).map(member -> member.profile().url().toString())
+                .orElse("the server " + node);
+    }
+
     private FsckResource fsckResource(PieceModule stored) {
         ReplicationModule replication = storage.replication();
         TreeFindings findings =
                 new TreeFindings(replication.chunks(), replication.repairRequests(), new PostgresPins(database));
         ObjectReader reader = storage.objects().reader(replication.chunks()::peek);
         return new FsckResource(Map.of(
-                "files", new TreeCheck(new Contents(directory), reader, replication.locator(), findings, clock),
-                "objects", new TreeCheck(storage.objects().pins(), reader, replication.locator(), findings, clock),
-                "pieces", stored.check(),
+                "files", ofDirectory(
+                        new TreeCheck(new Contents(directory), reader, replication.locator(), findings, clock)),
+                "objects", ofDirectory(
+                        new TreeCheck(storage.objects().pins(), reader, replication.locator(), findings, clock)),
+                "pieces", ofDirectory(stored.check()),
                 "chunks", new PinCheck(database, storage.local().lease(), leaseClock),
                 "slots", new SlotCheck(database)), audit);
+    }
+
+    /** Returns a check that fails at once while the directory is away. */
+    private Check ofDirectory(Check check) {
+        return after -> {
+            connection.requireUp();
+            return check.check(after);
+        };
     }
 }

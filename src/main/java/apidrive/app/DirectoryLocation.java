@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 
 import apidrive.app.postgres.EmbeddedDirectory;
@@ -29,6 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 final class DirectoryLocation implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryLocation.class);
+    private static final Pattern SERVERS = Pattern.compile("jdbc:postgresql://([^/?]+)");
     private static final String IDENTITY = "SELECT FROM directory.identity";
 
     enum Kind { CONFIGURED, FROM_PEER, EMBEDDED, NODE_DATABASE }
@@ -62,6 +66,21 @@ final class DirectoryLocation implements AutoCloseable {
     /** Returns how the place in use was found, at once; empty if there is none. */
     Optional<Kind> kind() {
         return place.map(Place::kind);
+    }
+
+    /** Returns the node on whose machine the directory is; empty for a database of its own, or if unknown. */
+    Optional<UUID> host() {
+        return kind().flatMap(kind -> switch (kind) {
+            case CONFIGURED -> Optional.empty();
+            case FROM_PEER -> savedAddress().flatMap(DirectoryAddress::host);
+            case EMBEDDED, NODE_DATABASE -> self();
+        });
+    }
+
+    /** Returns the servers in the URL of the directory's database, each as host and port. Never waits. */
+    List<String> databaseServers() {
+        return place.flatMap(known -> known.pools().address()).map(jdbc -> SERVERS.matcher(jdbc.url()))
+                .filter(Matcher::lookingAt).map(url -> List.of(url.group(1).split(","))).orElse(List.of());
     }
 
     synchronized boolean isKnown() {

@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
+import apidrive.api.admin.DirectoryResource.Place;
 import apidrive.cluster.membership.KnownDirectory;
 import apidrive.cluster.membership.PeerTable;
 import apidrive.cluster.transport.PeerRoute;
@@ -74,6 +76,13 @@ final class DirectoryModule implements AutoCloseable {
     /** Whether the directory is on this node's machine, and so is lost with it. */
     boolean isHere() {
         return location.isHere();
+    }
+
+    /** Says where the directory is. {@code urls} returns the URL of a node. */
+    Place place(Function<NodeId, String> urls) {
+        Optional<NodeId> host = location.host().map(NodeId::new);
+        return new Place(host, host.map(urls).map(url -> List.of(url.replaceFirst("^https?://", "")))
+                .orElseGet(location::databaseServers));
     }
 
     /** The routes that the nodes of a closed network call. */

@@ -232,7 +232,7 @@ public final class Node implements AutoCloseable {
 
     private Readiness createReadiness() {
         Map<String, BooleanSupplier> checks = new LinkedHashMap<>();
-        checks.put("Database", () -> context.database().first(NODE_ID, row -> true).isPresent());
+        checks.put(Readiness.DATABASE, () -> context.database().first(NODE_ID, row -> true).isPresent());
         checks.put("Partitions", chunks::isReady);
         checks.put("Identity", () -> network.hasUniqueIdentity() && !wipedDisk.isRefusing());
         if (context.directory().isFullNode()) {
@@ -252,7 +252,7 @@ public final class Node implements AutoCloseable {
                         load, context.clock()),
                 new NetworkInfoResource(settings.name(), settings.partitionBits(), settings.copies(), settings.ack(),
                         network.isClosed()),
-                new HealthResource(readiness, context.disk(), context.metrics())));
+                new HealthResource(readiness, context.directory().connection(), context.disk(), context.metrics())));
         all.addAll(admin.resources(access.authenticator(), traffic, drive, pieces));
         all.addAll(keys.resources(access.authenticator()));
         all.addAll(objects.resources());
@@ -307,6 +307,7 @@ public final class Node implements AutoCloseable {
         metrics.registerReplication(replication, context.leaseClock());
         metrics.registerObjects(objects);
         metrics.registerStores(pieces.problems());
+        metrics.registerDirectory(context.directory().connection(), admin.directoryStatus(), context.jobLock());
         metrics.registerJobs(jobs);
     }
 

@@ -3,7 +3,10 @@ package apidrive.app;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
+import apidrive.api.node.DirectoryStatusJob;
+import apidrive.api.node.DirectoryStatusJob.Status;
 import apidrive.api.node.Readiness;
 import apidrive.chunk.ChunkService;
 import apidrive.chunk.LeaseClock;
@@ -13,6 +16,9 @@ import apidrive.cluster.membership.member.RejectionReason;
 import apidrive.cluster.repair.RepairJobs;
 import apidrive.common.job.JobRunner;
 import apidrive.common.sql.Disk;
+import apidrive.directory.connection.DirectoryConnection;
+import apidrive.directory.connection.DirectoryState;
+import apidrive.directory.connection.JobLock;
 import apidrive.directory.store.StoreProblemsJob;
 import apidrive.http.RequestMetrics;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -112,6 +118,25 @@ final class NodeMetrics implements AutoCloseable {
                 () -> job.latest().map(problems -> (double) problems.unreadable()).orElse(Double.NaN));
     }
 
+    /** Registers gauges that never ask the directory. Those from {@code job} are NaN while it is away. */
+    void registerDirectory(DirectoryConnection directory, DirectoryStatusJob job, JobLock lock) {
+        for (DirectoryState state : DirectoryState.values()) {
+            Gauge.builder("apidrive.directory.state", () -> directory.state() == state ? 1 : 0)
+                    .tag("state", state.text()).description("1 for the current state of the directory, otherwise 0")
+                    .register(registry);
+        }
+        gauge("apidrive.directory.jobs", "1 if this node runs the jobs of the directory", () -> lock.isHeld() ? 1 : 0);
+        statusGauge(job, "apidrive.directory.epoch", "Epoch of the directory", Status::epoch);
+        statusGauge(job, "apidrive.directory.copies", "Database servers that have the directory",
+                status -> status.copies().total());
+        statusGauge(job, "apidrive.directory.synchronous", "1 if each commit waits for a standby, otherwise 0",
+                status -> status.copies().isSynchronous() ? 1 : 0);
+        statusGauge(job, "apidrive.directory.dump.copies", "Nodes that have the last dump; 0 if there is none",
+                status -> status.dump().copies());
+        statusGauge(job, "apidrive.directory.undumped.seconds", "Age of the oldest change that is in no dump",
+                status -> status.undumpedFor().toSeconds());
+    }
+
     /** Registers counters for the jobs that have been started so far. */
     void registerJobs(JobRunner jobs) {
         for (JobRunner.Status job : jobs.statuses()) {
@@ -131,9 +156,14 @@ final class NodeMetrics implements AutoCloseable {
         Gauge.builder(name, value).description(description).register(registry);
     }
 
-    /** Registers a gauge that runs a query. It is NaN while the node is not ready, because the query could hang. */
+    /** Registers a gauge that runs a query. It is NaN while the database fails, because the query could hang. */
     private void databaseGauge(String name, String description, Supplier<Number> query) {
-        gauge(name, description, () -> readiness.isReady() ? query.get() : Double.NaN);
+        gauge(name, description, () -> readiness.hasDatabase() ? query.get() : Double.NaN);
+    }
+
+    private void statusGauge(DirectoryStatusJob job, String name, String description, ToLongFunction<Status> value) {
+        gauge(name, description, () -> job.current().map(status -> (double) value.applyAsLong(status))
+                .orElse(Double.NaN));
     }
 
     private static JobRunner.Status status(JobRunner jobs, String name) {

@@ -45,6 +45,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             SpacesCommand.class, ShareCommand.class, SharesCommand.class, UnshareCommand.class, StorageCommand.class,
             EncryptionCommand.class,
             PutCommand.class, GetCommand.class, VerifyCommand.class, RenewCommand.class, ReplicateCommand.class,
+            StatusCommand.class,
             SlotsCommand.class, ServersCommand.class, JoinCommand.class, StateCommand.class, DrainCommand.class,
             SyncReplicasCommand.class, FsckCommand.class, VersionCommand.class, CommandsCommand.class,
             FlagsCommand.class, DesktopCommand.class, GenerateCompletion.class, HelpCommand.class})
@@ -56,7 +57,7 @@ public final class ApiDriveCommand {
             new Group("Links and sharing", "share", "shares", "unshare", "get"),
             new Group("Storage", "storage", "member"),
             new Group("Files without a path", "put", "renew"),
-            new Group("Server", "serve", "demo", "admin-link", "slots"),
+            new Group("Server", "serve", "demo", "admin-link", "status", "slots"),
             new Group("Network", "servers", "join-token", "join", "drain", "state", "keys"),
             new Group("Repair", "fsck", "verify", "replicate", "sync-replicas", "directory"),
             new Group("Other"));

@@ -195,6 +195,16 @@ public final class TestDatabase implements AutoCloseable {
         execute(server.getPostgresDatabase(), sql);
     }
 
+    /** Ends all connections and refuses new ones, like a server that is down. */
+    public void refuseConnections() {
+        executeOutside("ALTER DATABASE " + name + " ALLOW_CONNECTIONS false");
+        executeOutside("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '" + name + "'");
+    }
+
+    public void allowConnections() {
+        executeOutside("ALTER DATABASE " + name + " ALLOW_CONNECTIONS true");
+    }
+
     /** The first column of the first row, as superuser. */
     public long number(String sql) {
         try (Connection connection = superuser().getConnection(); Statement statement = connection.createStatement();

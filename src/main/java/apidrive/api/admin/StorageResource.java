@@ -7,7 +7,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Disk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.dump.DumpStatus;
+import apidrive.directory.connection.DirectoryConnection;
 import apidrive.object.ObjectPins;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -20,12 +20,12 @@ public final class StorageResource {
     private final Supplier<Capacity> capacity;
     private final CachedQuery<Long> damaged;
     private final CachedQuery<Long> uploads;
-    private final Database directory;
+    private final DirectoryConnection directory;
     private final DatabaseStatistics statistics;
     private final Disk disk;
 
-    public StorageResource(Supplier<Capacity> capacity, Database database, ObjectPins pins, Database directory,
-            Disk disk) {
+    public StorageResource(Supplier<Capacity> capacity, Database database, ObjectPins pins,
+            DirectoryConnection directory, Disk disk) {
         this.capacity = capacity;
         this.damaged = new CachedQuery<>(new ChunkTable(database)::countDamaged);
         this.uploads = new CachedQuery<>(pins::countUploads);
@@ -38,8 +38,8 @@ public final class StorageResource {
     public Document storage() {
         Capacity room = capacity.get();
         return new Document().with("TotalBytes", room.total()).with("UsedBytes", room.total() - room.free())
-                .with("DamagedChunks", damaged.result()).with("Uploads", uploads.result())
-                .with("DumpedAt", DumpStatus.read(directory).dumpedAt().orElse(null))
+                .with("DamagedChunks", damaged.result())
+                .with("Uploads", directory.isUp() ? uploads.result() : null)
                 .with("UnsafeSettings", statistics.unsafeSettings()).with("Disk", disk.state().text());
     }
 }

@@ -9,6 +9,8 @@ import apidrive.common.job.SharedRun;
 import apidrive.common.sql.Disk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.directory.connection.DirectoryConnection;
+import apidrive.directory.connection.DirectoryState;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -22,11 +24,14 @@ public final class HealthResource {
     private static final Duration TIMEOUT = Duration.ofMillis(2_500);  // monitors wait for 3 s or longer
 
     private final Readiness readiness;
+    private final DirectoryConnection directory;
     private final Disk disk;
     private final SharedRun<String> scrape;
 
-    public HealthResource(Readiness readiness, Disk disk, PrometheusMeterRegistry metrics) {
+    public HealthResource(Readiness readiness, DirectoryConnection directory, Disk disk,
+            PrometheusMeterRegistry metrics) {
         this.readiness = readiness;
+        this.directory = directory;
         this.disk = disk;
         this.scrape = new SharedRun<>("apidrive-metrics", metrics::scrape, TIMEOUT);
     }
@@ -47,7 +52,13 @@ public final class HealthResource {
         boolean isReady = !results.containsValue(false);
         return Response.status(isReady ? 200 : 503)
                 .entity(new Document().with("Status", isReady ? "up" : "down").with("Checks", details)
-                        .with("Disk", disk.state().text())).build();
+                        .with("Disk", disk.state().text()).with("Directory", describe(directory.state()))).build();
+    }
+
+    /** Returns the state of the directory, what happened and what to do. Strangers may see all of it. */
+    public static Document describe(DirectoryState state) {
+        return new Document().with("State", state.text()).with("Reason", state.reason())
+                .with("Advice", state.advice().isEmpty() ? null : state.advice());
     }
 
     /** Returns the metrics in the Prometheus text format 0.0.4. */

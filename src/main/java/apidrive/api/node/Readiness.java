@@ -16,6 +16,8 @@ import org.slf4j.LoggerFactory;
  * then hangs.
  */
 public final class Readiness {
+    /** The name of the check of the node's own database. */
+    public static final String DATABASE = "Database";
     private static final Logger LOG = LoggerFactory.getLogger(Readiness.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final long VALID_NANOS = Duration.ofSeconds(1).toNanos();  // so a metrics scrape checks only once
@@ -46,6 +48,11 @@ public final class Readiness {
     /** Returns whether every check passed in time. */
     public boolean isReady() {
         return !results().containsValue(false);
+    }
+
+    /** Returns whether the node's own database answered in time. */
+    public boolean hasDatabase() {
+        return results().get(DATABASE);
     }
 
     private boolean check() {

@@ -179,6 +179,11 @@ public record ServerUrl(URI base) {
         return at("/api/admin/sos/" + encoded(id));
     }
 
+    /** The admin route that reports the directory. */
+    public URI directory() {
+        return at("/api/admin/directory");
+    }
+
     /** The admin route of the consistency check. */
     public URI fsck() {
         return at("/api/admin/fsck");

@@ -19,6 +19,11 @@ public final class AdminOptions extends ServerOptions {
         return authenticated().send("POST", server().joinTokens(), role).text("Token").orElse("");
     }
 
+    /** Asks the server about the directory. Throws a {@link apidrive.client.cli.CommandFailure}. */
+    public Document directory(Duration timeout) throws InterruptedException {
+        return query(timeout).get(server().directory());
+    }
+
     /**
      * Asks the server to check a page of its files, objects, chunks or slots. Throws a
      * {@link apidrive.client.cli.CommandFailure}.

@@ -7,6 +7,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 
 import apidrive.common.job.Job;
 import apidrive.common.job.Progress;
@@ -35,11 +38,14 @@ public final class JobLock implements Job, AutoCloseable {
             "UPDATE directory.job_lock SET ends_at = now() + interval '15 s' WHERE number = ? AND node = ?";
     private static final String GIVE_UP =
             "UPDATE directory.job_lock SET ends_at = 'epoch' WHERE number = ? AND node = ?";
+    private static final String HOLDER = "SELECT node FROM directory.job_lock WHERE ends_at > now()";
     private static final String HAS_WRITTEN = "SELECT pg_current_xact_id_if_assigned() IS NOT NULL";
     private static final String IS_HELD = "SELECT FROM directory.job_lock WHERE number = ? AND node = ? FOR KEY SHARE";
 
     private final DirectoryConnection directory;
     private final NodeId self;
+    private final Set<String> guarded = ConcurrentHashMap.newKeySet();
+    private volatile Optional<NodeId> otherHolder = Optional.empty();
     private volatile long number = NOT_HELD;
     private boolean isFirstAttempt = true;
 
@@ -55,7 +61,18 @@ public final class JobLock implements Job, AutoCloseable {
 
     /** Returns a job that runs {@code job} only while this node holds the lock. The job uses {@link #database}. */
     public Job guard(Job job) {
+        guarded.add(job.name());
         return new Guarded(job);
+    }
+
+    /** Whether the job with this name runs only under the lock. */
+    public boolean guards(String name) {
+        return guarded.contains(name);
+    }
+
+    /** Returns the node that held the lock when this node last asked; empty if none did, or the directory is away. */
+    public Optional<NodeId> holder() {
+        return isHeld() ? Optional.of(self) : otherHolder.filter(node -> directory.isUp());
     }
 
     /** Whether this node held the lock when it last asked. */
@@ -98,6 +115,8 @@ public final class JobLock implements Job, AutoCloseable {
             number = taken;
         });
         isFirstAttempt = false;
+        otherHolder = number != NOT_HELD ? Optional.empty()
+                : database.first(HOLDER, row -> new NodeId(row.getObject(1, UUID.class)));
         return number == NOT_HELD ? STANDBY_POLL : RENEWAL;
     }
 

@@ -51,8 +51,10 @@ public final class RouteTable {
         /api/admin/{join-tokens,master-key/*}       jax-rs    admin    admin    none     no-store directory
         /api/admin/network/release                  jax-rs    admin    admin    none     no-store directory
         /api/admin/{network/*,node,slots,settings}  jax-rs    admin    admin    none     no-store
-        /api/admin/{chunks/*,objects/*,blocks/*}    jax-rs    admin    admin    none     no-store
+        /api/admin/objects/*                        jax-rs    admin    admin    none     no-store directory
+        /api/admin/{chunks/*,blocks/*}              jax-rs    admin    admin    none     no-store
         /api/admin/{storage,database,fsck,jobs/*}   jax-rs    admin    admin    none     no-store
+        /api/admin/directory                        jax-rs    admin    admin    none     no-store
         /api/admin/{history,events,clients,limits}  jax-rs    admin    admin    none     no-store
         /api/admin/{tokens/*,links,audit}           jax-rs    admin    admin    none     no-store directory
 

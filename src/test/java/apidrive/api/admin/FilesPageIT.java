@@ -198,14 +198,22 @@ class FilesPageIT {
 
     @Test
     void warns_of_an_old_dump_until_a_new_one_is_stored() {
-        node.directory().execute("UPDATE directory.dump_status SET dumped_at = now() - interval '2 days'");
         browser.show("overview");
-        browser.awaitText("Names and folders were last backed up 2 days ago");
-        browser.screenshot("admin-old-dump");
+        browser.awaitText("The last dump was made");
+        node.directory().execute("""
+                UPDATE directory.dump_status
+                   SET dumped_at = now() - interval '50 hours', changed_at = now() - interval '49 hours';
+                CREATE FUNCTION directory.fail() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE disk_full; END';
+                CREATE TRIGGER fail BEFORE UPDATE ON directory.dump_status EXECUTE FUNCTION directory.fail()""");
+        try {
+            browser.awaitText("Changes of the last 2 days are in no dump");
+            browser.screenshot("admin-old-dump");
+            browser.click("Dump now");
+        } finally {
+            node.directory().execute("DROP FUNCTION directory.fail CASCADE");
+        }
 
-        browser.click("Back up now");
-
-        browser.await("a new dump", () -> !browser.text().contains("backed up"));
+        browser.await("a new dump", () -> !browser.text().contains("in no dump"));
         TestClient admin = adminSession(node);
         browser.await("that the dump is not counted as an upload",
                 () -> admin.get("storage").document().number("Uploads").orElseThrow() == 0);

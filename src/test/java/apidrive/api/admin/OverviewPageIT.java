@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The first line of the admin page, what needs attention, and the shares of all people. */
 class OverviewPageIT {
-    private static final String HEALTHY = " of 66 MB · 1 file · 1 copy · healthy";
+    private static final String HEALTHY = " of 66 MB · 1 file · everything has one copy · healthy";
     @TempDir
     private static Path folder;
     private static TestNode node;

@@ -57,7 +57,7 @@ class ReadmePicturesIT {
             saveScreenshot(browser, "files-page.png");
 
             browser.open(berlin.uri("/admin/"));
-            browser.awaitText("9 files · 3 copies · healthy");
+            browser.awaitText("9 files · 3 copies · names have 1 copy · healthy");
             saveScreenshot(browser, "admin-page.png");
         }
     }

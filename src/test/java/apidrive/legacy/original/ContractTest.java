@@ -226,7 +226,9 @@ class ContractTest {
         assertThat(caller.get("/api/drive/servers").text()).startsWith("[{\"Id\":\"").endsWith("}]");
         assertThat(caller.get("/health/live").text()).isEqualTo("{\"Status\":\"up\"}");
         assertThat(caller.get("/health/ready").text()).isEqualTo("{\"Status\":\"up\",\"Checks\":"
-                        + "{\"Database\":\"up\",\"Partitions\":\"up\",\"Identity\":\"up\"},\"Disk\":\"unknown\"}");
+                        + "{\"Database\":\"up\",\"Partitions\":\"up\",\"Identity\":\"up\",\"Directory\":\"up\"},"
+                        + "\"Disk\":\"unknown\","
+                        + "\"Directory\":{\"State\":\"up\",\"Reason\":\"The directory answers.\",\"Advice\":null}}");
         assertThat(caller.get("/metrics").text()).contains("apidrive_slots_offered", "apidrive_slots_used",
                 "apidrive_store_seconds", "apidrive_retrieve_seconds", "apidrive_store_queue",
                 "apidrive_retrieve_queue",

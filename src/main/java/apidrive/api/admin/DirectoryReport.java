@@ -1,0 +1,136 @@
+package apidrive.api.admin;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import apidrive.api.node.DirectoryStatusJob.Status;
+import apidrive.directory.connection.DirectoryCopies;
+
+/**
+ * Says in words how safe the names are, so that the admin page and the command line say the same. Pure.
+ *
+ * @param hosts   the server that has the directory, or the hosts in the URL of a DBA's database
+ * @param servers the nodes of the network that answer; at least 1
+ */
+record DirectoryReport(Status status, List<String> hosts, int servers) {
+    /** Dumps follow changes within an hour. */
+    private static final Duration DUMP_OVERDUE = Duration.ofHours(2);
+    private static final int DUMP_COPIES = 2;  // so that one outlives the server that has the directory
+
+    /**
+     * A reason not to call the drive healthy.
+     *
+     * @param kind  a fixed name for programs
+     * @param state a few words for the first line of the admin page
+     * @param text  the consequence, and what to do
+     */
+    record Warning(String kind, String state, String title, String text) {
+    }
+
+    /** A few words for the first line of the admin page. */
+    String copies() {
+        int copies = status.copies().total();
+        return isAlone() ? "everything has one copy" : "names have " + count(copies, "copy", "copies");
+    }
+
+    /** Whether one machine, or one machine and its database, is all there is. */
+    boolean isAlone() {
+        return servers == 1 && status.copies().total() == 1;
+    }
+
+    /** One or two sentences: where the names are, and what the loss of that place costs. */
+    String summary() {
+        DirectoryCopies copies = status.copies();
+        if (isAlone()) {
+            return "Files, names and accounts have one copy. They are only as safe as your backups.";
+        }
+        if (copies.total() == 1) {
+            return "Names and accounts have one copy, on " + String.join(" or ", hosts) + ". " + lastDump();
+        }
+        return "Names and accounts have " + copies.total() + " copies, and each change is on "
+                + copies.confirmed() + " of them before it is confirmed. " + lastDump();
+    }
+
+    /** Returns the warnings, the gravest first. */
+    List<Warning> warnings() {
+        List<Warning> all = new ArrayList<>();
+        if (status.lost() > 0) {
+            all.add(new Warning("lost", "files unreadable",
+                    count(status.lost(), "restored file lacks its bytes", "restored files lack their bytes"),
+                    "No server that answers has them. Start the servers that are away; 'apidrive fsck' names the "
+                    + "files."));
+        }
+        replication().ifPresent(all::add);
+        if (!status.copies().unsafeSettings().isEmpty()) {
+            all.add(new Warning("unsafe", "unsafe database", "A power cut can lose names and accounts", "Turn on "
+                    + String.join(" and ", status.copies().unsafeSettings()) + " in the database of the directory."));
+        }
+        dump().ifPresent(all::add);
+        if (status.unchecked() > 0) {
+            all.add(new Warning("restored", "checking restored files",
+                    count(status.unchecked(), "restored file", "restored files") + " may lack copies",
+                    "The servers are checking them, and make the missing copies. Keep all servers running."));
+        }
+        return all;
+    }
+
+    private Optional<Warning> replication() {
+        DirectoryCopies copies = status.copies();
+        boolean isCluster = hosts.size() > 1 || copies.standbys().orElse(1) > 0;
+        if (isCluster && !copies.isSynchronous()) {
+            return Optional.of(new Warning("asynchronous", "commits not synchronous",
+                    "A failover can lose confirmed changes",
+                    "The directory confirms changes before a standby has them. Turn on synchronous commits: "
+                    + "synchronous_standby_names in PostgreSQL, or synchronous_mode_strict in Patroni."));
+        }
+        if (copies.standbys().isPresent() && copies.total() < hosts.size()) {
+            return Optional.of(new Warning("standby", "a copy of the names is missing",
+                    "Only " + copies.total() + " of " + hosts.size() + " database servers have the directory",
+                    "If one more fails, changes may have to wait. Start the missing standby."));
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Warning> dump() {
+        boolean hasDump = status.dump().dumpedAt().isPresent();
+        if (!hasDump && status.hasFiles()) {
+            return dumpWarning("names have no dump", "Names and accounts have no dump yet",
+                    "If the directory is lost now, so are all files. The first dump takes about a minute.");
+        }
+        if (status.undumpedFor().compareTo(DUMP_OVERDUE) > 0) {
+            return dumpWarning("dump overdue", "Changes of the last " + span(status.undumpedFor()) + " are in no dump",
+                    "If the directory is lost now, so are these changes. The job directory-dump says why it is late.");
+        }
+        if (hasDump && status.hasFiles() && status.dump().copies() < Math.min(DUMP_COPIES, servers)) {
+            return dumpWarning("dump has one copy", "The last dump is on one server only",
+                    "It would be lost with that server. Check that the other servers answer and have room.");
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Warning> dumpWarning(String state, String title, String text) {
+        return Optional.of(new Warning("dump", state, title, text));
+    }
+
+    private String lastDump() {
+        return status.dump().dumpedAt().map(at -> "The last dump was made " + span(Duration.between(at, status.at()))
+                + " ago" + (status.dump().changedAt().isEmpty() ? ", and has all changes." : "."))
+                .orElse("There is no dump yet.");
+    }
+
+    private static String span(Duration time) {
+        if (time.toMinutes() < 1) {
+            return "less than a minute";
+        }
+        if (time.toHours() < 1) {
+            return count(time.toMinutes(), "minute", "minutes");
+        }
+        return time.toDays() < 2 ? count(time.toHours(), "hour", "hours") : time.toDays() + " days";
+    }
+
+    private static String count(long number, String one, String many) {
+        return number + " " + (number == 1 ? one : many);
+    }
+}
