@@ -7,6 +7,7 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON directory.heartbeat TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.join_token TO "${runner}";
 GRANT SELECT, INSERT ON directory.saved_master_key TO "${runner}";
 GRANT SELECT, INSERT, UPDATE ON directory.full_node TO "${runner}";
+GRANT SELECT, UPDATE, DELETE ON directory.backup_restore TO "${runner}";
 GRANT SELECT, UPDATE ON directory.job_lock TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.dump_status, directory.revived_pin TO "${runner}";
 

@@ -105,6 +105,17 @@ COMMENT ON COLUMN directory.revived_pin.lacks_copies IS
 COMMENT ON COLUMN directory.revived_pin.is_lost IS 'Whether the last check found a chunk on no node';
 COMMENT ON COLUMN directory.revived_pin.due_at IS 'When the pin is checked next';
 
+CREATE TABLE directory.backup_restore (
+    only_one boolean NOT NULL PRIMARY KEY DEFAULT true CHECK (only_one),
+    dump     bytea   NOT NULL CHECK (octet_length(dump) = 32),
+    items    bigint  NOT NULL DEFAULT 0
+);
+
+COMMENT ON TABLE directory.backup_restore IS 'One row while a backup is being restored; no node uses the directory then';
+COMMENT ON COLUMN directory.backup_restore.only_one IS 'Always true, so that the table has at most one row';
+COMMENT ON COLUMN directory.backup_restore.dump IS 'SHA-256 of the dump that was loaded; it names the restore point';
+COMMENT ON COLUMN directory.backup_restore.items IS 'Contents, parts, objects and uploads whose chunks are stored again';
+
 COMMENT ON TABLE directory.flyway_schema_history IS 'One row per migration of this schema; written by Flyway';
 COMMENT ON COLUMN directory.flyway_schema_history.installed_rank IS 'Position in the order in which migrations ran';
 COMMENT ON COLUMN directory.flyway_schema_history.version IS

@@ -35,6 +35,7 @@
       <item name="Accounts and groups" href="accounts.html"/>
       <item name="Security" href="security.html"/>
       <item name="Public access" href="write-access.html"/>
+      <item name="Backup" href="backup.html"/>
       <item name="Operations" href="operations.html"/>
       <item name="Administration" href="administration.html"/>
       <item name="Metrics" href="metrics.html"/>

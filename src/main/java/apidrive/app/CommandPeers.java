@@ -14,11 +14,11 @@ import apidrive.common.config.NodeConfig;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
 /** Lets a command call nodes. It has the network key, but is no member: it signs with a node key of its own. */
-final class CommandPeers {
+public final class CommandPeers {
     private CommandPeers() {
     }
 
-    static PeerClient client(NodeConfig config) {
+    public static PeerClient client(NodeConfig config) {
         NodeConfig.Network network = config.network();
         RequestSigner signer = new RequestSigner(network.name(), network.partitionBits(),
                 NodeKeys.read(config).network(), NodeKey.generate(new SecureRandom()), InstantSource.system());

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * that through {@link DirectoryModule}. Methods throw {@link IllegalStateException} with a message for the operator.
  * Thread-safe.
  */
-final class DirectoryLocation implements AutoCloseable {
+public final class DirectoryLocation implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryLocation.class);
     private static final Pattern SERVERS = Pattern.compile("jdbc:postgresql://([^/?]+)");
     private static final String IDENTITY = "SELECT FROM directory.identity";
@@ -83,7 +83,7 @@ final class DirectoryLocation implements AutoCloseable {
                 .filter(Matcher::lookingAt).map(url -> List.of(url.group(1).split(","))).orElse(List.of());
     }
 
-    synchronized boolean isKnown() {
+    public synchronized boolean isKnown() {
         return place.isPresent() || refresh();
     }
 
@@ -102,17 +102,17 @@ final class DirectoryLocation implements AutoCloseable {
         return place.orElseThrow().pools();
     }
 
-    Database database() {
+    public Database database() {
         return Database.of(() -> pools().runner().getConnection());
     }
 
     /** See {@link ConnectionPools#asOwner}. */
-    <T> T asOwner(Function<DataSource, T> work) {
+    public <T> T asOwner(Function<DataSource, T> work) {
         return pools().asOwner(work);
     }
 
     /** See {@link Schema#migrate}. */
-    int migrate() {
+    public int migrate() {
         return pools().migrate(Schema.DIRECTORY);
     }
 
@@ -130,7 +130,7 @@ final class DirectoryLocation implements AutoCloseable {
      * Uses the configured directory, or else the one on this machine, which may be new and empty. Returns whether the
      * place is new. Later starts prefer a peer's address until {@link #keepHere}.
      */
-    synchronized boolean createHere() {
+    public synchronized boolean createHere() {
         requireOpen();
         if (config.directory().jdbc().isPresent()) {
             return use(Kind.CONFIGURED, config.directory().jdbc().get());
@@ -142,7 +142,7 @@ final class DirectoryLocation implements AutoCloseable {
     }
 
     /** Forgets the address that a peer told. */
-    synchronized void keepHere() {
+    public synchronized void keepHere() {
         try {
             Files.deleteIfExists(addressFile);
         } catch (IOException e) {

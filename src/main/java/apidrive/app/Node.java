@@ -75,6 +75,7 @@ public final class Node implements AutoCloseable {
     private final AdminModule admin;
     private final KeyModule keys;
     private final WipedDiskFilter wipedDisk;
+    private final BackupModule backup;
     private final NodeMetrics metrics;
     private final Set<Object> resources;
     private final List<Handler> handlers;
@@ -120,6 +121,7 @@ public final class Node implements AutoCloseable {
         this.drive = new DriveModule(context, storage, pieces, access, traffic, readiness::isReady);
         this.dumps = new DumpModule(context, storage);
         this.admin = new AdminModule(context, storage, stores.localPieces(), jobs, version);
+        this.backup = new BackupModule(context, storage, pieces);
         this.metrics = new NodeMetrics(context.metrics(), readiness);
         this.resources = createResources(load, readiness);
         this.handlers = createHandlers();
@@ -255,6 +257,7 @@ public final class Node implements AutoCloseable {
                 new HealthResource(readiness, context.directory().connection(), context.disk(), context.metrics())));
         all.addAll(admin.resources(access.authenticator(), traffic, drive, pieces));
         all.addAll(keys.resources(access.authenticator()));
+        all.add(backup.resource());
         all.addAll(objects.resources());
         all.addAll(stores.resources());
         all.addAll(pieces.resources());
@@ -271,6 +274,7 @@ public final class Node implements AutoCloseable {
             peerRoutes.add(replication.copyReporter());
         }
         peerRoutes.addAll(dumps.routes());
+        peerRoutes.addAll(backup.peerRoutes());
         peerRoutes.addAll(context.directory().routes());
         List<Handler> all = new ArrayList<>(drive.handlers());
         all.add(new StoreRetrieveHandler(replication.chunks(), traffic.rateLimit()));

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * {@code jdbc/apidrive-owner} for migrations), or else an embedded PostgreSQL. {@link #close} closes the pools and the
  * servers that this class opened.
  */
-final class NodeDatabase implements AutoCloseable {
+public final class NodeDatabase implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeDatabase.class);
     private static final String JNDI_RUNNER = "java:comp/env/jdbc/apidrive";
     private static final String JNDI_OWNER = "java:comp/env/jdbc/apidrive-owner";
@@ -49,7 +49,7 @@ final class NodeDatabase implements AutoCloseable {
     }
 
     /** Opens the database for a command. If a node is running in the data folder, uses its embedded PostgreSQL. */
-    static NodeDatabase join(NodeConfig config) {
+    public static NodeDatabase join(NodeConfig config) {
         if (config.postgres().jdbc().isEmpty() && !EmbeddedDatabase.exists(config.data())) {
             throw new IllegalStateException("There is no node in " + config.data() + ". Name its folder with --data. "
                     + "If the node uses an external PostgreSQL, for example in Tomcat, name that with --jdbc-url, "
@@ -59,7 +59,7 @@ final class NodeDatabase implements AutoCloseable {
     }
 
     /** Opens the database like {@link #join}, and creates an embedded one if the data folder has none. */
-    static NodeDatabase joinOrCreate(NodeConfig config) {
+    public static NodeDatabase joinOrCreate(NodeConfig config) {
         Optional<EmbeddedDatabase.Running> running = config.postgres().jdbc().isPresent() ? Optional.empty()
                 : EmbeddedDatabase.ofRunningNode(config.data());
         return running.map(server -> {
@@ -70,26 +70,26 @@ final class NodeDatabase implements AutoCloseable {
     }
 
     /** See {@link ConnectionPools#asOwner}. */
-    <T> T asOwner(Function<DataSource, T> work) {
+    public <T> T asOwner(Function<DataSource, T> work) {
         return pools.asOwner(work);
     }
 
     /** Migrates a schema in the node's own database; see {@link Schema#migrate}. */
-    int migrate(Schema schema) {
+    public int migrate(Schema schema) {
         return pools.migrate(schema);
     }
 
     /** Connections of the role that the node runs as. */
-    DataSource runner() {
+    public DataSource runner() {
         return pools.runner();
     }
 
-    DirectoryLocation directory() {
+    public DirectoryLocation directory() {
         return directory;
     }
 
     /** The disk of the embedded PostgreSQL; empty if the database is external. */
-    Optional<Disk> disk() {
+    public Optional<Disk> disk() {
         return embedded.map(EmbeddedDatabase::disk);
     }
 

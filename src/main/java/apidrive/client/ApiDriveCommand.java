@@ -60,6 +60,7 @@ public final class ApiDriveCommand {
             new Group("Server", "serve", "demo", "admin-link", "status", "slots"),
             new Group("Network", "servers", "join-token", "join", "drain", "state", "keys"),
             new Group("Repair", "fsck", "verify", "replicate", "sync-replicas", "directory"),
+            new Group("Backup", "backup", "restore-backup", "export"),
             new Group("Other"));
     private static final List<Group> OPTIONS = List.of(
             new Group("Options"),

@@ -24,7 +24,7 @@ public final class ObjectDocument {
     }
 
     /** Reads what another node wrote. Throws MALFORMED. */
-    static StoredObject read(Document document) {
+    public static StoredObject read(Document document) {
         String mediaType = Label.of(document.text("MediaType").orElse(null), null).mediaType();
         return new StoredObject(Digest.parse(text(document, "RootDigest")).orElseThrow(() -> malformed("RootDigest")),
                 document.number("Size").orElseThrow(() -> malformed("Size")),

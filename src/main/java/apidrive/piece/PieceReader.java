@@ -5,6 +5,7 @@ import static apidrive.common.problem.Problem.OBJECT_DELETED;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -47,14 +48,23 @@ public final class PieceReader {
         return root -> open(content, root);
     }
 
+    /** Returns each coding of an object whose pieces may still exist, also if its file was deleted; the best first. */
+    public List<StoredBytes> allCodings(UUID content, ChunkId root) {
+        return sets.complete(content, root).stream().map(this::open).toList();
+    }
+
     private Optional<StoredBytes> open(UUID content, Digest root) {
         if (isBlocked.test(ChunkId.of(root))) {
             throw CHUNK_BLOCKED.because("an administrator has blocked this file");
         }
-        return sets.active(content, root).map(active -> new StoredBytes(active.size(), (from, to) -> {
+        return sets.active(content, root).map(this::open);
+    }
+
+    private StoredBytes open(PieceSets.Active active) {
+        return new StoredBytes(active.size(), (from, to) -> {
             Range range = new Range(active, from, to);
             return new RangeReader(range::await, range::close, range::next);
-        }));
+        });
     }
 
     /** Fetches the data pieces of a range, a few ahead of the reader. */

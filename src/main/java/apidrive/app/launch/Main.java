@@ -75,6 +75,8 @@ public final class Main {
             case "serve" -> libraries.add(SERVER_LIBRARIES);
             case "admin-link", "join-token", "keys", "demo" -> libraries.add(ALL_LIBRARIES);
             case "directory" -> libraries.addAll(List.of(ALL_LIBRARIES, SERVER_LIBRARIES + "jakarta.servlet-api-"));
+            case "backup", "restore-backup", "export" ->
+                    libraries.addAll(List.of(ALL_LIBRARIES, SERVER_LIBRARIES + "jakarta.servlet-api-"));
             default -> { }
         }
         return libraries;

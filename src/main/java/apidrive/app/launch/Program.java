@@ -2,6 +2,7 @@ package apidrive.app.launch;
 
 import java.nio.file.Path;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import apidrive.client.ApiDriveCommand;
 import picocli.CommandLine;
@@ -31,6 +32,8 @@ public final class Program {
         KeysCommand keys = new KeysCommand();
         commands.addSubcommand(KeysCommand.NAME, keys.spec());
         commands.addSubcommand(new DemoCommand(war));
+        Stream.of(new BackupCommand(), new RestoreBackupCommand(), new ExportCommand())
+                .forEach(command -> commands.addSubcommand(command.withSettings()));
         return commands.setExecutionStrategy(parsed -> {
             ParseResult last = last(parsed);
             String name = last.commandSpec().name();

@@ -35,6 +35,13 @@ final class SettingOptions {
         }
     }
 
+    /** Adds the options without listing them in the help, for a command whose own options would be lost among them. */
+    static void addHiddenTo(CommandSpec spec) {
+        for (Setting setting : Setting.values()) {
+            spec.addOption(OptionSpec.builder("--" + setting.key()).type(String.class).hidden(true).build());
+        }
+    }
+
     /** Sets a system property for each given option. A node reads these before other sources. */
     static void apply(ParseResult parsed) {
         for (Setting setting : Setting.values()) {

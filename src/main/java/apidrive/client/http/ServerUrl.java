@@ -199,6 +199,11 @@ public record ServerUrl(URI base) {
         return at("/api/admin/network/" + path);
     }
 
+    /** An admin route for backups; {@code path} has no leading slash. */
+    public URI backup(String path) {
+        return at("/api/admin/backup/" + path);
+    }
+
     /** The route that returns the settings of the server's network. */
     URI network() {
         return at(API + "/network");

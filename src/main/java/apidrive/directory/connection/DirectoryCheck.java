@@ -35,7 +35,8 @@ public final class DirectoryCheck {
     private static final String READ = """
             SELECT id, epoch, COALESCE((SELECT number FROM directory.heartbeat WHERE node = ?), 0), encrypted_key,
                    is_behind, (SELECT max(version::integer) FROM directory.flyway_schema_history WHERE success),
-                   EXISTS (SELECT FROM directory.heartbeat WHERE node <> ?), pg_postmaster_start_time()
+                   EXISTS (SELECT FROM directory.heartbeat WHERE node <> ?), pg_postmaster_start_time(),
+                   EXISTS (SELECT FROM directory.backup_restore)
               FROM directory.identity""";
     private static final String CREATE =
             "INSERT INTO directory.identity (id, encrypted_key) VALUES (?, ?) ON CONFLICT DO NOTHING";
@@ -56,10 +57,11 @@ public final class DirectoryCheck {
     }
 
     private record Row(Position position, String encryptedKey, boolean isBehind, int version, boolean hasOtherNodes,
-            Instant server) {
+            Instant server, boolean isRestoring) {
         static Row of(ResultSet row) throws SQLException {
             return new Row(new Position(row.getObject(1, UUID.class), row.getLong(2), row.getLong(3)),
-                    row.getString(4), row.getBoolean(5), row.getInt(6), row.getBoolean(7), Instants.instant(row, 8));
+                    row.getString(4), row.getBoolean(5), row.getInt(6), row.getBoolean(7), Instants.instant(row, 8),
+                    row.getBoolean(9));
         }
     }
 
@@ -105,6 +107,9 @@ public final class DirectoryCheck {
         requireVersion(row.version());
         NodeKey key = masterKey.decrypt(row.encryptedKey()).map(HexFormat.of()::parseHex).map(NodeKey::ofEncoded)
                 .orElseThrow(() -> new DirectoryRefusal(WRONG_KEY, "the directory's key cannot be decrypted"));
+        if (row.isRestoring()) {
+            throw new DirectoryRefusal(DirectoryState.RESTORING, "directory.backup_restore has a row");
+        }
         requireCurrent(row);
         if (!isCompared) {  // a node that was restored together with its directory remembers nothing later
             source.compareWithDumps(database);

@@ -26,6 +26,8 @@ public enum DirectoryState {
     BEHIND("The directory has gone back in time: it lacks changes that it once confirmed.",
             "If a backup was restored on purpose, run 'apidrive directory adopt'. Otherwise connect the servers to "
             + "the current database."),
+    RESTORING("The restore of a backup has not ended, so files still lack their bytes.",
+            "Let 'apidrive restore-backup' finish, or run it again with the same options."),
     UNKNOWN_SCHEMA("The tables of the directory do not fit this build of API Drive.",
             "Deploy the same WAR as on the other servers. The log of this server has the details."),
     WRONG_KEY("This server has another master key than the directory.",

@@ -6,6 +6,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +16,7 @@ import java.util.UUID;
 import apidrive.cluster.release.PendingReleases;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Digest;
 
 /**
@@ -64,6 +67,9 @@ public final class PieceSets {
             SELECT %s, size FROM directory.piece_set
              WHERE content = ? AND root = ? AND state = 'active' AND release_at IS NULL LIMIT 1"""
             .formatted(PieceSet.COLUMNS);
+    private static final String COMPLETE = """
+            SELECT %s, size, root FROM directory.piece_set WHERE content = ? AND size IS NOT NULL
+               AND substr(root, 1, 4) = ? ORDER BY state = 'active' DESC, due_at DESC""".formatted(PieceSet.COLUMNS);
 
     /** A set that serves reads, and the number of its encrypted bytes. */
     public record Active(PieceSet set, long size) {
@@ -87,6 +93,17 @@ public final class PieceSets {
     public Optional<Active> active(UUID content, Digest root) {
         return database.first(ACTIVE, row -> new Active(PieceSet.read(row), row.getLong("size")), content,
                 root.bytes());
+    }
+
+    /** Returns all sets of an object that were ever complete: the active one, then the retired ones. */
+    public List<Active> complete(UUID content, ChunkId root) {
+        List<Active> sets = new ArrayList<>();
+        database.run(connection -> Sql.each(connection, COMPLETE, row -> {
+            if (ChunkId.of(Digest.ofBytes(row.getBytes("root"))).equals(root)) {
+                sets.add(new Active(PieceSet.read(row), row.getLong("size")));
+            }
+        }, content, Arrays.copyOf(root.toRfc(), Integer.BYTES)));
+        return sets;
     }
 
     /**

@@ -41,7 +41,10 @@ public final class ObjectReader {
     private final Cache<ChunkId, Label> labels = Caffeine.newBuilder().maximumSize(MAX_LABELS)
             .expireAfterWrite(LABEL_TTL).executor(Runnable::run).build();
 
-    /** {@code executor} prefetches up to {@code readAhead} leaves per object. */
+    /**
+     * {@code executor} prefetches up to {@code readAhead} leaves per object. {@code lookup} may be null if no object is
+     * opened by its hash or by its id alone.
+     */
     public ObjectReader(ChunkSource chunks, ObjectLookup lookup, int readAhead, Executor executor) {
         this.chunks = chunks;
         this.nodes = new TreeNodeCache(chunks);
@@ -112,6 +115,13 @@ public final class ObjectReader {
             }
             return stored.bytes();
         });
+    }
+
+    /** Opens the full leaves of an unfinished upload; {@code state} is the {@link TreeBuilder#state} of its tree. */
+    public StoredBytes openUnfinished(byte[] state) {
+        UnfinishedTree unfinished = new UnfinishedTree(state, nodes);
+        ChunkTree tree = new ChunkTree(chunks, unfinished.root(), unfinished, readAhead, executor);
+        return new StoredBytes(unfinished.root().bytes(), (from, to) -> tree.openRange(from, to, leaf -> { }));
     }
 
     /** Starts reading the range [{@code from}, {@code to}) of the joined parts. The caller must close the result. */

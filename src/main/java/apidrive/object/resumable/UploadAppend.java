@@ -9,9 +9,7 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.Iterator;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
@@ -19,8 +17,6 @@ import java.util.function.UnaryOperator;
 
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.common.tree.StoredObject;
-import apidrive.common.tree.TreeBuilder;
-import apidrive.common.tree.TreeNode;
 import apidrive.common.tree.TreeShape;
 import apidrive.common.tree.TreeWalk;
 import apidrive.common.wire.Chunk;
@@ -29,6 +25,7 @@ import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
 import apidrive.object.read.ReadAhead;
 import apidrive.object.read.RetryingReader;
+import apidrive.object.read.UnfinishedTree;
 import apidrive.object.write.ChunkUploader;
 import apidrive.object.write.ObjectChunker;
 import com.github.benmanes.caffeine.cache.Cache;
@@ -178,11 +175,8 @@ public final class UploadAppend {
 
     /** Returns the leaves of an unfinished tree, beginning at byte {@code from}. */
     private Iterator<TreeWalk.Leaf> storedLeaves(ObjectChunker.State state, long from, long to) {
-        Map<Digest, byte[]> unstoredNodes = new HashMap<>();
-        TreeBuilder tree =
-                new TreeBuilder(TreeShape.STANDARD, node -> unstoredNodes.put(Digest.of(node), node), state.tree());
-        TreeNode root = TreeNode.decodeRoot(TreeShape.STANDARD, tree.root(new ObjectHasher().digests()));
-        return new TreeWalk(TreeShape.STANDARD, root, from, to, digest -> unstoredNodes.containsKey(digest)
-                ? unstoredNodes.get(digest) : RetryingReader.node(leafSource.chunks()::retrieve, digest));
+        UnfinishedTree tree =
+                new UnfinishedTree(state.tree(), digest -> RetryingReader.node(leafSource.chunks()::retrieve, digest));
+        return new TreeWalk(TreeShape.STANDARD, tree.root(), from, to, tree);
     }
 }

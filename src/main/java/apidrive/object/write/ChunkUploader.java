@@ -27,7 +27,7 @@ import apidrive.common.wire.Chunk;
  * Stores the chunks of one object, several at a time. If the network is slower than the client, {@link #put} waits. If
  * servers are briefly busy, the chunk is retried, so that an hours-long upload does not fail.
  */
-public final class ChunkUploader {
+public final class ChunkUploader implements ChunkSink {
     private static final int MAX_IN_FLIGHT = 32;  // chunks that are being stored: 2 MiB for each upload
     private static final Duration STORE_TIMEOUT = Duration.ofSeconds(40);
     private static final Duration RETRY_PERIOD = Duration.ofSeconds(30);  // for one chunk, while servers are busy
@@ -52,13 +52,8 @@ public final class ChunkUploader {
         this.pin = pin;
     }
 
-    /** Begins to store a chunk. Throws if this chunk or an earlier one could not be stored. */
-    void put(Chunk chunk) {
-        put(chunk, Optional.empty());
-    }
-
-    /** Begins to store a chunk; {@code object} is present if it is a root. Throws like {@link #put(Chunk)}. */
-    void put(Chunk chunk, Optional<StoredObject> object) {
+    @Override
+    public void put(Chunk chunk, Optional<StoredObject> object) {
         admission.run();
         if (inFlight.size() == MAX_IN_FLIGHT) {
             await(inFlight.remove());
@@ -67,7 +62,8 @@ public final class ChunkUploader {
     }
 
     /** Returns when all chunks are durable on as many servers as the client asked for. */
-    void drain() {
+    @Override
+    public void drain() {
         while (!inFlight.isEmpty()) {
             await(inFlight.remove());
         }

@@ -27,16 +27,17 @@ public final class ObjectChunker {
         public static final State EMPTY = new State(new byte[Long.BYTES], new byte[0]);
     }
 
-    private final ChunkUploader uploader;
+    private final ChunkSink sink;
     private final TreeBuilder tree;
     private final ObjectHasher hash;
     private byte[] leaf = new byte[Chunk.MAX_BYTES];
     private int filled;
 
     /** Resumes from {@code state}. {@code hash} must cover all full leaves so far, and is updated with the rest. */
-    public ObjectChunker(ChunkUploader uploader, ObjectHasher hash, State state) {
-        this.uploader = uploader;
-        this.tree = new TreeBuilder(TreeShape.STANDARD, node -> uploader.put(Chunk.of(node)), state.tree());
+    public ObjectChunker(ChunkSink sink, ObjectHasher hash, State state) {
+        this.sink = sink;
+        this.tree = new TreeBuilder(TreeShape.STANDARD, node -> sink.put(Chunk.of(node), Optional.empty()),
+                state.tree());
         this.hash = hash;
         System.arraycopy(state.tail(), 0, leaf, 0, state.tail().length);
         this.filled = state.tail().length;
@@ -68,7 +69,7 @@ public final class ObjectChunker {
 
     /** Waits until all chunks are durable, and returns the state. */
     public State state() {
-        uploader.drain();
+        sink.drain();
         return new State(tree.state(), Arrays.copyOf(leaf, filled));
     }
 
@@ -89,7 +90,7 @@ public final class ObjectChunker {
             filled = 0;
         }
         if (tree.bytes() > Chunk.MAX_BYTES) {
-            uploader.drain();
+            sink.drain();
         }
         return finish(null, tree.bytes(), label, check);
     }
@@ -100,14 +101,14 @@ public final class ObjectChunker {
         check.accept(digests);
         Chunk root = Chunk.of(inlineData == null ? tree.root(digests) : inlineData);
         StoredObject object = new StoredObject(root.digest(), size, digests, label);
-        uploader.put(root, Optional.of(object));
-        uploader.drain();
+        sink.put(root, Optional.of(object));
+        sink.drain();
         return object;
     }
 
     private void add(byte[] bytes) {
         Chunk chunk = Chunk.of(bytes);
-        uploader.put(chunk);
+        sink.put(chunk, Optional.empty());
         tree.leaf(chunk.digest(), bytes.length);
         hash.update(bytes);
     }

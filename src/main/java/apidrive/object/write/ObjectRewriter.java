@@ -55,7 +55,7 @@ public final class ObjectRewriter {
 
     private void store(Set<ChunkId> page, ChunkUploader uploader) {
         if (!page.isEmpty()) {
-            chunks.retrieve(page).forEach((id, result) -> uploader.put(result.orThrow(id).chunk()));
+            chunks.retrieve(page).forEach((id, result) -> uploader.put(result.orThrow(id).chunk(), Optional.empty()));
             page.clear();
         }
     }

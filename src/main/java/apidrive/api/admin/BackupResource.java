@@ -1,0 +1,99 @@
+package apidrive.api.admin;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.function.Supplier;
+
+import apidrive.cluster.release.DeletionPause;
+import apidrive.common.sql.Database;
+import apidrive.common.tree.Label;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.directory.Contents;
+import apidrive.directory.account.Audit;
+import apidrive.directory.backup.CatalogItem;
+import apidrive.directory.secret.MasterKey;
+import apidrive.drive.backup.SegmentReader;
+import apidrive.drive.backup.Snapshot;
+import apidrive.http.Fields;
+import apidrive.http.auth.AccessFilter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.StreamingOutput;
+
+/** Serves the command {@code backup}. No answer has a private byte that is not encrypted. */
+@Path("/api/admin/backup")
+public final class BackupResource {
+    /** The command renews its hold every minute. This is how long a killed one holds back releases. */
+    private static final Duration LEASE = Duration.ofMinutes(10);
+
+    private final Database directory;
+    private final Supplier<MasterKey> masterKey;
+    private final SegmentReader segments;
+    private final DeletionPause pause;
+    private final Audit audit;
+
+    public BackupResource(Database directory, Supplier<MasterKey> masterKey, SegmentReader segments, Audit audit) {
+        this.directory = directory;
+        this.masterKey = masterKey;
+        this.segments = segments;
+        this.pause = new DeletionPause(directory);
+        this.audit = audit;
+    }
+
+    /** Holds back releases and deletions of pieces for ten minutes. */
+    @POST
+    @Path("holds")
+    @Produces(Format.JSON_TYPE)
+    public Document hold() {
+        return new Document().with("Id", pause.beginBackup(LEASE).toString());
+    }
+
+    @PUT
+    @Path("holds/{id}")
+    public void renew(@PathParam("id") String id) {
+        pause.renew(Fields.id(id), LEASE);
+    }
+
+    @DELETE
+    @Path("holds/{id}")
+    public void end(@PathParam("id") String id) {
+        pause.end(Fields.id(id));
+    }
+
+    /** Returns a {@link Snapshot}. */
+    @GET
+    @Path("snapshot")
+    @Produces("application/zip")
+    public StreamingOutput snapshot(@Context HttpServletRequest request) {
+        audit.add(AccessFilter.actor(request), "backup", "network", Audit.DONE);
+        return out -> Snapshot.write(directory, masterKey.get(), out);
+    }
+
+    /** Returns a {@link apidrive.drive.backup.Segment} of the item whose line of the catalog is the body. */
+    @POST
+    @Path("segments/{number}")
+    @Produces(Label.OCTETS)
+    public byte[] segment(@PathParam("number") int number, InputStream body) throws IOException {
+        String line = new String(body.readNBytes(CatalogItem.MAX_LINE_BYTES), UTF_8);
+        return segments.read(CatalogItem.parse(line), number).encode();
+    }
+
+    /** Returns the path of a file that has the bytes of a pin; an empty text if there is none. */
+    @GET
+    @Path("names/{pin}")
+    @Produces(Format.JSON_TYPE)
+    public Document name(@PathParam("pin") String pin) {
+        return new Document().with("Name", new Contents(directory).name(Fields.id(pin)));
+    }
+}

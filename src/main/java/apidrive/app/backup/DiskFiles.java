@@ -1,0 +1,86 @@
+package apidrive.app.backup;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.stream.Stream;
+
+import apidrive.common.wire.Digest;
+
+/** Operations on local files. */
+final class DiskFiles {
+    private DiskFiles() {
+    }
+
+    /** Renames a finished file. After a power failure, {@code target} has its old bytes or all new ones. */
+    static void replace(Path draft, Path target) throws IOException {
+        sync(draft);
+        Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
+        syncFolder(target.toAbsolutePath().getParent());
+    }
+
+    static void sync(Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.force(true);
+        }
+    }
+
+    static void syncFolder(Path folder) throws IOException {
+        try (FileChannel entries = FileChannel.open(folder)) {
+            entries.force(true);
+        } catch (AccessDeniedException e) {
+            // Windows cannot open a folder
+        }
+    }
+
+    /** Creates a folder durably, unless it exists. Its parent must exist. */
+    static Path createFolder(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            Files.createDirectory(folder);
+            syncFolder(folder.toAbsolutePath().getParent());
+        }
+        return folder;
+    }
+
+    /** Creates a private folder. Its name makes the next command delete it if this process is killed. */
+    static Path createTemporaryFolder() throws IOException {
+        return Files.createTempDirectory("apidrive-" + ProcessHandle.current().pid() + "-");
+    }
+
+    /** Returns the entries of a folder, sorted; none if it does not exist. */
+    static List<Path> list(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.sorted().toList();
+        }
+    }
+
+    /** Deletes a file, or a folder with everything in it. Follows no links. */
+    static void deleteTree(Path path) throws IOException {
+        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+            for (Path entry : list(path)) {
+                deleteTree(entry);
+            }
+        }
+        Files.deleteIfExists(path);
+    }
+
+    static Digest sha256(Path file) throws IOException {
+        MessageDigest digest = Digest.begin("SHA-256");
+        try (OutputStream out = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
+            Files.copy(file, out);
+        }
+        return Digest.ofBytes(digest.digest());
+    }
+}

@@ -1,0 +1,115 @@
+package apidrive.app.backup;
+
+import static apidrive.common.problem.Problem.OBJECT_NOT_FOUND;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.PrimitiveIterator;
+import java.util.UUID;
+import java.util.stream.IntStream;
+
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+import apidrive.common.config.KeyFile;
+import apidrive.common.config.NodeConfig;
+import apidrive.common.problem.ProblemException;
+import apidrive.directory.dump.Dump;
+import apidrive.directory.secret.MasterKey;
+import apidrive.drive.backup.Segment;
+import apidrive.object.read.RangeReader;
+import apidrive.object.read.StoredBytes;
+
+/** Reads the stored bytes of items from a restore point, and verifies them. Thread-safe. */
+final class PointReader implements Closeable {
+    private final Packs packs;
+    private final RestorePoint point;
+    private final RestorePoint.Summary summary;
+    private final Indexes indexes;
+
+    /** Opens the finished point with this number, or else the newest. Throws a {@link CommandFailure}. */
+    PointReader(Path path, Optional<Integer> number) throws IOException {
+        BackupFolder folder = BackupFolder.open(path);
+        this.packs = folder.packs();
+        this.point = folder.finishedPoint(number);
+        this.summary = point.summary().orElseThrow();
+        if (!Files.exists(point.dump()) || !DiskFiles.sha256(point.dump()).equals(summary.dump())) {
+            throw new CommandFailure(ExitCode.FAILED, point.dump() + " is missing or damaged. Choose another restore "
+                    + "point with --point.");
+        }
+        this.indexes = new Indexes(folder.points());
+    }
+
+    /** Returns the dump. Throws a {@link CommandFailure} unless the master key in the settings opens it. */
+    Dump dump(NodeConfig config) {
+        Path file = config.access().masterKeyFile();
+        if (Files.notExists(file)) {
+            throw new CommandFailure(ExitCode.FAILED, "The master key " + file + " is missing. Name the file that you "
+                    + "saved from the drive with --master-key-file.");
+        }
+        try {
+            Dump dump = new Dump(point.dump(), new MasterKey(new KeyFile(file)));
+            dump.schemaVersion();
+            return dump;
+        } catch (IOException | UncheckedIOException e) {
+            throw new CommandFailure(ExitCode.FAILED, file + " does not open this restore point (" + e.getMessage()
+                    + "). It needs the master key that the drive had at " + summary.time() + ".");
+        }
+    }
+
+    RestorePoint.Summary summary() {
+        return summary;
+    }
+
+    /**
+     * Returns a segment. The bytes of a key never change, so any point that has them intact will do. Throws
+     * OBJECT_NOT_FOUND or DIGEST_MISMATCH.
+     */
+    Segment read(UUID key, int number) {
+        List<Segment> intact = new ArrayList<>();
+        List<ProblemException> failures = new ArrayList<>();
+        try {
+            indexes.find(key, number, entry -> {
+                try {
+                    return intact.add(packs.read(entry));
+                } catch (ProblemException e) {
+                    failures.add(e);
+                    return false;
+                }
+            });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        if (intact.isEmpty()) {
+            throw failures.isEmpty() ? OBJECT_NOT_FOUND.because("the backup does not have its bytes") : failures.get(0);
+        }
+        return intact.get(0);
+    }
+
+    /** Opens the bytes of an item. This and later reads throw like {@link #read}. */
+    StoredBytes open(UUID key) {
+        Segment first = read(key, 0);
+        return new StoredBytes(first.itemBytes(), (from, to) -> {
+            PrimitiveIterator.OfInt numbers =
+                    IntStream.range((int) (from / Segment.BYTES), from == to ? 0 : Segment.count(to)).iterator();
+            return new RangeReader(() -> { }, () -> { }, () -> {
+                if (!numbers.hasNext()) {
+                    return null;
+                }
+                int number = numbers.nextInt();
+                byte[] data = (number == 0 ? first : read(key, number)).data();
+                return RangeReader.slice(data, (long) number * Segment.BYTES, from, to);
+            });
+        });
+    }
+
+    @Override
+    public void close() throws IOException {
+        indexes.close();
+    }
+}

@@ -1,0 +1,121 @@
+package apidrive.app.backup;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+
+import apidrive.client.cli.Progress;
+import apidrive.common.job.Threads;
+import apidrive.common.problem.Problem;
+import apidrive.common.problem.ProblemException;
+import apidrive.directory.backup.BackupCatalog;
+import apidrive.directory.backup.CatalogItem;
+import apidrive.drive.backup.Segment;
+import apidrive.object.write.ObjectWriter;
+
+/** Brings the segments of a catalog into a restore point, from earlier points or else from the drive. */
+final class SegmentCopier {
+    private static final int THREADS = 4;  // requests at a time; each holds 4 MiB on both sides
+
+    /** A segment that was looked for. Exactly one of {@code known}, {@code copied} and {@code failure} is not null. */
+    private record Found(CatalogItem item, int number, long itemBytes, Index.Entry known, byte[] copied,
+            ProblemException failure) {
+    }
+
+    /** What a run has added to the restore point, and the items that it could not read or that are blocked. */
+    static final class Counts {
+        long bytes;
+        long copiedBytes;
+        long slots;
+        long missing;
+        long blocked;
+    }
+
+    private final BackupServer server;
+    private final Indexes earlier;
+    private final Indexes.Filter isUsable;
+    private final PointWriter writer;
+    private final Console console;
+    private final Counts counts = new Counts();
+    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, Threads.named("apidrive-backup"));
+    private Progress progress;
+
+    /** {@code isUsable} decides whether an entry of an earlier point saves the copy. */
+    SegmentCopier(BackupServer server, Indexes earlier, Indexes.Filter isUsable, PointWriter writer, Console console) {
+        this.server = server;
+        this.earlier = earlier;
+        this.isUsable = isUsable;
+        this.writer = writer;
+        this.console = console;
+    }
+
+    /** Copies all items, and names those that the drive cannot read. May be called once. */
+    Counts copy(Path catalog, long expectedBytes) throws IOException, InterruptedException {
+        try (Stream<CatalogItem> items = BackupCatalog.read(catalog);
+             Progress shown = console.progress("backup", expectedBytes)) {
+            progress = shown;
+            InOrder<Found> firstSegments = new InOrder<>(threads, THREADS, this::copyItem);
+            for (CatalogItem item : (Iterable<CatalogItem>) items::iterator) {
+                firstSegments.submit(() -> find(item, 0));
+            }
+            firstSegments.drain();
+            return counts;
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    /** Only the first segment tells how many there are. */
+    private void copyItem(Found first) throws IOException, InterruptedException {
+        try {
+            add(first);
+            InOrder<Found> others = new InOrder<>(threads, THREADS, this::add);
+            for (int next = 1; next < Segment.count(first.itemBytes()); next++) {
+                int number = next;
+                others.submit(() -> find(first.item(), number));
+            }
+            others.drain();
+            counts.slots += ObjectWriter.chunks(first.itemBytes());
+        } catch (ProblemException e) {
+            if (e.problem() == Problem.CHUNK_BLOCKED) {
+                counts.blocked++;
+            } else {
+                counts.missing++;
+            }
+            progress.hide();
+            console.warn("not in the backup: " + server.describe(first.item()) + ": " + e.detail());
+        }
+    }
+
+    private Found find(CatalogItem item, int number) throws IOException, InterruptedException {
+        Optional<Index.Entry> known = earlier.find(item.key(), number, isUsable);
+        if (known.isPresent()) {
+            return new Found(item, number, known.get().itemBytes(), known.get(), null, null);
+        }
+        try {
+            byte[] encoded = server.segment(item, number);
+            return new Found(item, number, Segment.decode(encoded, item.key(), number).itemBytes(), null, encoded,
+                    null);
+        } catch (ProblemException e) {
+            return new Found(item, number, 0, null, null, e);
+        }
+    }
+
+    private void add(Found segment) throws IOException {
+        if (segment.failure() != null) {
+            throw segment.failure();
+        }
+        int length = Segment.length(segment.itemBytes(), segment.number());
+        if (segment.known() != null) {
+            writer.add(segment.known());
+        } else {
+            writer.add(segment.item().key(), segment.number(), segment.itemBytes(), segment.copied());
+            counts.copiedBytes += length;
+        }
+        counts.bytes += length;
+        progress.advance(length);
+    }
+}

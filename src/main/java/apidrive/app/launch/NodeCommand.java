@@ -1,0 +1,58 @@
+package apidrive.app.launch;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+import apidrive.app.backup.Console;
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Report;
+import apidrive.client.cli.Subcommand;
+import apidrive.client.http.ServerUrl;
+import apidrive.common.config.ConfigException;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+
+/** A command that has each setting of a node as an option, and works on local files. */
+abstract class NodeCommand extends Subcommand {
+    /** Silenced, so that only errors appear. The strong references preserve their levels. */
+    private static final List<Logger> NOISY_LOGGERS = List.of(Logger.getLogger("apidrive"),
+            Logger.getLogger("com.zaxxer.hikari"));
+
+    @Option(names = {"-q", "--quiet"}, description = "No progress on stderr, only errors.")
+    private boolean isQuiet;
+
+    /** Returns this command with the options for the settings, which its help does not list one by one. */
+    final CommandLine withSettings() {
+        CommandLine command = new CommandLine(this);
+        SettingOptions.addHiddenTo(command.getCommandSpec());
+        return command.registerConverter(ServerUrl.class, ServerUrl::parseArgument);
+    }
+
+    @Override
+    public final Integer call() throws InterruptedException {
+        SettingOptions.apply(spec.commandLine().getParseResult());
+        NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
+        try {
+            return run(new Console(out(), err(), isQuiet));
+        } catch (ConfigException e) {
+            return fail(ExitCode.USAGE, e.getMessage());
+        } catch (CommandFailure e) {
+            return fail(e.exitCode(), e.getMessage());
+        } catch (IOException e) {
+            return fail(ExitCode.INCOMPLETE, Report.describe(e) + ". Remove the cause, and run this again.");
+        } catch (RuntimeException e) {
+            return fail(ExitCode.FAILED, e.getMessage() == null ? e.toString() : e.getMessage());
+        }
+    }
+
+    /** Returns an {@link ExitCode}. */
+    abstract int run(Console console) throws IOException, InterruptedException;
+
+    private int fail(int exitCode, String message) {
+        err().println("apidrive: " + message);
+        return exitCode;
+    }
+}

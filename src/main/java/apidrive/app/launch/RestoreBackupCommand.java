@@ -1,0 +1,50 @@
+package apidrive.app.launch;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+import apidrive.app.backup.BackupRestore;
+import apidrive.app.backup.Console;
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+import apidrive.common.config.ConfigReader;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code restore-backup}: builds a new drive from a backup. */
+@Command(name = "restore-backup", mixinStandardHelpOptions = true, description = {
+    "Builds a new drive from a backup. Needs the settings of a node that has never started (see serve --help), such as "
+            + "--data and --slots, and the drive's master key in DATA/master.key or --master-key-file.",
+    "The drive serves no file until the restore has ended.",
+    "Exit code 0: all is restored; 3: run the same command again; 4: the drive is open, but lacks the named files."})
+final class RestoreBackupCommand extends NodeCommand {
+    @Parameters(paramLabel = "FOLDER", description = "The folder that backup wrote. It may be read-only.")
+    private Path folder;
+
+    @Option(names = "--point", paramLabel = "POINT",
+            description = "A restore point from backup --list. Default: the newest.")
+    private Integer point;
+
+    @Option(names = "--nodes", paramLabel = "N", description = "Spread a backup that is too large for one node over N "
+            + "nodes. The first run loads the directory; start the nodes, and run the command again.")
+    private int nodes = 1;
+
+    @Option(names = "--rehearsal", description = "Forget the drive's clouds and desktop members. Use it while the real "
+            + "drive still runs: otherwise the copy deletes the pieces that the real drive has there.")
+    private boolean isRehearsal;
+
+    @Option(names = "--accept-missing", description = "Open the drive even if the backup lacks the bytes of files.")
+    private boolean acceptsMissing;
+
+    @Override
+    int run(Console console) throws IOException, InterruptedException {
+        if (nodes < 1) {
+            throw new CommandFailure(ExitCode.USAGE, "--nodes is at least 1");
+        }
+        return new BackupRestore(ConfigReader.ofProcess(),
+                new BackupRestore.Plan(folder, Optional.ofNullable(point), nodes, isRehearsal, acceptsMissing),
+                console).run();
+    }
+}

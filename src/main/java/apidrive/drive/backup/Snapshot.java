@@ -1,0 +1,84 @@
+package apidrive.drive.backup;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
+
+import apidrive.common.sql.Database;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.directory.backup.BackupCatalog;
+import apidrive.directory.dump.Dump;
+import apidrive.directory.secret.MasterKey;
+
+/**
+ * The directory at one moment. A node sends it as a ZIP archive of three entries: this record, the encrypted
+ * {@link Dump}, and the {@link BackupCatalog} from the same transaction.
+ *
+ * @param directory the id of the directory
+ * @param bytes     about how many bytes the items of the catalog have
+ */
+public record Snapshot(String directory, Instant time, long bytes) {
+    private static final String SUMMARY = "summary.json";
+    private static final String DUMP = "directory.dump";
+    private static final String CATALOG = "catalog";
+    private static final int MAX_SUMMARY_BYTES = 1_024;
+
+    /** Writes the archive. It passes through temporary files, so that a slow client keeps no transaction open. */
+    public static void write(Database directory, MasterKey masterKey, OutputStream out) throws IOException {
+        Path folder = Files.createTempDirectory("apidrive-" + ProcessHandle.current().pid() + "-");
+        Path dump = folder.resolve(DUMP);
+        Path catalog = folder.resolve(CATALOG);
+        try {
+            Document summary = directory.inTransaction(connection -> {
+                Dump.beginSnapshot(connection);
+                Dump.Summary dumped = new Dump(dump, masterKey).write(connection);
+                return new Document().with("Directory", dumped.directory().toString())
+                        .with("Time", dumped.at().truncatedTo(ChronoUnit.SECONDS).toString())
+                        .with("Bytes", BackupCatalog.write(connection, catalog));
+            });
+            ZipOutputStream zip = new ZipOutputStream(out);
+            zip.setLevel(Deflater.NO_COMPRESSION);
+            zip.putNextEntry(new ZipEntry(SUMMARY));
+            zip.write(Format.JSON.write(summary));
+            for (Path file : List.of(dump, catalog)) {
+                zip.putNextEntry(new ZipEntry(file.getFileName().toString()));
+                Files.copy(file, zip);
+            }
+            zip.finish();
+        } finally {
+            Files.deleteIfExists(dump);
+            Files.deleteIfExists(catalog);
+            Files.delete(folder);
+        }
+    }
+
+    /** Extracts the dump and the catalog. Throws IOException if the archive is cut short or fails its checksums. */
+    public static Snapshot unpack(Path archive, Path dump, Path catalog) throws IOException {
+        try (ZipInputStream zip = new ZipInputStream(new BufferedInputStream(Files.newInputStream(archive)))) {
+            Document summary = Format.JSON.readDocument(next(zip, SUMMARY).readNBytes(MAX_SUMMARY_BYTES));
+            Files.copy(next(zip, DUMP), dump);
+            Files.copy(next(zip, CATALOG), catalog);
+            return new Snapshot(summary.text("Directory").orElseThrow(),
+                    Instant.parse(summary.text("Time").orElseThrow()), summary.number("Bytes").orElseThrow());
+        }
+    }
+
+    private static InputStream next(ZipInputStream zip, String name) throws IOException {
+        ZipEntry entry = zip.getNextEntry();
+        if (entry == null || !entry.getName().equals(name)) {
+            throw new IOException("the server's snapshot lacks " + name);
+        }
+        return zip;
+    }
+}

@@ -1,0 +1,18 @@
+package apidrive.object.write;
+
+import java.util.Optional;
+
+import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.Chunk;
+
+/** Receives the chunks of one object from an {@link ObjectChunker}. */
+public interface ChunkSink {
+    /**
+     * Begins to store a chunk; {@code object} is present if it is a root. Throws if this chunk or an earlier one could
+     * not be stored.
+     */
+    void put(Chunk chunk, Optional<StoredObject> object);
+
+    /** Returns when the chunks so far are durable enough for their root to follow. */
+    void drain();
+}
