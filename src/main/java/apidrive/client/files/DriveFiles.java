@@ -44,6 +44,7 @@ public final class DriveFiles {
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
     private static final int PRECONDITION_FAILED = 412;
+    private static final int SERVER_ERROR = 500;
     private static final Duration HEADER_RETRY_TIMEOUT = Duration.ofMinutes(1);  // if the server stops answering
 
     private final Http http;
@@ -218,8 +219,32 @@ public final class DriveFiles {
                 () -> removed(path, Outcome.UNKNOWN)));
     }
 
-    /** Asks for the headers of a file. */
-    CompletableFuture<ServerResponse> head(DrivePath path) {
+    /** Asks for the headers of a file as it will remain after a failover; or else returns why that is not known. */
+    CompletableFuture<ServerResponse> confirmedHead(DrivePath path) {
+        return confirm(path).thenCompose(answer -> answer.status() < SERVER_ERROR ? head(path)
+                : CompletableFuture.completedFuture(answer));
+    }
+
+    /**
+     * A change with an unknown outcome can be visible although no standby of the directory has it. Any answer to a
+     * write, except a server error, proves that they have all earlier changes; this write changes nothing.
+     */
+    private CompletableFuture<ServerResponse> confirm(DrivePath path) {
+        return put(new DrivePath(path.space(), "any"), "?check&size=0", BodyPublishers.noBody(), Map.of());
+    }
+
+    /** Returns a check that calls a change done only if it is still there after {@link #confirm}. */
+    private Change.Check confirmed(DrivePath path, Change.Check check) {
+        return () -> {
+            Outcome seen = check.run();
+            if (seen != Outcome.DONE) {
+                return seen;
+            }
+            return await(confirm(path)).status() < SERVER_ERROR ? check.run() : Outcome.UNKNOWN;
+        };
+    }
+
+    private CompletableFuture<ServerResponse> head(DrivePath path) {
         return http.exchange("HEAD", url(path, ""), BodyPublishers.noBody(), headers(Map.of()), 0);
     }
 
@@ -288,15 +313,15 @@ public final class DriveFiles {
                     + "encrypted space; copy them to this computer first");
         }
         URI url = url(from, query + "&space=" + ServerUrl.encoded(space(to)));
-        return new Change(server, () -> http.slowExchange("POST", url, headers(Map.of()), MAX_ANSWER_BYTES), check)
-                .send();
+        return new Change(server, () -> http.slowExchange("POST", url, headers(Map.of()), MAX_ANSWER_BYTES),
+                confirmed(from, check)).send();
     }
 
     private ServerResponse change(String method, DrivePath path, String query, Map<String, String> condition,
             Change.Check check) throws InterruptedException {
         URI url = url(path, query);
         return new Change(server, () -> http.exchange(method, url, BodyPublishers.noBody(), headers(condition),
-                MAX_ANSWER_BYTES), check).send();
+                MAX_ANSWER_BYTES), confirmed(path, check)).send();
     }
 
     private ServerResponse get(DrivePath path, String query) throws InterruptedException {

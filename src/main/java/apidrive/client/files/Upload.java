@@ -104,13 +104,14 @@ public final class Upload {
         Supplier<CompletableFuture<ServerResponse>> link = () -> files.link(target, object.root(), headers);
         AtomicBoolean isRepeated = new AtomicBoolean();
         return new RetryPolicy(retryTimeout).send(files.server(), () -> !isRepeated.getAndSet(true) ? link.get()
-                : files.head(target).thenCompose(head -> describes(head, object.sha256()) || isTransient(head)
+                : files.confirmedHead(target).thenCompose(head -> describes(head, object.sha256()) || isTransient(head)
                         ? CompletableFuture.completedFuture(head) : link.get()));
     }
 
     /** Whether the file has these bytes, as it does if a request without an answer has succeeded. */
     private boolean isStored(DrivePath target, String sha256) throws InterruptedException {
-        return describes(new RetryPolicy(retryTimeout).send(files.server(), () -> files.head(target)), sha256);
+        ServerResponse head = new RetryPolicy(retryTimeout).send(files.server(), () -> files.confirmedHead(target));
+        return describes(head, sha256);
     }
 
     private static boolean describes(ServerResponse head, String sha256) {
