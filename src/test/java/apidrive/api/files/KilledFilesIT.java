@@ -52,17 +52,17 @@ class KilledFilesIT {
                 assertThat(send(url, "GET", name, null).bytes()).as(name).isEqualTo(content(name));
             }
             Counts counts = new Counts(folder.resolve("data"));
-            assertThat(counts.number("""
+            Counts directory = counts.ofDirectory();
+            assertThat(directory.number("""
                     SELECT count(*) FROM directory.content LEFT JOIN directory.version USING (space, content)
                      WHERE version IS NULL""")).as("contents without a file").isZero();
-            Awaitility.await().untilAsserted(() -> assertThat(counts.number("""
-                    SELECT count(*) FROM (SELECT pin FROM apidrive.pin EXCEPT SELECT content FROM directory.content
-                                          EXCEPT SELECT pin FROM directory.pending_release
-                                          EXCEPT SELECT pin FROM directory.unknown_pin) AS forgotten"""))
-                    .as("pins without a file that the node will never release").isZero());
-            assertThat(counts.number("SELECT count(*) FROM directory.unknown_pin"))
+            Awaitility.await().untilAsserted(() -> assertThat(counts.texts("SELECT DISTINCT pin FROM apidrive.pin"))
+                    .as("pins that have a file, or that the directory will release").isSubsetOf(directory.texts("""
+                    SELECT content FROM directory.content UNION SELECT pin FROM directory.pending_release
+                     UNION SELECT pin FROM directory.unknown_pin""")));
+            assertThat(directory.number("SELECT count(*) FROM directory.unknown_pin"))
                     .as("pins of uploads that were cut off").isLessThanOrEqualTo(CLIENTS + 2);
-            assertThat(counts.number("""
+            assertThat(directory.number("""
                     SELECT count(*) FROM directory.pending_release JOIN directory.content ON content = pin"""))
                     .as("pins of files that the node will release").isZero();
         }
@@ -102,7 +102,8 @@ class KilledFilesIT {
             }
             Counts counts = new Counts(folder.resolve("data"));
             long pins = counts.number(PINS);
-            try (Socket half = new Socket("127.0.0.1", url.getPort()); Connection blocker = counts.connect()) {
+            try (Socket half = new Socket("127.0.0.1", url.getPort());
+                    Connection blocker = counts.ofDirectory().connect()) {
                 half.getOutputStream().write(("PUT " + FILES + "half HTTP/1.1\r\nHost: localhost\r\n"
                         + "Content-Length: 400000\r\n\r\n" + "x".repeat(200_000)).getBytes(UTF_8));
                 blocker.setAutoCommit(false);
@@ -110,7 +111,7 @@ class KilledFilesIT {
                 clients.submit(() -> send(url, "PUT", "writing", content("writing")));
                 clients.submit(() -> send(url, "DELETE", "deleting", null));
                 Awaitility.await().until(() -> counts.number(PINS) == pins + 2
-                        && counts.number("SELECT count(*) FROM pg_locks WHERE NOT granted") >= 2);
+                        && counts.ofDirectory().number("SELECT count(*) FROM pg_locks WHERE NOT granted") >= 2);
                 node.kill();
             }
             answered.putAll(Map.of("half", false, "writing", false));

@@ -6,8 +6,10 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 
 import apidrive.app.postgres.EmbeddedDatabase;
+import apidrive.common.sql.Sql;
 
 /** Queries the counters and rows in the embedded PostgreSQL of a running node. */
 public final class Counts {
@@ -29,6 +31,18 @@ public final class Counts {
 
     public Counts(Path data) {
         this.data = data;
+    }
+
+    /** Returns the queries for the node's second server, which has the directory. */
+    public Counts ofDirectory() {
+        return new Counts(data.resolve("directory"));
+    }
+
+    /** The first column of all rows. */
+    public List<String> texts(String sql) throws SQLException {
+        try (Connection connection = connect()) {
+            return Sql.rows(connection, sql, row -> row.getString(1));
+        }
     }
 
     public Connection connect() throws SQLException {

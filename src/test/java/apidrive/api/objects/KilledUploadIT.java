@@ -43,7 +43,8 @@ class KilledUploadIT {
             CompletableFuture<Integer> part = CompletableFuture.supplyAsync(() -> append(url, upload, 0, stalling));
             Counts counts = new Counts(folder.resolve("data"));  // not HEAD, which would save the progress itself
             Awaitility.await().pollInterval(Duration.ofMillis(500))
-                    .until(() -> counts.number("SELECT received FROM directory.upload") > STALL - MAX_LOST);
+                    .until(() -> counts.ofDirectory().number("SELECT received FROM directory.upload")
+                            > STALL - MAX_LOST);
             assertThat(part).as("still uploading").isNotDone();
             node.kill();
             killed.countDown();
