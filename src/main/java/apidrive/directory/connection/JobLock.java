@@ -83,8 +83,10 @@ public final class JobLock implements Job, AutoCloseable {
     /**
      * Commits a write under the lock; throws if that fails. A job calls this between reading that bytes may go and
      * deleting them: what it read may be a commit that no standby has yet, and this write waits for the standby.
+     * In a step of a {@link #guard guarded} job, it also throws if the primary has changed since that read.
      */
     public void confirm() {
+        UnconfirmedReads.current().ifPresent(UnconfirmedReads::confirm);
         if (directory.database().update(RENEW, number, self.uuid()) == 0) {
             throw lost();
         }
@@ -163,7 +165,13 @@ public final class JobLock implements Job, AutoCloseable {
 
         @Override
         public Duration step(Instant now) {
-            return isHeld() ? job.step(now) : STANDBY_POLL;
+            if (!isHeld()) {
+                return STANDBY_POLL;
+            }
+            UnconfirmedReads reads = UnconfirmedReads.track(directory.database());
+            try (reads) {
+                return job.step(now);
+            }
         }
 
         @Override

@@ -22,6 +22,7 @@ public final class UnconfirmedReads implements AutoCloseable {
     private static final ThreadLocal<UnconfirmedReads> CURRENT = new ThreadLocal<>();
 
     private final Database directory;
+    private final UnconfirmedReads outer = CURRENT.get();  // a request may run a step of a job
     private Optional<Instant> server = Optional.empty();  // of the oldest unconfirmed read
 
     private UnconfirmedReads(Database directory) {
@@ -48,7 +49,12 @@ public final class UnconfirmedReads implements AutoCloseable {
 
     @Override
     public void close() {
-        CURRENT.remove();
+        CURRENT.set(outer);
+    }
+
+    /** Returns what this thread tracks. */
+    static Optional<UnconfirmedReads> current() {
+        return Optional.ofNullable(CURRENT.get());
     }
 
     /** This thread begins to use the server that started at {@code server}. */
