@@ -157,7 +157,7 @@ final class AdminModule implements AutoCloseable {
                 new HistoryResource(history),
                 new JobResource(jobs, connection, lock, this::url, audit),
                 new DirectoryResource(connection, directoryStatus, lock, () -> directoryModule.place(this::url),
-                        storage.network().membership().table()::reachable),
+                        storage.network().membership().table()::reachable, !config.network().isOpen()),
                 new ClientResource(database, traffic.quota(), traffic.limits(), clock, audit),
                 new ChunkAdminResource(table, storage.replication().chunks(), audit),
                 new BlockResource(table, storage.replication().blocker(), audit),

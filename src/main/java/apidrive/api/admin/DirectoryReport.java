@@ -11,10 +11,11 @@ import apidrive.directory.connection.DirectoryCopies;
 /**
  * Says in words how safe the names are, so that the admin page and the command line say the same. Pure.
  *
- * @param hosts   the server that has the directory, or the hosts in the URL of a DBA's database
- * @param servers the nodes of the network that answer; at least 1
+ * @param hosts      the server that has the directory, or the hosts in the URL of a DBA's database
+ * @param servers    the nodes of the network that answer; at least 1
+ * @param makesDumps false in an open network
  */
-record DirectoryReport(Status status, List<String> hosts, int servers) {
+record DirectoryReport(Status status, List<String> hosts, int servers, boolean makesDumps) {
     /** Dumps follow changes within an hour. */
     private static final Duration DUMP_OVERDUE = Duration.ofHours(2);
     private static final int DUMP_COPIES = 2;  // so that one outlives the server that has the directory
@@ -67,7 +68,9 @@ record DirectoryReport(Status status, List<String> hosts, int servers) {
             all.add(new Warning("unsafe", "unsafe database", "A power cut can lose names and accounts", "Turn on "
                     + String.join(" and ", status.copies().unsafeSettings()) + " in the database of the directory."));
         }
-        dump().ifPresent(all::add);
+        if (makesDumps) {
+            dump().ifPresent(all::add);
+        }
         if (status.unchecked() > 0) {
             all.add(new Warning("restored", "checking restored files",
                     count(status.unchecked(), "restored file", "restored files") + " may lack copies",
@@ -115,6 +118,9 @@ record DirectoryReport(Status status, List<String> hosts, int servers) {
     }
 
     private String lastDump() {
+        if (!makesDumps) {
+            return "An open network makes no dumps of them, so keep backups.";
+        }
         return status.dump().dumpedAt().map(at -> "The last dump was made " + span(Duration.between(at, status.at()))
                 + " ago" + (status.dump().changedAt().isEmpty() ? ", and has all changes." : "."))
                 .orElse("There is no dump yet.");

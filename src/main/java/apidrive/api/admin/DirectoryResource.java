@@ -36,15 +36,17 @@ public final class DirectoryResource {
     private final JobLock lock;
     private final Supplier<Place> place;
     private final IntSupplier servers;
+    private final boolean makesDumps;
 
     /** {@code servers} counts the nodes that answer, including this one. */
     public DirectoryResource(DirectoryConnection directory, DirectoryStatusJob job, JobLock lock,
-            Supplier<Place> place, IntSupplier servers) {
+            Supplier<Place> place, IntSupplier servers, boolean makesDumps) {
         this.directory = directory;
         this.job = job;
         this.lock = lock;
         this.place = place;
         this.servers = servers;
+        this.makesDumps = makesDumps;
     }
 
     /** {@code Safety} is null unless the directory is up, and for the first seconds after that. */
@@ -60,7 +62,7 @@ public final class DirectoryResource {
     }
 
     private Document describe(Status status, Place where) {
-        DirectoryReport report = new DirectoryReport(status, where.hosts(), servers.getAsInt());
+        DirectoryReport report = new DirectoryReport(status, where.hosts(), servers.getAsInt(), makesDumps);
         return new Document().with("Epoch", status.epoch()).with("Copies", status.copies().total())
                 .with("Synchronous", status.copies().isSynchronous()).with("Alone", report.isAlone())
                 .with("UndumpedSeconds", status.undumpedFor().toSeconds())

@@ -24,7 +24,8 @@ class DirectoryReportTest {
 
     @Test
     void one_node_has_one_copy_of_everything() {
-        DirectoryReport report = new DirectoryReport(status(UNREPLICATED, dump(Duration.ZERO, 1)), ONE_HOST, 1);
+        DirectoryReport report =
+                new DirectoryReport(status(UNREPLICATED, dump(Duration.ZERO, 1)), ONE_HOST, 1, true);
 
         assertThat(report.copies()).isEqualTo("everything has one copy");
         assertThat(report.warnings()).isEmpty();
@@ -32,7 +33,8 @@ class DirectoryReportTest {
 
     @Test
     void a_network_names_the_server_that_has_the_only_copy() {
-        DirectoryReport report = new DirectoryReport(status(UNREPLICATED, FRESH), ONE_HOST, 3);
+        DirectoryReport report =
+                new DirectoryReport(status(UNREPLICATED, FRESH), ONE_HOST, 3, true);
 
         assertThat(report.copies()).isEqualTo("names have 1 copy");
         assertThat(report.summary()).contains("one copy, on berlin", "5 minutes ago");
@@ -41,7 +43,8 @@ class DirectoryReportTest {
 
     @Test
     void a_synchronous_cluster_has_three_copies_of_the_names() {
-        DirectoryReport report = new DirectoryReport(status(copies(2, OptionalInt.of(2)), FRESH), THREE_HOSTS, 3);
+        DirectoryReport report =
+                new DirectoryReport(status(copies(2, OptionalInt.of(2)), FRESH), THREE_HOSTS, 3, true);
 
         assertThat(report.copies()).isEqualTo("names have 3 copies");
         assertThat(report.warnings()).isEmpty();
@@ -68,6 +71,14 @@ class DirectoryReportTest {
     }
 
     @Test
+    void an_open_network_says_that_it_makes_no_dumps() {
+        DirectoryReport report = new DirectoryReport(status(UNREPLICATED, NO_DUMP), ONE_HOST, 3, false);
+
+        assertThat(report.summary()).contains("makes no dumps");
+        assertThat(report.warnings()).isEmpty();
+    }
+
+    @Test
     void warns_of_an_old_dump_only_if_it_lacks_changes() {
         Optional<Instant> lastWeek = Optional.of(NOON.minus(Duration.ofDays(7)));
 
@@ -88,7 +99,8 @@ class DirectoryReportTest {
     }
 
     private static List<String> warnings(Status status, List<String> hosts) {
-        return new DirectoryReport(status, hosts, 3).warnings().stream().map(DirectoryReport.Warning::kind).toList();
+        return new DirectoryReport(status, hosts, 3, true).warnings().stream()
+                .map(DirectoryReport.Warning::kind).toList();
     }
 
     private static Status status(DirectoryCopies copies, DumpStatus dump) {
