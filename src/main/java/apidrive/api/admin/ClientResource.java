@@ -39,7 +39,8 @@ public final class ClientResource {
     private final InstantSource clock;
     private final Audit audit;
 
-    public ClientResource(Database database, UploadQuota quota, ClientLimits limits, InstantSource clock, Audit audit) {
+    public ClientResource(Database database, UploadQuota quota, ClientLimits limits, InstantSource clock,
+            Audit audit) {
         this.database = database;
         this.quota = quota;
         this.limits = limits;

@@ -83,7 +83,8 @@ public final class SessionResource {
     private Sessions.Opened openInDirectory(String token, Sessions.Device device) {
         // Throttle per address, so that failures from other addresses cannot lock the administrators out.
         Optional<Sessions.Opened> session = throttle.attempt("admin page from " + device.client(), device.client(),
-                () -> nodeSessions.consumeLink(token) ? Optional.of(sessions.openForOperator(NodeSessions.NAME, device))
+                () -> nodeSessions.consumeLink(token)
+                        ? Optional.of(sessions.openForOperator(NodeSessions.NAME, device))
                         : sessions.openWithToken(token, device));
         if (session.isEmpty()) {
             audit.add(new Audit.Actor("unknown", device.client()), "sign-in", device.client(), "refused");
