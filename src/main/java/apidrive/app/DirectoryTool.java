@@ -77,6 +77,14 @@ public final class DirectoryTool {
         }
     }
 
+    /** Gives the embedded directory new passwords, and ends all sessions that used the old ones. */
+    public void replacePasswords() {
+        location().embedded().orElseThrow(() -> new IllegalStateException("This machine has no embedded directory. "
+                + "Run the command where it is; the admin page names that server. The passwords of an external "
+                + "database are changed by its administrator.")).replacePasswords();
+        out.println("The directory has new passwords, and all connections with the old ones have ended.");
+    }
+
     /** Makes the directory in the database the current one, for example after a DBA has restored a backup. */
     public void adopt() {
         NetworkDumps network = askNodes();

@@ -17,12 +17,13 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-/** {@code directory dumps}, {@code directory restore} and {@code directory adopt}. */
+/** {@code directory} with {@code dumps}, {@code restore}, {@code adopt} and {@code new-passwords}. */
 final class DirectoryCommand {
     static final String NAME = "directory";
     private static final String DUMPS = "dumps";
     private static final String RESTORE = "restore";
     private static final String ADOPT = "adopt";
+    private static final String NEW_PASSWORDS = "new-passwords";
     private static final String DUMP = "--dump";
     private static final String YES = "--yes";
     private static final int FAILED = 1;
@@ -42,11 +43,14 @@ final class DirectoryCommand {
         restore.addOption(OptionSpec.builder(YES).description("Does not ask.").build());
         CommandSpec directory = CommandSpec.create();  // not runnable, so picocli requires a subcommand
         directory.name(NAME).mixinStandardHelpOptions(true);
-        directory.usageMessage().description("Restores the accounts, folders and files of a drive.",
+        directory.usageMessage().description("Restores or secures the accounts, folders and files of a drive.",
                 "Run it on the machine of a server that has the master key, with that server's settings. The servers "
                 + "may be running.");
         directory.addSubcommand(DUMPS, subcommand(DUMPS, "Lists the dumps of the directory on all servers."));
         directory.addSubcommand(RESTORE, restore);
+        directory.addSubcommand(NEW_PASSWORDS, subcommand(NEW_PASSWORDS,
+                "Replaces the database passwords of the embedded directory, on its machine.",
+                "Servers with the current keys fetch the new passwords by themselves. All others are locked out."));
         directory.addSubcommand(ADOPT, subcommand(ADOPT,
                 "Lets the servers use a directory that was restored from a backup of its database."));
         return directory;
@@ -61,6 +65,7 @@ final class DirectoryCommand {
             DirectoryTool.run(ConfigReader.ofProcess(), command.getOut(), switch (parsed.commandSpec().name()) {
                 case DUMPS -> DirectoryTool::listDumps;
                 case ADOPT -> DirectoryTool::adopt;
+                case NEW_PASSWORDS -> DirectoryTool::replacePasswords;
                 default -> tool -> new DirectoryRestore(tool).run(
                         Optional.ofNullable(parsed.matchedOptionValue(DUMP, null)),
                         () -> parsed.hasMatchedOption(YES) || ask(command.getOut()));

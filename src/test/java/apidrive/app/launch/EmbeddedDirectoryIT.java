@@ -1,0 +1,88 @@
+package apidrive.app.launch;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.io.Reader;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Properties;
+
+import apidrive.app.TestNode;
+import apidrive.app.postgres.EmbeddedDatabase;
+import apidrive.piece.desktop.ServerCertificate;
+import apidrive.testing.Ports;
+import apidrive.testing.TestClient;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The directory of a node without a database, as a second full node with only the key files uses it. */
+class EmbeddedDirectoryIT {
+    private static final String FILES = "/api/drive/files/public/";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void a_second_node_uses_it_over_tls_and_follows_new_passwords() throws Exception {
+        Path data = folder.resolve("a");
+        Path joinerData = folder.resolve("b");
+        int port = Ports.next();
+        try (WarProcess host = WarProcess.start(folder.resolve("a.log"), "--data", data.toString(), "--port",
+                Integer.toString(port), "--url", "http://127.0.0.1:" + port)) {
+            URI url = host.awaitUrl();
+            TestClient.of(url).put(FILES + "a.txt", "a").is(201);
+
+            try (TestNode joiner = TestNode.start(Map.of("data", joinerData.toString(), "join", url.toString(),
+                    "allow-private-peers", "true", "network-key-file", data.resolve("network.key").toString(),
+                    "master-key-file", data.resolve("master.key").toString()))) {
+                TestClient client = TestClient.of(joiner);
+                await().until(() -> client.get(FILES + "a.txt").status() == 200);
+                Properties old = address(joinerData);
+                connect(old, old.getProperty("url"));
+                String otherCertificate = URLEncoder.encode("-----BEGIN CERTIFICATE-----\n" + Base64.getEncoder()
+                        .encodeToString(ServerCertificate.derive(new byte[32], "127.0.0.1").chain().get(0).getEncoded())
+                        + "\n-----END CERTIFICATE-----", US_ASCII);
+                assertThatThrownBy(() -> connect(old, old.getProperty("url").replaceFirst("(?<=sslfactoryarg=).*",
+                        otherCertificate))).as("expecting another certificate").hasMessageContaining("SSL error");
+
+                try (WarProcess command = WarProcess.command(folder.resolve("command.log"), "directory",
+                        "new-passwords", "--data", data.toString())) {
+                    assertThat(command.awaitExit()).as(command.output()).isZero();
+                }
+
+                assertThatThrownBy(() -> connect(old, old.getProperty("url"))).hasMessageContaining("password");
+                await().until(() -> client.put(FILES + "b.txt", "b").status() / 100 == 2);
+                assertThat(TestClient.of(url).read(FILES + "b.txt")).isEqualTo("b");
+            }
+        }
+    }
+
+    @Test
+    void refuses_to_start_empty_beside_the_data_of_another_major_version() throws Exception {
+        Files.writeString(Files.createDirectories(folder.resolve("pgdata-14")).resolve("PG_VERSION"), "14\n");
+
+        assertThatThrownBy(() -> EmbeddedDatabase.start(folder)).hasMessageContainingAll("pgdata-14", "backup");
+        assertThat(folder.resolve("pgdata-15")).doesNotExist();
+    }
+
+    private static Properties address(Path data) throws Exception {
+        Properties address = new Properties();
+        try (Reader reader = Files.newBufferedReader(data.resolve("directory.address"))) {
+            address.load(reader);
+        }
+        return address;
+    }
+
+    private static void connect(Properties address, String url) throws SQLException {
+        DriverManager.getConnection(url, address.getProperty("user"), address.getProperty("user-password")).close();
+    }
+}
