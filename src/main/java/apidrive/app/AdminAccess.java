@@ -44,7 +44,8 @@ public final class AdminAccess {
             NodeKeys keys = NodeKeys.read(config);
             KeyRing networkKey = keys.network().orElseThrow(() ->
                     new IllegalStateException("This network is open: servers join it with its URL, and no token."));
-            MasterKey masterKey = keys.master().orElseThrow(() -> new IllegalStateException("There is no master key in "
+            MasterKey masterKey = keys.master()
+                    .orElseThrow(() -> new IllegalStateException("There is no master key in "
                     + config.access().masterKeyFile() + ". Run this command on a full node, with its settings."));
             URI url = !config.settings().text(Setting.URL).isEmpty() ? config.url()
                     : new Database(node.runner()).first(OWN_URL, row -> URI.create(row.getString(1)))

@@ -116,7 +116,9 @@ public final class DirectoryLocation implements AutoCloseable {
         return pools().migrate(Schema.DIRECTORY);
     }
 
-    /** Looks at the files of this machine again, which a command may have changed; returns whether the place is new. */
+    /**
+     * Looks at the files of this machine again, which a command may have changed; returns whether the place is new.
+     */
     synchronized boolean refresh() {
         Optional<DirectoryAddress> saved = savedAddress();
         if (config.directory().jdbc().isEmpty() && saved.isPresent()) {

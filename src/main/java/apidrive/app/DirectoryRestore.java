@@ -50,8 +50,9 @@ public final class DirectoryRestore {
             Path file = Files.createTempFile("apidrive-directory-", ".dump");
             try {
                 if (!network.download(dump, file)) {
-                    throw new IllegalStateException("No server that answers has an intact copy of the dump " + dump.id()
-                            + ". Start the other servers, or choose another from 'apidrive directory dumps'.");
+                    throw new IllegalStateException("No server that answers has an intact copy of the dump "
+                            + dump.id() + ". Start the other servers, or choose another from "
+                            + "'apidrive directory dumps'.");
                 }
                 boolean isPresent = isPresent(dump);
                 describeLoss(dump, isPresent);

@@ -102,7 +102,8 @@ final class JoinClient {
         String detail = body.text("detail").orElse("").replaceAll("\\p{Cntrl}", " ");
         return switch (answer.getCode()) {
             case HttpStatus.SC_OK -> body;
-            case HttpStatus.SC_FORBIDDEN -> throw new IllegalStateException(node + " refused to join: " + detail + ".");
+            case HttpStatus.SC_FORBIDDEN ->
+                    throw new IllegalStateException(node + " refused to join: " + detail + ".");
             default -> throw new IOException("status " + answer.getCode() + ", " + detail);
         };
     }

@@ -73,7 +73,7 @@ final class KeyFiles {
 
     /** Of keys with the same generation, the first counts as the newest. */
     private static String newest(List<String> keys) {
-        return keys.stream().sorted(Comparator.comparingInt(KeyFiles::generation).reversed()).findFirst().orElseThrow();
+        return keys.stream().max(Comparator.comparingInt(KeyFiles::generation)).orElseThrow();
     }
 
     private static int generation(String key) {

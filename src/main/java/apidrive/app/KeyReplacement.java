@@ -19,10 +19,10 @@ import apidrive.common.problem.ProblemException;
 import apidrive.directory.key.KeyStatus;
 
 /**
- * Replaces the network key and the master key of a running drive, in three steps. Each step edits the files of one full
- * node, and is refused until all nodes have the files of the step before. The operator copies the files: an expelled
- * node has the old keys, so it could read or forge whatever the nodes send with them. Methods return a message for the
- * operator, or throw {@link IllegalStateException} with one.
+  * Replaces the network key and the master key of a running drive, in three steps. Each step edits the files of one
+  * full node, and is refused until all nodes have the files of the step before. The operator copies the files: an
+  * expelled node has the old keys, so it could read or forge whatever the nodes send with them. Methods return a
+  * message for the operator, or throw {@link IllegalStateException} with one.
  */
 public final class KeyReplacement {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -76,8 +76,8 @@ public final class KeyReplacement {
         requireNone(lacking(servers, KeyReplacement::isFirst));
         requireNone(reencrypting(servers));
         edit(KeyFiles::retireOlder);
-        return "This server refuses the old keys; they are in files that end in .old. Older dumps and backups need the "
-                + "old master key. " + copyAdvice() + " 'apidrive keys status' says when all have them.";
+        return "This server refuses the old keys; they are in files that end in .old. Older dumps and backups need "
+                + "the old master key. " + copyAdvice() + " 'apidrive keys status' says when all have them.";
     }
 
     private String nextStep(Map<String, Optional<KeyStatus>> servers) {
@@ -96,7 +96,8 @@ public final class KeyReplacement {
     }
 
     /** Names the nodes whose keys fail a test against the newest key here; empty if all pass. */
-    private Optional<String> lacking(Map<String, Optional<KeyStatus>> servers, BiPredicate<List<String>, String> test) {
+    private Optional<String> lacking(Map<String, Optional<KeyStatus>> servers,
+            BiPredicate<List<String>, String> test) {
         try {
             String network = KeyFiles.newestFingerprint(networkFile);
             String master = KeyFiles.newestFingerprint(masterFile);
@@ -104,7 +105,8 @@ public final class KeyReplacement {
                     .filter(keys -> test.test(keys.networkKeys(), network))
                     .filter(keys -> keys.masterKeys().isEmpty() || test.test(keys.masterKeys(), master)).isEmpty())
                     .toList();
-            return urls.isEmpty() ? Optional.empty() : Optional.of("These servers do not answer, or are a step behind: "
+            return urls.isEmpty() ? Optional.empty()
+                    : Optional.of("These servers do not answer, or are a step behind: "
                     + String.join(", ", urls) + ". " + copyAdvice() + " To leave a server out, add --without URL.");
         } catch (IOException e) {
             throw new IllegalStateException("A key file cannot be read: " + e, e);
@@ -154,8 +156,8 @@ public final class KeyReplacement {
 
     private static Optional<KeyStatus> ask(PeerClient client, String url) {
         try {
-            return Optional.of(
-                    KeyStatus.of(client.call(URI.create(url), KeyStatus.PATH, new byte[0], TIMEOUT, MAX_ANSWER_BYTES)));
+            return Optional.of(KeyStatus.of(
+                    client.call(URI.create(url), KeyStatus.PATH, new byte[0], TIMEOUT, MAX_ANSWER_BYTES)));
         } catch (PeerFailure | ProblemException e) {
             return Optional.empty();
         }

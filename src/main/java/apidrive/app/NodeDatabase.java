@@ -131,7 +131,8 @@ public final class NodeDatabase implements AutoCloseable {
         EmbeddedDatabase server = EmbeddedDatabase.start(config.data());
         LOG.info("database embedded in {}", config.data());
         ConnectionPools pools = ConnectionPools.ofNode(new NodeConfig.Jdbc(server.jdbcUrl(),
-                role(server, EmbeddedDatabase.RUNNER), role(server, EmbeddedDatabase.OWNER)), config.postgres().pool());
+                role(server, EmbeddedDatabase.RUNNER), role(server, EmbeddedDatabase.OWNER)),
+                config.postgres().pool());
         return new NodeDatabase(pools, Optional.of(server), new DirectoryLocation(config, pools, true, isCommand));
     }
 

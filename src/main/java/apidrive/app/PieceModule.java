@@ -139,7 +139,8 @@ final class PieceModule implements AutoCloseable {
         locked.addAll(new PieceJobs(tables, stores::open, stripes, writer, transfers, clock).create(
                 new PieceMover(tables, storage.objects().reader(), reader, stripes, writer, clock),
                 new RepairDelays(context.config().network().healDelay(), directory.storeRepairDelay()),
-                new DeletionGuards(network::isReplaced, storage.replication().release()::isLowOnSpace, lock::confirm)));
+                new DeletionGuards(network::isReplaced, storage.replication().release()::isLowOnSpace,
+                        lock::confirm)));
         return locked;
     }
 }

@@ -30,11 +30,12 @@ import org.slf4j.LoggerFactory;
  * or a second full node ignores such calls.
  */
 final class WipedDiskFilter extends HttpFilter {
-    private static final String ADVICE = "this server is empty, but servers of an existing drive expect one of theirs at this "
-            + "address. If its disk is not mounted, mount it and restart. If the disk is lost, run 'apidrive "
-            + "join-token' on another server, and restart this one with --join TOKEN or APIDRIVE_JOIN=TOKEN; if it had "
-            + "the directory, instead stop it, empty its data folder and database, copy the drive's key files there, "
-            + "and run 'apidrive directory restore'. To start a new drive here, create an account on its admin page";
+    private static final String ADVICE = "this server is empty, but servers of an existing drive expect one of theirs "
+            + "at this address. If its disk is not mounted, mount it and restart. If the disk is lost, run 'apidrive "
+            + "join-token' on another server, and restart this one with --join TOKEN or APIDRIVE_JOIN=TOKEN; if it "
+            + "had the directory, instead stop it, empty its data folder and database, copy the drive's key files "
+            + "there, and run 'apidrive directory restore'. To start a new drive here, create an account on its "
+            + "admin page";
     private static final Logger LOG = LoggerFactory.getLogger(WipedDiskFilter.class);
     private static final Duration RETRY = Duration.ofSeconds(30);
     private static final String IS_CALLED = "SELECT FROM apidrive.node WHERE called_as IS NOT NULL";

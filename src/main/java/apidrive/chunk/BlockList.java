@@ -32,7 +32,9 @@ public interface BlockList {
             this(id, version, isBlocked, 0, "");
         }
 
-        /** The higher version is newer; if the versions are equal, the entry that blocks, and then the higher epoch. */
+        /**
+         * The higher version is newer; if the versions are equal, the entry that blocks, and then the higher epoch.
+         */
         public boolean isNewerThan(Entry other) {
             return ORDER.compare(this, other) > 0;
         }

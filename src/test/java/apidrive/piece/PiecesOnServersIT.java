@@ -72,7 +72,8 @@ class PiecesOnServersIT {
             TestNode server = network.node(2);
             String id = server.database().texts("SELECT id FROM apidrive.node").get(0);
             Runnable fsck = () -> assertThat(admin.json("POST", "/api/admin/fsck", "Part", "pieces", "Repair", true)
-                    .text()).contains("\"Checked\":3", "piece-damaged", server.uri("").toString(), "\"Repaired\":true");
+                    .text()).contains("\"Checked\":3", "piece-damaged", server.uri("").toString(),
+                    "\"Repaired\":true");
 
             for (Runnable check : List.of(fsck, () -> ada.ok("storage", "verify", server.uri("")),
                     () -> admin.ok("POST", "/api/drive/storage/shared/" + id + "/verify"),

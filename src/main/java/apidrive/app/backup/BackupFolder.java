@@ -79,7 +79,8 @@ final class BackupFolder {
 
     RestorePoint createPoint() throws IOException {
         int number = points().stream().mapToInt(RestorePoint::number).max().orElse(0) + 1;
-        return new RestorePoint(number, DiskFiles.createFolder(path.resolve(POINTS).resolve(Integer.toString(number))));
+        return new RestorePoint(number,
+                DiskFiles.createFolder(path.resolve(POINTS).resolve(Integer.toString(number))));
     }
 
     /** Deletes restore points, and then the segments that no other point needs; returns the bytes that this freed. */

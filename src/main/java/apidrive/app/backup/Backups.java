@@ -25,8 +25,8 @@ public final class Backups {
     }
 
     /**
-     * Adds a restore point; returns whether it has every byte. That depends on the segments in the folder alone, not on
-     * whether the drive held back its releases all the time.
+      * Adds a restore point; returns whether it has every byte. That depends on the segments in the folder alone, not
+      * on whether the drive held back its releases all the time.
      *
      * @param verifies whether to read the segments of earlier points, and copy damaged ones again
      */
@@ -104,8 +104,8 @@ public final class Backups {
                     entry -> isUsable(folder.packs(), entry, verifies), writer, console)
                     .copy(catalog, snapshot.bytes());
             DiskFiles.sync(point.dump());
-            point.finish(new RestorePoint.Summary(snapshot.time(), snapshot.directory(), DiskFiles.sha256(point.dump()),
-                    writer.finish(), counts.bytes, counts.slots, counts.missing));
+            point.finish(new RestorePoint.Summary(snapshot.time(), snapshot.directory(),
+                    DiskFiles.sha256(point.dump()), writer.finish(), counts.bytes, counts.slots, counts.missing));
             report(point, snapshot, counts, start);
             return counts.missing == 0;
         } finally {
@@ -120,7 +120,8 @@ public final class Backups {
     private void requireSameDrive(List<RestorePoint> earlier, Snapshot snapshot) throws IOException {
         for (RestorePoint point : earlier) {
             if (point.summary().filter(summary -> !summary.directory().equals(snapshot.directory())).isPresent()) {
-                throw new CommandFailure(ExitCode.FAILED, path + " has backups of another drive. Name another folder.");
+                throw new CommandFailure(ExitCode.FAILED,
+                        path + " has backups of another drive. Name another folder.");
             }
         }
     }

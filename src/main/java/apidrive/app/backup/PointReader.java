@@ -86,7 +86,8 @@ final class PointReader implements Closeable {
             throw new UncheckedIOException(e);
         }
         if (intact.isEmpty()) {
-            throw failures.isEmpty() ? OBJECT_NOT_FOUND.because("the backup does not have its bytes") : failures.get(0);
+            throw failures.isEmpty() ? OBJECT_NOT_FOUND.because("the backup does not have its bytes")
+                    : failures.get(0);
         }
         return intact.get(0);
     }

@@ -55,7 +55,8 @@ final class SpaceExport {
             progress = shown;
             writeChildren(tree.top(), "", Files.createDirectories(target));
         }
-        console.print("Files in " + target + ": " + files + ". New: " + Console.transferred(writtenBytes, start) + ".");
+        console.print("Files in " + target + ": " + files + ". New: " + Console.transferred(writtenBytes, start)
+                + ".");
         if (tree.isEncrypted()) {
             console.print("Clients encrypt this space, so the files are ciphertext. To read them, restore the drive.");
         }

@@ -18,8 +18,8 @@ import picocli.CommandLine.Parameters;
 /** {@code export}: writes a space as plain folders, without a running node. */
 @Command(name = "export", mixinStandardHelpOptions = true, description = {
     "Writes the current files of a space as plain folders, without a running node.",
-    "With --backup it reads a backup, and needs --master-key-file. Otherwise it reads the databases in the settings of "
-            + "a node (see serve --help), such as --data, or --jdbc-url and --directory-jdbc-url.",
+    "With --backup it reads a backup, and needs --master-key-file. Otherwise it reads the databases in the settings "
+        + "of a node (see serve --help), such as --data, or --jdbc-url and --directory-jdbc-url.",
     "Exit code 0: all files are there and verified; 3: the named files are not."})
 final class ExportCommand extends NodeCommand {
     @Parameters(index = "0", paramLabel = "SPACE", description = "The name of an account or group, or public.")

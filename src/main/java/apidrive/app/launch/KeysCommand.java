@@ -47,7 +47,8 @@ final class KeysCommand {
     int run(ParseResult parsed) {
         SettingOptions.apply(parsed);
         CommandLine command = parsed.commandSpec().commandLine();
-        Step step = STEPS.stream().filter(one -> one.name().equals(command.getCommandName())).findFirst().orElseThrow();
+        Step step = STEPS.stream().filter(one -> one.name().equals(command.getCommandName())).findFirst()
+                .orElseThrow();
         try {
             List<String> without = Stream.of(parsed.matchedOptionValue(WITHOUT, new String[0])).toList();
             command.getOut().println(step.action().apply(new KeyReplacement(ConfigReader.ofProcess(), without)));

@@ -15,8 +15,8 @@ import picocli.CommandLine.Parameters;
 
 /** {@code restore-backup}: builds a new drive from a backup. */
 @Command(name = "restore-backup", mixinStandardHelpOptions = true, description = {
-    "Builds a new drive from a backup. Needs the settings of a node that has never started (see serve --help), such as "
-            + "--data and --slots, and the drive's master key in DATA/master.key or --master-key-file.",
+    "Builds a new drive from a backup. Needs the settings of a node that has never started (see serve --help), such "
+        + "as --data and --slots, and the drive's master key in DATA/master.key or --master-key-file.",
     "The drive serves no file until the restore has ended.",
     "Exit code 0: all is restored; 3: run the same command again; 4: the drive is open, but lacks the named files."})
 final class RestoreBackupCommand extends NodeCommand {
@@ -31,8 +31,8 @@ final class RestoreBackupCommand extends NodeCommand {
             + "nodes. The first run loads the directory; start the nodes, and run the command again.")
     private int nodes = 1;
 
-    @Option(names = "--rehearsal", description = "Forget the drive's clouds and desktop members. Use it while the real "
-            + "drive still runs: otherwise the copy deletes the pieces that the real drive has there.")
+    @Option(names = "--rehearsal", description = "Forget the drive's clouds and desktop members. Use it while the "
+            + "real drive still runs: otherwise the copy deletes the pieces that the real drive has there.")
     private boolean isRehearsal;
 
     @Option(names = "--accept-missing", description = "Open the drive even if the backup lacks the bytes of files.")

@@ -50,7 +50,8 @@ final class ServerLinks {
     /** Runs the links until one of them throws, or until this thread is interrupted. */
     void run() throws IOException, InterruptedException, ExecutionException {
         try {
-            connect(identity.isExtended() && Files.exists(file) ? DesktopAddresses.parse(Files.readAllBytes(file)).all()
+            connect(identity.isExtended() && Files.exists(file)
+                    ? DesktopAddresses.parse(Files.readAllBytes(file)).all()
                     : List.of());
             failure.get();
         } finally {

@@ -53,7 +53,9 @@ final class StoreOptions extends SpaceOptions {
         return url(id, suffix);
     }
 
-    /** Returns the URL that verifies a store, or a server if {@code name} is a URL. Throws a {@link CommandFailure}. */
+    /**
+     * Returns the URL that verifies a store, or a server if {@code name} is a URL. Throws a {@link CommandFailure}.
+     */
     URI verifyUrl(String name) throws InterruptedException {
         Optional<ServerUrl> wanted = ServerUrl.tryParse(name);
         if (wanted.isEmpty()) {

@@ -22,7 +22,9 @@ public final class ChunkBlocker {
     /** The directory of a closed network. */
     @FunctionalInterface
     public interface Recorder {
-        /** Commits a decision with at least this version, and returns it signed. Throws while the directory is away. */
+        /**
+         * Commits a decision with at least this version, and returns it signed. Throws while the directory is away.
+         */
         BlockList.Entry record(ChunkId id, boolean isBlocked, long minVersion);
     }
 

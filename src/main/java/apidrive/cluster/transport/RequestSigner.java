@@ -216,7 +216,8 @@ public final class RequestSigner {
 
     /** The {@link #PROOF} header for the answer to a call; empty in an open network. */
     public Optional<String> answerProof(String callProof, List<ByteBuffer> answer) {
-        return isClosed ? Optional.of(text(mac(keys.current(), answer, ANSWER, network, callProof))) : Optional.empty();
+        return isClosed ? Optional.of(text(mac(keys.current(), answer, ANSWER, network, callProof)))
+                : Optional.empty();
     }
 
     /** Whether the answer to a call proves knowledge of the shared key; always true in an open network. */

@@ -32,7 +32,8 @@ public record JoinToken(URI node, UUID directory, SharedKey key) {
     /** Reads a token; empty if {@code text} is not a valid token. */
     public static Optional<JoinToken> parse(String text) {
         try {
-            byte[] bytes = isToken(text) ? Base64.getUrlDecoder().decode(text.substring(PREFIX.length())) : new byte[0];
+            byte[] bytes = isToken(text) ? Base64.getUrlDecoder().decode(text.substring(PREFIX.length()))
+                    : new byte[0];
             ByteBuffer in = ByteBuffer.wrap(bytes);
             if (bytes.length <= FIXED_BYTES || in.getInt() != checksum(bytes)) {
                 return Optional.empty();

@@ -39,7 +39,8 @@ public final class KeyFile implements KeyRing {
         if (Files.size(file) > MAX_BYTES) {
             throw new IOException(file + " has more than " + MAX_BYTES + " bytes");
         }
-        List<String> lines = Files.readString(file).lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
+        List<String> lines = Files.readString(file).lines().map(String::strip).filter(line -> !line.isEmpty())
+                .toList();
         if (lines.isEmpty() || lines.size() > MAX_KEYS || lines.stream().anyMatch(key -> key.length() < MIN_LENGTH)) {
             throw new IOException(
                     file + " must have 1 to " + MAX_KEYS + " lines of at least " + MIN_LENGTH + " characters");

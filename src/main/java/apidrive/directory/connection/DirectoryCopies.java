@@ -66,7 +66,7 @@ public record DirectoryCopies(int confirmed, OptionalInt standbys, List<String> 
             unsafe.add("synchronous_commit");
         }
         int awaited = WAITS_FOR_STANDBYS.contains(synchronousCommit) ? standbysIn(row.getString(1)) : 0;
-        return new DirectoryCopies(1 + awaited, row.getInt(5) > 0 ? OptionalInt.empty() : OptionalInt.of(row.getInt(4)),
-                List.copyOf(unsafe));
+        return new DirectoryCopies(1 + awaited,
+                row.getInt(5) > 0 ? OptionalInt.empty() : OptionalInt.of(row.getInt(4)), List.copyOf(unsafe));
     }
 }

@@ -58,7 +58,8 @@ public final class DumpJob implements Job {
                 dumpNow();
             } finally {
                 Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
-                pausedUntil = now.plus(took).plus(Collections.min(List.of(took.multipliedBy(PAUSE_FACTOR), MAX_PAUSE)));
+                pausedUntil = now.plus(took)
+                        .plus(Collections.min(List.of(took.multipliedBy(PAUSE_FACTOR), MAX_PAUSE)));
             }
             writeCounter = counter;
         } else {

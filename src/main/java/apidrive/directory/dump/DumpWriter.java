@@ -39,7 +39,8 @@ public final class DumpWriter {
             "UPDATE directory.dump_status SET copies = ? WHERE dumped_at = ? AND copies <> ?";
 
     /** The number for a new dump, and the fingerprint and time of the last one. */
-    private record Begun(long epoch, long number, String encryptedKey, String fingerprint, Optional<Instant> dumpedAt) {
+    private record Begun(long epoch, long number, String encryptedKey, String fingerprint,
+            Optional<Instant> dumpedAt) {
     }
 
     private record Written(Dump.Summary summary, String fingerprint) {
@@ -112,8 +113,8 @@ public final class DumpWriter {
                 .orElseThrow(() -> new IllegalStateException("The directory has another master key."));
         MessageDigest sha256 = Digest.begin("SHA-256");
         long size = Files.copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), sha256));
-        return SignedDump.sign(summary, begun.number(), new SignedDump.File(Digest.ofBytes(sha256.digest()), size), key,
-                masterKey);
+        return SignedDump.sign(summary, begun.number(), new SignedDump.File(Digest.ofBytes(sha256.digest()), size),
+                key, masterKey);
     }
 
     private SignedDump store(Path file, SignedDump dump) throws IOException {

@@ -86,7 +86,8 @@ public final class JoinTokens {
         return row.isForStorage() ? new JoinGrant(all.network(), all.partitions(), all.networkKeys(), List.of()) : all;
     }
 
-    private static Row use(Connection connection, String hash, JoinRequest request, String client) throws SQLException {
+    private static Row use(Connection connection, String hash, JoinRequest request, String client)
+            throws SQLException {
         Row row = Sql.first(connection, FIND,
                 found -> new Row(found.getBoolean(1), found.getBoolean(2), found.getObject(3, UUID.class)), hash)
                 .orElseThrow(() -> FORBIDDEN.because("the join token is unknown: it is of another drive, or older "
@@ -106,7 +107,8 @@ public final class JoinTokens {
     }
 
     private JoinGrant grant() {
-        return new JoinGrant(network.name(), 1L << network.partitionBits(), lines(networkKey), lines(masterKey.ring()));
+        return new JoinGrant(network.name(), 1L << network.partitionBits(), lines(networkKey),
+                lines(masterKey.ring()));
     }
 
     /** Covers the keys that the token yields, so that an expelled node can neither keep nor forge a row for newer. */

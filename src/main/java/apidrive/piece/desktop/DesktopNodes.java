@@ -23,7 +23,8 @@ public record DesktopNodes(FullNodeList list, ClusterView cluster) {
 
     /** Returns what this node tells its members; empty until it has read the list. */
     public Optional<DesktopAddresses> addresses() {
-        return Optional.ofNullable(list.nodes().get(cluster.self())).map(own -> new DesktopAddresses(own, otherUrls()));
+        return Optional.ofNullable(list.nodes().get(cluster.self()))
+                .map(own -> new DesktopAddresses(own, otherUrls()));
     }
 
     /** Returns the other nodes that answer. */

@@ -49,7 +49,8 @@ class EmbeddedDirectoryIT {
                 Properties old = address(joinerData);
                 connect(old, old.getProperty("url"));
                 String otherCertificate = URLEncoder.encode("-----BEGIN CERTIFICATE-----\n" + Base64.getEncoder()
-                        .encodeToString(ServerCertificate.derive(new byte[32], "127.0.0.1").chain().get(0).getEncoded())
+                        .encodeToString(ServerCertificate.derive(new byte[32], "127.0.0.1").chain().get(0)
+                        .getEncoded())
                         + "\n-----END CERTIFICATE-----", US_ASCII);
                 assertThatThrownBy(() -> connect(old, old.getProperty("url").replaceFirst("(?<=sslfactoryarg=).*",
                         otherCertificate))).as("expecting another certificate").hasMessageContaining("SSL error");

@@ -100,7 +100,8 @@ public final class SimNode {
         currentRun++;
         LocalMember self = new LocalMember(key, SimNetwork.NAME, profile(number), lastSequence, table, this::persist);
         swim = new Swim(network.settings, self, table, this::admit, rejections,
-                new SplittableRandom(network.random.nextLong()), () -> new LoadReport(number, 0.5f, 0, false), clock());
+                new SplittableRandom(network.random.nextLong()), () -> new LoadReport(number, 0.5f, 0, false),
+                clock());
         exchange = new MemberExchange(swim, table, this::admit, rejections);
         int run = currentRun;
         tick(run);

@@ -38,7 +38,8 @@ class DirectorySignatureTest {
     private final MemoryReleases rows = new MemoryChunkStore(10).releases();
     private final MemoryEpochs epochs = new MemoryEpochs(KEY.id());
     private final NodeReleases node =
-            new NodeReleases(rows, epochs, new NodeReleases.Served(new MemoryDirectory(), Optional::empty), () -> NOON);
+            new NodeReleases(rows, epochs, new NodeReleases.Served(new MemoryDirectory(), Optional::empty),
+            () -> NOON);
     private final BlockList blocks = new SignedBlockList(new MemoryBlockList(), epochs);
 
     @Test

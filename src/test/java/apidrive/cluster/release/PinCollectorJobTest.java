@@ -44,7 +44,8 @@ class PinCollectorJobTest {
     private final SmallNetwork network = new SmallNetwork();
     private final MemoryChunkStore here = new MemoryChunkStore(10);
     private final MemoryDirectory there = new MemoryDirectory();
-    private final Map<NodeId, Optional<DirectorySigner>> signers = new HashMap<>(Map.of(OWNER, Optional.of(DIRECTORY)));
+    private final Map<NodeId, Optional<DirectorySigner>> signers =
+            new HashMap<>(Map.of(OWNER, Optional.of(DIRECTORY)));
     private MemoryEpochs epochs = new MemoryEpochs(SmallNetwork.SELF);
     private PinCollectorJob collector = collector();
     private int calls;

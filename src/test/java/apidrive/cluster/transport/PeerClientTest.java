@@ -218,7 +218,8 @@ class PeerClientTest {
     @Test
     void a_closed_network_rejects_answers_without_proof() {
         URI peer = server((request, out) -> out.write((OK + "Content-Length: 2\r\n\r\nhi").getBytes(US_ASCII)));
-        RequestSigner closed = new RequestSigner("test", 10, Optional.of(KeyRing.of("0123456789abcdef".getBytes(US_ASCII))), SELF,
+        RequestSigner closed = new RequestSigner("test", 10,
+                Optional.of(KeyRing.of("0123456789abcdef".getBytes(US_ASCII))), SELF,
                 InstantSource.system());
 
         assertThat(failure(client(closed), peer, MAX_WAIT, 10)).isEqualTo(PeerFailure.Kind.NOT_A_PEER);

@@ -90,7 +90,8 @@ class RequestSignerTest {
         assertRefused(Problem.WRONG_NETWORK_KEY, receiver, with(fields, RequestSigner.RECEIVER, null));
         assertRefused(Problem.WRONG_NETWORK_KEY, receiver, call(signer("net", Optional.empty(), SENDER)));
         assertRefused(Problem.WRONG_NETWORK_KEY, signer("net", Optional.empty(), RECEIVER), fields);
-        assertRefused(Problem.WRONG_NETWORK_KEY, signer("net", Optional.of(KeyRing.of("another".getBytes(US_ASCII))), RECEIVER),
+        assertRefused(Problem.WRONG_NETWORK_KEY,
+                signer("net", Optional.of(KeyRing.of("another".getBytes(US_ASCII))), RECEIVER),
                 fields);
         assertThat(receiver.verify(PATH, fields::get).sender()).as("unchanged").isEqualTo(SENDER.id());
     }

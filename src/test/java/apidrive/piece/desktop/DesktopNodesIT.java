@@ -73,7 +73,8 @@ class DesktopNodesIT {
     void a_relayed_command_needs_the_signature_of_the_directory_in_its_epoch() {
         NodeKey key = NodeKey.generate(new SecureRandom());
         DirectoryIdentity directory = new DirectoryIdentity(key, 2);
-        DesktopRelay relay = new DesktopRelay(new Desktops(id -> Optional.empty(), (id, usage) -> { }, Optional::empty),
+        DesktopRelay relay = new DesktopRelay(new Desktops(id -> Optional.empty(), (id, usage) -> { },
+                Optional::empty),
                 null, null, () -> directory);
         byte[] changed = call(directory);
         changed[DirectorySignature.BYTES]++;

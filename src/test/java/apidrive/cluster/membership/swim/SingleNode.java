@@ -105,7 +105,8 @@ public final class SingleNode {
     }
 
     List<Call> receiveAck(Call call, NodeId by, Rumour... rumours) {
-        List<Call> calls = swim.onReply(call, MessageCodec.encode(new Message.Ack(by, 1, new LoadReport(5, 0.5f, 0, false),
+        List<Call> calls = swim.onReply(call,
+                MessageCodec.encode(new Message.Ack(by, 1, new LoadReport(5, 0.5f, 0, false),
                 List.of(rumours))), now);
         swim.admitPending(now);
         return calls;
