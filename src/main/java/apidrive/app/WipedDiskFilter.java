@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * Stops a node that has lost its disk from answering for its old drive with a new, empty one. The sign is a peer that
  * calls another node at this address. The node then answers 503, also after a restart, except to administrators.
  * It may lack the key to verify the call, so a stranger can forge one; therefore a drive with an account, a file
- * or a second full node ignores such calls.
+ * or a second full node ignores such calls, and so does a node that has chunks and is more than an hour old.
  */
 final class WipedDiskFilter extends HttpFilter {
     private static final String ADVICE = "this server is empty, but servers of an existing drive expect one of theirs "
@@ -40,6 +40,9 @@ final class WipedDiskFilter extends HttpFilter {
     private static final Duration RETRY = Duration.ofSeconds(30);
     private static final String IS_CALLED = "SELECT FROM apidrive.node WHERE called_as IS NOT NULL";
     private static final String SET_CALLED = "UPDATE apidrive.node SET called_as = ?";
+    private static final String HAS_SERVED_CHUNKS = """
+            SELECT FROM apidrive.node
+             WHERE created_at < now() - interval '1 hour' AND EXISTS (SELECT FROM apidrive.chunk)""";
     private static final String OTHER_NODE = "SELECT FROM directory.heartbeat WHERE node <> ? LIMIT 1";
 
     private final transient NodeContext context;
@@ -80,7 +83,9 @@ final class WipedDiskFilter extends HttpFilter {
     }
 
     private void notice(NodeId receiver) {
-        if (context.directory().isHere() && context.directory().connection().isUp() && !isClaimed()) {
+        if (context.database().first(HAS_SERVED_CHUNKS, row -> true).isPresent()) {
+            isClaimed = true;
+        } else if (context.directory().isHere() && context.directory().connection().isUp() && !isClaimed()) {
             isCalled = true;
             LOG.error("Clients are refused: {}. expected={}", ADVICE, receiver);
             context.database().update(SET_CALLED, receiver.uuid());

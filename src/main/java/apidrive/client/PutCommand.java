@@ -101,7 +101,7 @@ final class PutCommand extends Subcommand {
     private boolean force;
 
     @Option(names = "--token-file", paramLabel = "FILE", description = "File with a write token, if servers require "
-            + "one; - reads it from standard input. The token is sent to every server that gets chunks.")
+            + "one; - reads it from standard input. The token is sent only to --server.")
     private String tokenFile;
 
     @Mixin
@@ -147,7 +147,7 @@ final class PutCommand extends Subcommand {
 
     /** Another node may answer for a server that only passes the bytes on, but not for one that must keep them. */
     private Http http(List<ServerUrl> named) {
-        Tokens tokens = Tokens.forAll(Optional.ofNullable(tokenFile).map(TokenFile::read));
+        Tokens tokens = Tokens.forServers(named, Optional.ofNullable(tokenFile).map(TokenFile::read));
         return asObject || !direct && usesLogin(named) ? transfer.http(tokens, named.get(0)) : transfer.http(tokens);
     }
 
@@ -218,7 +218,7 @@ final class PutCommand extends Subcommand {
                     + " has " + network.size() + " servers that accept chunks");
         }
         Destination all = new NetworkServers(network, named, copies, ackCount);
-        return usesLogin(named) ? new GatewayServer(named.get(0), all) : all;
+        return tokenFile != null || usesLogin(named) ? new GatewayServer(named.get(0), all) : all;
     }
 
     private int requestedCopies(NetworkView network) {

@@ -1,11 +1,15 @@
 package apidrive.drive;
 
+import static apidrive.common.problem.Problem.DIRECTORY_UNAVAILABLE;
 import static apidrive.common.problem.Problem.FILE_EXISTS;
+import static apidrive.common.problem.Problem.OUTCOME_UNKNOWN;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 
 import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.SqlFailure;
 import apidrive.directory.Directory;
 import apidrive.directory.Entry;
 import apidrive.directory.FilePath;
@@ -31,24 +35,42 @@ import apidrive.object.read.RangeReader;
 record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FilePath to, Precondition condition,
         Optional<Precondition> overwrite, boolean replacesProperties) {
     private static final int PAGE = 1_000;
+    private static final Duration RETRY = Duration.ofSeconds(5);
 
     /** Copies a version of the file, or the folder, with its WebDAV properties. */
     FilePath copy(Optional<Integer> version) throws IOException {
-        Directory directory = services().directory();
-        directory.requireSource(from, caller, condition, false);
-        boolean isNew = from.isFolder() ? copyFolder() : copyFile(from, version, to).isNew();
-        if ((isNew || replacesProperties) && !from.isTop()) {
-            new DeadProperties(directory).copy(from, to, caller);
-        }
-        return to;
+        return transfer(version, false);
     }
 
     /** Copies, then moves the original to the trash, where older versions and concurrent changes can be restored. */
     FilePath move() throws IOException {
         services().directory().requireSource(from, caller, condition, true);
-        copy(Optional.empty());
-        services().trash().add(from, caller, condition);
-        return to;
+        return transfer(Optional.empty(), true);
+    }
+
+    /** This takes many commits, so an outage after the first must not look like a refusal, which clients repeat. */
+    private FilePath transfer(Optional<Integer> version, boolean isMove) throws IOException {
+        Directory directory = services().directory();
+        directory.requireSource(from, caller, condition, false);
+        try {
+            boolean isNew = from.isFolder() ? copyFolder() : copyFile(from, version, to).isNew();
+            if ((isNew || replacesProperties) && !from.isTop()) {
+                new DeadProperties(directory).copy(from, to, caller);
+            }
+            if (isMove) {
+                services().trash().add(from, caller, condition);
+            }
+            return to;
+        } catch (ProblemException e) {
+            throw e.problem() == DIRECTORY_UNAVAILABLE ? interrupted(e) : e;
+        } catch (SqlFailure e) {
+            throw SqlFailure.isUnavailable(e) ? interrupted(e) : e;
+        }
+    }
+
+    private static ProblemException interrupted(RuntimeException cause) {
+        return OUTCOME_UNKNOWN.because("the directory failed half-way, so some files may have been copied; check the "
+                + "result, or repeat the request", RETRY, cause);
     }
 
     /** Returns false if the folder existed. */

@@ -4,10 +4,13 @@ import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
+import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.directory.store.Piece;
 import apidrive.directory.store.PieceDeletions;
@@ -103,8 +106,16 @@ final class StoreScrub implements ParallelJob.Task {
         try {
             return reader.fetch(piece).isPresent();
         } catch (ProblemException e) {
+            if (isForLackOfDirectory(e)) {
+                throw e;
+            }
             connector.open(piece.place().orElseThrow().store().address()).usage();  // throws if the store is failing
             return false;
         }
+    }
+
+    private static boolean isForLackOfDirectory(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).anyMatch(cause ->
+                cause instanceof ProblemException refusal && refusal.problem() == Problem.DIRECTORY_UNAVAILABLE);
     }
 }

@@ -120,13 +120,6 @@ public final class DriveNodes {
         }
     }
 
-    /** Adds the nodes that a storage node names, if that is the server itself and no others are known. */
-    synchronized void learnFromStorageNode(ServerUrl sender, List<ServerUrl> named) {
-        if (sender.equals(server) && others.isEmpty()) {
-            others = usable(named.stream());
-        }
-    }
-
     private List<ServerUrl> all() {
         return Stream.concat(Stream.of(server), others.stream()).toList();
     }

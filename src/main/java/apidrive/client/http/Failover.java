@@ -96,9 +96,7 @@ final class Failover {
             result.complete(node.equals(nodes.server()) ? answer : withUrlsOfServer(node, answer));
             return;
         }
-        if (answer.status() == MISDIRECTED) {
-            nodes.learnFromStorageNode(node, answer.fullNodes());
-        } else if (isNotReady) {
+        if (isNotReady) {
             notReady = Optional.of(answer);
         }
         nodes.skip(node, answer.describe());

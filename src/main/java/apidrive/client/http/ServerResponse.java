@@ -54,16 +54,6 @@ public record ServerResponse(int status, HttpHeaders headers, byte[] body, Docum
                 && problem().map(Problem.OUTCOME_UNKNOWN::equals).orElse(true);
     }
 
-    /** Returns the full nodes that a storage node names in its refusal. Skips invalid URLs. */
-    List<ServerUrl> fullNodes() {
-        try {
-            return document().get("Servers", List.class).map(ServerResponse::texts).orElse(List.of()).stream()
-                    .flatMap(text -> ServerUrl.tryParse(text).stream()).toList();
-        } catch (ProblemException e) {
-            return List.of();
-        }
-    }
-
     /** The documents in the array with this name. */
     public static List<Document> documents(Document parent, String name) {
         List<?> values = parent.get(name, List.class).orElse(List.of());

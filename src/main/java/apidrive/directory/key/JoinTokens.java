@@ -92,7 +92,7 @@ public final class JoinTokens {
                 found -> new Row(found.getBoolean(1), found.getBoolean(2), found.getObject(3, UUID.class)), hash)
                 .orElseThrow(() -> FORBIDDEN.because("the join token is unknown: it is of another drive, or older "
                         + "than the drive's keys or its last restore" + ADVICE));
-        if (row.usedBy() == null && row.hasEnded()) {
+        if (row.hasEnded()) {
             throw FORBIDDEN.because("the join token has expired, because it is more than an hour old" + ADVICE);
         }
         if (row.usedBy() != null && !row.usedBy().equals(request.node().uuid())) {

@@ -52,10 +52,12 @@ class FailoverTest {
     }
 
     @Test
-    void follows_a_storage_node_to_a_full_node() {
+    void sends_no_token_to_the_nodes_that_a_storage_node_names() {
         home.with((route, exchange) -> refuse(exchange, Problem.STORAGE_NODE));
 
-        assertThat(post().isSuccess()).isTrue();
+        assertThat(post().status()).isEqualTo(421);
+        assertThat(other.requests).isEmpty();
+        assertThat(post(other.url()).isSuccess()).as("with a node that the directory has named").isTrue();
     }
 
     @Test
