@@ -25,8 +25,8 @@ final class SmallObjects implements Section {
     private static final int MAX_POLLS = 30_000;  // ten minutes
     private static final Pattern NEXT = Pattern.compile("\"Next\" *: *\"([^\"]+)\"");
     private static final Pattern LISTED = Pattern.compile("\"Name\" *:");
-    private static final List<String> TABLES = List.of("chunk", "chunk_data", "pin", "object", "entry", "content",
-            "version", "right");
+    private static final List<String> TABLES = List.of("apidrive.chunk", "apidrive.chunk_data", "apidrive.pin",
+            "apidrive.object", "directory.entry", "directory.content", "directory.version", "directory.right");
     private static final String OBJECTS = "SELECT count(*) FROM apidrive.object";
     private static final String USED = "SELECT sum(used) FROM apidrive.slot_shard";
 
@@ -134,16 +134,16 @@ final class SmallObjects implements Section {
     private double bulkInsertRate() throws Exception {
         for (String table : TABLES) {
             testbed.databases()
-                    .execute(NAME, "CREATE TABLE bench_" + table + " (LIKE apidrive." + table + " INCLUDING ALL)");
+                    .execute(NAME, "CREATE TABLE " + table + "_copy (LIKE " + table + " INCLUDING ALL)");
         }
         testbed.databases().checkpoint();
         double seconds = Seconds.of(() -> {
             for (String table : TABLES) {
-                testbed.databases().execute(NAME, "INSERT INTO bench_" + table + " SELECT * FROM apidrive." + table);
+                testbed.databases().execute(NAME, "INSERT INTO " + table + "_copy SELECT * FROM " + table);
             }
         });
         for (String table : TABLES) {
-            testbed.databases().execute(NAME, "DROP TABLE bench_" + table);
+            testbed.databases().execute(NAME, "DROP TABLE " + table + "_copy");
         }
         return testbed.databases().number(NAME, OBJECTS) / seconds;
     }

@@ -239,7 +239,7 @@ class AccountsTest {
         String link = createLink(sam, "sam/", "Password", "open sesame");
 
         for (String table : List.of("credential", "session", "share", "right", "audit", "change")) {
-            assertThat(String.join(" ", node.database().texts("SELECT t::text FROM apidrive." + table + " t")))
+            assertThat(String.join(" ", node.database().texts("SELECT t::text FROM directory." + table + " t")))
                     .doesNotContain(PASSWORD, token.substring(token.length() - 43), link.substring(3), "open sesame");
         }
         assertThat(node.database().texts("SELECT hash FROM directory.credential WHERE kind = 'password'"))

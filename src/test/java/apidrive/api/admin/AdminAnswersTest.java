@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,6 +26,7 @@ import java.util.logging.Handler;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
+import java.util.zip.ZipInputStream;
 
 import apidrive.app.TestNode;
 import apidrive.cluster.membership.PeerTable;
@@ -37,6 +39,7 @@ import apidrive.cluster.membership.member.Profile;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
+import apidrive.directory.backup.CatalogItem;
 import apidrive.testing.OpenApi;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAdmin;
@@ -79,7 +82,7 @@ class AdminAnswersTest {
     }
 
     @Test
-    void every_operation_is_answered_as_described() {
+    void every_operation_is_answered_as_described() throws IOException {
         String chunk = store("described");
         Document client = new Document().with("Client", "192.0.2.7");
         Awaitility.await().until(() -> !admin.get("history").documents().isEmpty());
@@ -123,6 +126,7 @@ class AdminAnswersTest {
         done(done, admin.get("blocks"));
         done(done, admin.delete("blocks/" + chunk));
         String root = putFile("described.txt", "an object that is described");
+        backUp(done);
         done(done, admin.get("objects/" + root));
         done(done, admin.get("objects/" + root + "/copies"));
         done(done, admin.delete("objects/" + root));
@@ -228,6 +232,21 @@ class AdminAnswersTest {
     @DefaultLocale("tr-TR")
     void responses_do_not_depend_on_the_locale() {
         assertThat(admin.get("settings").status()).isEqualTo(200);
+    }
+
+    private void backUp(Set<String> done) throws IOException {
+        String hold = "backup/holds/" + done(done, admin.post("backup/holds")).document().text("Id").orElseThrow();
+        done(done, admin.call("PUT", hold, null));
+        Reply snapshot = done(done, admin.get("backup/snapshot"));
+        try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(snapshot.bytes()))) {
+            while (!zip.getNextEntry().getName().equals("catalog")) {
+                zip.closeEntry();
+            }
+            String item = new String(zip.readAllBytes(), UTF_8).lines().findFirst().orElseThrow();
+            done(done, admin.post("backup/segments/0", item, "Content-Type", "text/plain"));
+            done(done, admin.get("backup/names/" + CatalogItem.parse(item).pin()));
+        }
+        done(done, admin.delete(hold));
     }
 
     private static Reply done(Set<String> operations, Reply answer) {

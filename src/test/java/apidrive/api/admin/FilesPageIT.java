@@ -256,7 +256,7 @@ class FilesPageIT {
     }
 
     private static long count(String table) {
-        return node.database().number("SELECT count(*) FROM apidrive." + table);
+        return node.database().number("SELECT count(*) FROM directory." + table);
     }
 
     private static Document send(String path, String content) {
