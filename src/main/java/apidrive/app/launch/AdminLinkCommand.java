@@ -1,9 +1,5 @@
 package apidrive.app.launch;
 
-import java.util.List;
-import java.util.logging.Level;
-import java.util.logging.Logger;
-
 import apidrive.app.AdminAccess;
 import apidrive.common.config.ConfigException;
 import apidrive.common.config.ConfigReader;
@@ -17,9 +13,6 @@ import picocli.CommandLine.ParseResult;
 final class AdminLinkCommand {
     private static final int FAILED = 1;
     private static final String AS_TOKEN = "--as-token";
-    /** Silenced, so that only the link and errors appear. The strong references preserve their levels. */
-    private static final List<Logger> NOISY_LOGGERS = List.of(Logger.getLogger("apidrive"),
-            Logger.getLogger("com.zaxxer.hikari"));
 
     /** The command. Each setting of a node is an option. */
     CommandSpec spec() {
@@ -37,7 +30,7 @@ final class AdminLinkCommand {
     /** Runs the parsed command; returns its exit code. */
     int run(ParseResult parsed) {
         SettingOptions.apply(parsed);
-        NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
+        CommandLogs.silence();
         try {
             NodeConfig config = ConfigReader.ofProcess();
             parsed.commandSpec().commandLine().getOut()

@@ -2,11 +2,8 @@ package apidrive.app.launch;
 
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.Scanner;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 
 import apidrive.app.DirectoryRestore;
 import apidrive.app.DirectoryTool;
@@ -27,9 +24,6 @@ final class DirectoryCommand {
     private static final String DUMP = "--dump";
     private static final String YES = "--yes";
     private static final int FAILED = 1;
-    /** Silenced, so that only errors appear. The strong references preserve their levels. */
-    private static final List<Logger> NOISY_LOGGERS = List.of(Logger.getLogger("apidrive"),
-            Logger.getLogger("com.zaxxer.hikari"));
 
     /** The command with its subcommands. Each setting of a node is an option. */
     CommandSpec spec() {
@@ -59,7 +53,7 @@ final class DirectoryCommand {
     /** Runs the parsed subcommand; returns its exit code. */
     int run(ParseResult parsed) {
         SettingOptions.apply(parsed);
-        NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
+        CommandLogs.silence();
         CommandLine command = parsed.commandSpec().commandLine();
         try {
             DirectoryTool.run(ConfigReader.ofProcess(), command.getOut(), switch (parsed.commandSpec().name()) {

@@ -1,9 +1,5 @@
 package apidrive.app.launch;
 
-import java.util.List;
-import java.util.logging.Level;
-import java.util.logging.Logger;
-
 import apidrive.app.AdminAccess;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.login.AdminOptions;
@@ -18,9 +14,6 @@ import picocli.CommandLine.ParseResult;
 final class JoinTokenCommand {
     private static final int FAILED = 1;
     private static final String STORAGE = "--storage";
-    /** Silenced, so that only the token and errors appear. The strong references preserve their levels. */
-    private static final List<Logger> NOISY_LOGGERS = List.of(Logger.getLogger("apidrive"),
-            Logger.getLogger("com.zaxxer.hikari"));
 
     private final AdminOptions admin = new AdminOptions();
 
@@ -42,7 +35,7 @@ final class JoinTokenCommand {
     /** Runs the parsed command; returns its exit code. */
     int run(ParseResult parsed) {
         SettingOptions.apply(parsed);
-        NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
+        CommandLogs.silence();
         CommandLine command = parsed.commandSpec().commandLine();
         boolean isForStorage = parsed.hasMatchedOption(STORAGE);
         try {

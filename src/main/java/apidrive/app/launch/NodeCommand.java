@@ -1,9 +1,6 @@
 package apidrive.app.launch;
 
 import java.io.IOException;
-import java.util.List;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 
 import apidrive.app.backup.Console;
 import apidrive.client.cli.CommandFailure;
@@ -17,10 +14,6 @@ import picocli.CommandLine.Option;
 
 /** A command that has each setting of a node as an option, and works on local files. */
 abstract class NodeCommand extends Subcommand {
-    /** Silenced, so that only errors appear. The strong references preserve their levels. */
-    private static final List<Logger> NOISY_LOGGERS = List.of(Logger.getLogger("apidrive"),
-            Logger.getLogger("com.zaxxer.hikari"));
-
     @Option(names = {"-q", "--quiet"}, description = "No progress on stderr, only errors.")
     private boolean isQuiet;
 
@@ -34,7 +27,7 @@ abstract class NodeCommand extends Subcommand {
     @Override
     public final Integer call() throws InterruptedException {
         SettingOptions.apply(spec.commandLine().getParseResult());
-        NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
+        CommandLogs.silence();
         try {
             return run(new Console(out(), err(), isQuiet));
         } catch (ConfigException e) {

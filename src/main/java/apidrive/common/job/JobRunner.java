@@ -11,6 +11,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
+import apidrive.common.problem.Problem;
+import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Outage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -162,13 +164,18 @@ public final class JobRunner implements AutoCloseable {
                 pause = FIRST_PAUSE;
             } catch (RuntimeException | Error e) {
                 status = status.withFailure(Duration.ofNanos(System.nanoTime() - startNanos), e);
-                if (!Outage.logIfOutage(e)) {
+                if (!Outage.logIfOutage(e) && !isForLackOfDirectory(e)) {
                     LOG.warn("job failed name={} retry_after={}", job.name(), pause, e);
                 }
                 wait = pause;
                 pause = pause.multipliedBy(2).compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : pause.multipliedBy(2);
             }
             schedule(wait);
+        }
+
+        /** The node has logged that once, with the reason. */
+        private static boolean isForLackOfDirectory(Throwable failure) {
+            return failure instanceof ProblemException refusal && refusal.problem() == Problem.DIRECTORY_UNAVAILABLE;
         }
 
         private synchronized boolean tryStart(Instant now) {
