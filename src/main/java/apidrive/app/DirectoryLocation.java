@@ -187,6 +187,21 @@ public final class DirectoryLocation implements AutoCloseable {
         return embedded.filter(server -> isKnown() && kind().orElseThrow() == Kind.EMBEDDED);
     }
 
+    /** Renames an embedded directory that this machine has kept from before the directory moved to another. */
+    synchronized void setReplacedAside() {
+        if (kind().equals(Optional.of(Kind.FROM_PEER))) {
+            embedded.filter(EmbeddedDirectory::exists).ifPresent(EmbeddedDirectory::setAside);
+        }
+    }
+
+    /** Ends the connections of other nodes to an embedded directory, and admits none until the node starts again. */
+    synchronized void closeToPeers() {
+        embedded().filter(EmbeddedDirectory::isExposed).ifPresent(server -> {
+            server.close();
+            use(Kind.EMBEDDED, server.attach());
+        });
+    }
+
     /** Deletes the directory on this machine. */
     synchronized void deleteHere() {
         closePlace();

@@ -85,6 +85,15 @@ final class DirectoryModule implements AutoCloseable {
                 .orElseGet(location::databaseServers));
     }
 
+    /** Before the last dump: returns the directory's database, which peers can no longer change if it is embedded. */
+    Database closeToPeers() {
+        if (location.embedded().isEmpty()) {
+            return connection.database();
+        }
+        location.closeToPeers();
+        return location.database();
+    }
+
     /** The routes that the nodes of a closed network call. */
     List<PeerRoute> routes() {
         return config.network().isOpen() ? List.of() : List.of(new DirectoryAddressRoute(known, keys.master(),

@@ -55,11 +55,14 @@ public final class DirectoryRestore {
                             + "'apidrive directory dumps'.");
                 }
                 boolean isPresent = isPresent(dump);
+                if (!isPresent) {
+                    tool.requireNoPeerUsesDirectory(network);
+                }
                 describeLoss(dump, isPresent);
                 if (!isConfirmed.getAsBoolean()) {
                     throw new IllegalStateException("Nothing was restored. Answer yes, or add --yes.");
                 }
-                restore(dump, new Dump(file, tool.masterKey()), isPresent, network.nextEpoch(dump.directory()));
+                restore(dump, new Dump(file, tool.masterKey()), isPresent, network);
             } finally {
                 Files.delete(file);
             }
@@ -78,6 +81,10 @@ public final class DirectoryRestore {
         if (dumps.stream().map(SignedDump::directory).distinct().count() > 1) {
             throw new IllegalStateException("There are dumps of several directories. Choose one from 'apidrive "
                     + "directory dumps' with --dump ID.");
+        }
+        if (network.hasLaterDumpOfOtherKey()) {
+            throw new IllegalStateException("The newest dumps need another master key, probably because the keys were "
+                    + "replaced. Use that key, or choose an older dump from 'apidrive directory dumps' with --dump.");
         }
         dumps.stream().takeWhile(dump -> !network.isAvailable(dump)).forEach(dump -> out.println("The later dump "
                 + dump.id() + " of " + DirectoryTool.time(dump) + " is on no server that answers."));
@@ -112,8 +119,10 @@ public final class DirectoryRestore {
         }
     }
 
-    private void restore(SignedDump dump, Dump file, boolean wasPresent, long atLeast) {
+    private void restore(SignedDump dump, Dump file, boolean wasPresent, NetworkDumps network) {
+        long atLeast = network.nextEpoch(dump.directory());
         if (!wasPresent) {
+            location.setReplacedAside();
             location.createHere();
         }
         long epoch;
@@ -135,6 +144,7 @@ public final class DirectoryRestore {
         }
         if (!wasPresent) {
             location.keepHere();
+            network.announce(dumpWriter().dumpIfChanged());  // or a directory that returns would go on until a restart
         }
         out.println("Restored " + dump.files() + " files as they were at " + DirectoryTool.time(dump) + ", as epoch "
                 + epoch + ". Start this server if it is not running; the others go on by themselves.");
@@ -142,12 +152,15 @@ public final class DirectoryRestore {
 
     private void dumpPresent() {
         try {
-            SignedDump before =
-                    new DumpWriter(location.database(), tool.masterKey(), tool.localDumps()).dumpIfChanged();
+            SignedDump before = dumpWriter().dumpIfChanged();
             out.println("The present directory is in the dump " + before.id() + ", with which you can go back.");
         } catch (SqlFailure | ProblemException | UncheckedIOException e) {
             out.println("The present directory could not be dumped: " + e.getMessage());
         }
+    }
+
+    private DumpWriter dumpWriter() {
+        return new DumpWriter(location.database(), tool.masterKey(), tool.localDumps());
     }
 
     private long adopt(Connection connection, long atLeast, SignedDump dump) throws SQLException {

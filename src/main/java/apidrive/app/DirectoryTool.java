@@ -12,7 +12,9 @@ import java.util.function.Consumer;
 import apidrive.cluster.membership.KnownDirectory;
 import apidrive.cluster.membership.PeerTable;
 import apidrive.cluster.transport.PeerClient;
+import apidrive.cluster.transport.PeerFailure;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Schema;
 import apidrive.common.sql.SqlFailure;
@@ -125,12 +127,29 @@ public final class DirectoryTool {
                     row -> new Identity(row.getObject(1, UUID.class), row.getString(2))) : Optional.empty();
         } catch (SqlFailure failure) {
             return Optional.empty();
+        } catch (IllegalStateException e) {
+            throw new IllegalStateException(e.getMessage() + " If its files are damaged, stop this server, rename "
+                    + config.data().resolve("directory") + ", and run 'apidrive directory restore'.", e);
         }
         if (found.isPresent() && masterKey.decrypt(found.get().encryptedKey()).isEmpty()) {
             throw new IllegalStateException("The directory in the database has another master key than "
                     + config.access().masterKeyFile() + ".");
         }
         return found.map(Identity::id);
+    }
+
+    /** Throws if the directory works for another node. A restore here would replace it without a dump of it. */
+    void requireNoPeerUsesDirectory(NetworkDumps network) {
+        for (URI url : network.answering()) {
+            try {
+                if (DirectoryAddressRoute.ask(client, url, masterKey).address().isPresent()) {
+                    throw new IllegalStateException("The directory still works for " + url + ". Run this command "
+                            + "there. To move the directory to this machine, stop its PostgreSQL first.");
+                }
+            } catch (ProblemException | PeerFailure e) {
+                out.println(url + " did not say whether it can use the directory.");
+            }
+        }
     }
 
     /** Returns the epoch of the {@linkplain #present present} directory. */

@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 import apidrive.cluster.release.PinId;
 import apidrive.cluster.release.RememberedReleases;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.job.JobRunner;
+import apidrive.common.sql.Database;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.connection.JobLock;
 import apidrive.directory.dump.DumpJob;
@@ -28,7 +30,7 @@ final class DumpModule {
 
     private final NodeContext context;
     private final List<PeerRoute> routes = new ArrayList<>();
-    private final Optional<DumpJob> dumps;  // empty in an open network, and on a storage node
+    private final Optional<Function<Database, DumpJob>> dumps;  // empty in an open network, and on a storage node
     private final RevivalJob revival;
 
     DumpModule(NodeContext context, StorageModules storage) {
@@ -37,9 +39,9 @@ final class DumpModule {
         RememberedReleases releases = new RememberedReleases(context.database(), network.view(), network.client());
         boolean isClosed = !context.config().network().isOpen();
         this.context = context;
-        this.dumps = context.keys().master().filter(key -> isClosed).map(key -> new DumpJob(
-                new DumpWriter(context.directoryDatabase(), key, local),
-                new DumpSender(local, network.view(), network.client(), context.directoryDatabase())));
+        this.dumps = context.keys().master().filter(key -> isClosed).map(key -> directory -> new DumpJob(
+                new DumpWriter(directory, key, local),
+                new DumpSender(local, network.view(), network.client(), directory)));
         this.revival = new RevivalJob(new RevivedPins(context.jobLock().database()),
                 new RevivalJob.Network(() -> peers(network), releases, storage.replication().locator(),
                         new ObjectRewriter(storage.replication().chunks(), storage.objects().reader()),
@@ -57,7 +59,7 @@ final class DumpModule {
 
     void start(JobRunner jobs) {
         JobLock lock = context.jobLock();
-        dumps.ifPresent(job -> jobs.start(lock.guard(job)));
+        dumps.ifPresent(job -> jobs.start(lock.guard(job.apply(context.directoryDatabase()))));
         jobs.start(lock.guard(revival));
     }
 
@@ -68,7 +70,8 @@ final class DumpModule {
             return;
         }
         try {
-            LOG.info("directory dumped before the stop copies={}", dumps.get().dumpNow());
+            DumpJob last = dumps.get().apply(directory.closeToPeers());
+            LOG.info("directory dumped before the stop copies={}", last.dumpNow());
         } catch (RuntimeException e) {
             LOG.warn("The last changes of the directory are in no dump: {}", e.getMessage());
         }

@@ -82,9 +82,11 @@ public final class EmbeddedDirectory implements AutoCloseable {
 
     /** Restarts the server so that other machines can connect, also after later starts. */
     public void expose() {
-        close();
+        Optional<ServerPlan.Exposure> reach = Optional.of(exposure.get());
         try {
-            start(Optional.of(exposure.get()));
+            new ServerSetup(plan(reach)).choosePort();  // a port that is taken must not cost a restart at each call
+            close();
+            start(reach);
             SecretFile.create(exposedMark, List.of("Other nodes use this directory."));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -124,14 +126,20 @@ public final class EmbeddedDirectory implements AutoCloseable {
         endSessions(database, changedAt, "%");
     }
 
-    /** Stops the server, and deletes it with all its data. */
-    public void delete() {
+    /** Stops the server and renames its folder; returns the new path. */
+    public Path setAside() {
         close();
         try {
-            Path doomed = Files.move(folder, home.resolve("directory-deleted-" + System.currentTimeMillis()));
-            try (Stream<Path> files = Files.walk(doomed)) {
-                files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
-            }
+            return Files.move(folder, home.resolve("directory-replaced-" + System.currentTimeMillis()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Stops the server, and deletes it with all its data. */
+    public void delete() {
+        try (Stream<Path> files = Files.walk(setAside())) {
+            files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -145,10 +153,14 @@ public final class EmbeddedDirectory implements AutoCloseable {
     }
 
     private void start(Optional<ServerPlan.Exposure> reach) {
-        server = Optional.of(EmbeddedDatabase.start(new ServerPlan(home, folder, CONNECTIONS, reach)));
+        server = Optional.of(EmbeddedDatabase.start(plan(reach)));
         port = server.get().port();
         LOG.info("directory embedded in {}{}", folder,
                 reach.map(open -> ", and listens for other nodes on " + open.address() + ":" + port).orElse(""));
+    }
+
+    private ServerPlan plan(Optional<ServerPlan.Exposure> reach) {
+        return new ServerPlan(home, folder, CONNECTIONS, reach);
     }
 
     private NodeConfig.Jdbc localAddress() {

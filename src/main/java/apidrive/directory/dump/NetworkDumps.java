@@ -32,6 +32,7 @@ public final class NetworkDumps {
     private static final long MAX_UNSIGNED_EPOCHS = 100;
 
     private final Map<DumpHolder, DumpHolder.Memory> nodes = new LinkedHashMap<>();
+    private final List<URI> answering;
     private final List<URI> silent;
     private final List<SignedDump> dumps;
 
@@ -48,6 +49,7 @@ public final class NetworkDumps {
         further.addAll(known);
         nodes.put(local, local.list());
         answers.forEach((url, memory) -> nodes.put(new PeerDumps(client, url), memory));
+        this.answering = List.copyOf(answers.keySet());
         this.silent = further.stream().filter(url -> !answers.containsKey(url)).sorted().toList();
         this.dumps = nodes.values().stream().flatMap(node -> node.dumps().keySet().stream())
                 .filter(dump -> dump.isOpenedBy(masterKey)).distinct().sorted(SignedDump.NEWEST_FIRST).toList();
@@ -56,6 +58,28 @@ public final class NetworkDumps {
     /** Returns all dumps that a node has heard of, the newest first. */
     public List<SignedDump> dumps() {
         return dumps;
+    }
+
+    /** Whether a node knows a dump that is later than all of {@link #dumps}, and that this master key cannot open. */
+    public boolean hasLaterDumpOfOtherKey() {
+        return !dumps.isEmpty() && nodes.values().stream().flatMap(node -> node.dumps().keySet().stream())
+                .anyMatch(dump -> dump.directory().equals(dumps.get(0).directory())
+                        && SignedDump.NEWEST_FIRST.compare(dump, dumps.get(0)) < 0);
+    }
+
+    /** Tells all nodes that answered of a dump, and so of its epoch. */
+    public void announce(SignedDump dump) {
+        for (DumpHolder node : nodes.keySet()) {
+            try {
+                node.announce(dump);
+            } catch (ProblemException | PeerFailure e) {
+                LOG.warn("a server did not learn the new epoch cause={}", e.getMessage());
+            }
+        }
+    }
+
+    public List<URI> answering() {
+        return answering;
     }
 
     /** Returns the nodes that did not answer. */

@@ -63,6 +63,12 @@ class EmbeddedDirectoryIT {
                 assertThatThrownBy(() -> connect(old, old.getProperty("url"))).hasMessageContaining("password");
                 await().until(() -> client.put(FILES + "b.txt", "b").status() / 100 == 2);
                 assertThat(TestClient.of(url).read(FILES + "b.txt")).isEqualTo("b");
+
+                host.stop();
+
+                assertThat(joiner.database().number("SELECT count(*) FROM apidrive.directory_dump WHERE is_complete"))
+                        .isPositive();
+                assertThat(host.output()).contains("directory dumped before the stop copies=2");
             }
         }
     }
