@@ -19,10 +19,10 @@ import apidrive.common.problem.ProblemException;
 import apidrive.directory.key.KeyStatus;
 
 /**
-  * Replaces the network key and the master key of a running drive, in three steps. Each step edits the files of one
-  * full node, and is refused until all nodes have the files of the step before. The operator copies the files: an
-  * expelled node has the old keys, so it could read or forge whatever the nodes send with them. Methods return a
-  * message for the operator, or throw {@link IllegalStateException} with one.
+ * Replaces the network key and the master key of a running drive, in three steps. Each step edits the files of one
+ * full node, and is refused until all nodes have the files of the step before. The operator copies the files: an
+ * expelled node has the old keys, so it could read or forge whatever the nodes send with them. Methods return a
+ * message for the operator, or throw {@link IllegalStateException} with one.
  */
 public final class KeyReplacement {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);

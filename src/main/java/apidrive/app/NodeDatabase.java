@@ -1,11 +1,8 @@
 package apidrive.app;
 
 import java.sql.Connection;
-import java.sql.Driver;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Optional;
 import java.util.function.Function;
 import javax.naming.InitialContext;
@@ -98,7 +95,6 @@ public final class NodeDatabase implements AutoCloseable {
         directory.close();
         pools.close();
         embedded.ifPresent(EmbeddedDatabase::close);
-        deregisterDriver();
     }
 
     private static NodeDatabase open(NodeConfig config, Duration timeout, boolean isCommand) {
@@ -176,22 +172,6 @@ public final class NodeDatabase implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("stopped while waiting for the database", e);
-        }
-    }
-
-    /** A registered driver would prevent the container from unloading this application's classes. */
-    private static void deregisterDriver() {
-        if (NodeDatabase.class.getClassLoader() == ClassLoader.getSystemClassLoader()) {
-            return;
-        }
-        for (Driver driver : Collections.list(DriverManager.getDrivers())) {
-            if (driver.getClass().getClassLoader() == NodeDatabase.class.getClassLoader()) {
-                try {
-                    DriverManager.deregisterDriver(driver);
-                } catch (SQLException e) {
-                    LOG.warn("could not deregister the JDBC driver", e);
-                }
-            }
         }
     }
 }

@@ -1,6 +1,10 @@
 package apidrive.app;
 
+import java.sql.Driver;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -103,6 +107,7 @@ public final class NodeListener implements ServletContextListener {
         if (node != null) {
             node.close();
         }
+        deregisterDriver();
     }
 
     private void start(boolean isFailFast) {
@@ -128,6 +133,22 @@ public final class NodeListener implements ServletContextListener {
                     throw e;
                 }
                 Thread.sleep(RETRY_MILLIS);
+            }
+        }
+    }
+
+    /** A registered driver would prevent the container from unloading this application's classes. */
+    private static void deregisterDriver() {
+        if (NodeListener.class.getClassLoader() == ClassLoader.getSystemClassLoader()) {
+            return;
+        }
+        for (Driver driver : Collections.list(DriverManager.getDrivers())) {
+            if (driver.getClass().getClassLoader() == NodeListener.class.getClassLoader()) {
+                try {
+                    DriverManager.deregisterDriver(driver);
+                } catch (SQLException e) {
+                    LOG.warn("could not deregister the JDBC driver", e);
+                }
             }
         }
     }

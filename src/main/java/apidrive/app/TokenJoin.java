@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
-  * Joins a drive with the token in the settings, before the node starts. The file of saved settings is written last,
-  * and names the token. After a crash before that, the next start redeems the token again.
+ * Joins a drive with the token in the settings, before the node starts. The file of saved settings is written last,
+ * and names the token. After a crash before that, the next start redeems the token again.
  */
 final class TokenJoin {
     private static final Logger LOG = LoggerFactory.getLogger(TokenJoin.class);
@@ -47,8 +47,8 @@ final class TokenJoin {
     }
 
     /**
-      * Returns the settings with which the node starts. Does nothing without a token, or with the one that this node
-      * has used. Throws {@link IllegalStateException} with a message for the operator.
+     * Returns the settings with which the node starts. Does nothing without a token, or with the one that this node
+     * has used. Throws {@link IllegalStateException} with a message for the operator.
      *
      * @param patience how long to wait for the database, and then for a node that accepts the token
      */

@@ -42,8 +42,8 @@ public final class ReleaseResource {
     }
 
     /**
-      * Deletes the bytes of deleted files now, even though restoring a recent backup may still need them. While a
-      * backup runs, they are deleted when it ends.
+     * Deletes the bytes of deleted files now, even though restoring a recent backup may still need them. While a
+     * backup runs, they are deleted when it ends.
      */
     @POST
     @Path("release")

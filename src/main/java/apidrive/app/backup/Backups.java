@@ -25,8 +25,8 @@ public final class Backups {
     }
 
     /**
-      * Adds a restore point; returns whether it has every byte. That depends on the segments in the folder alone, not
-      * on whether the drive held back its releases all the time.
+     * Adds a restore point; returns whether it has every byte. That depends on the segments in the folder alone, not
+     * on whether the drive held back its releases all the time.
      *
      * @param verifies whether to read the segments of earlier points, and copy damaged ones again
      */

@@ -12,9 +12,9 @@ import java.util.UUID;
 import java.util.zip.ZipOutputStream;
 
 /**
-  * Writes the index of a new restore point, and the packs for its new segments. The caller adds segments in the order
-  * of the index. An entry is written only after its pack is durable, so the next run can use the index of a killed
-  * one.
+ * Writes the index of a new restore point, and the packs for its new segments. The caller adds segments in the order
+ * of the index. An entry is written only after its pack is durable, so the next run can use the index of a killed
+ * one.
  */
 final class PointWriter implements Closeable {
     private static final long PACK_BYTES = 64 << 20;  // the most that a killed run copies again

@@ -9,8 +9,8 @@ import java.util.function.UnaryOperator;
 import apidrive.common.wire.Digest;
 
 /**
-  * A secret key, and while that key is being replaced also the other one. Code signs and encrypts with
-  * {@link #current}, and accepts each of {@link #all}. The keys may change from one call to the next. Thread-safe.
+ * A secret key, and while that key is being replaced also the other one. Code signs and encrypts with
+ * {@link #current}, and accepts each of {@link #all}. The keys may change from one call to the next. Thread-safe.
  */
 @FunctionalInterface
 public interface KeyRing {

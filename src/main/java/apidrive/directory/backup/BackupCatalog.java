@@ -45,8 +45,8 @@ public final class BackupCatalog {
     }
 
     /**
-      * Writes a line for each item, in the order of the keys' bytes; returns the sum of their
-      * {@link CatalogItem#bytes}. The connection must be in a transaction.
+     * Writes a line for each item, in the order of the keys' bytes; returns the sum of their
+     * {@link CatalogItem#bytes}. The connection must be in a transaction.
      */
     public static long write(Connection connection, Path file) throws SQLException {
         Sql.run(connection, NO_LIMIT);

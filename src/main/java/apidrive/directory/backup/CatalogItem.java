@@ -9,8 +9,8 @@ import java.util.UUID;
 import apidrive.common.wire.ChunkId;
 
 /**
-  * The stored bytes of one content, part, object or resumable upload. An item has no name, and no hash of private
-  * bytes.
+ * The stored bytes of one content, part, object or resumable upload. An item has no name, and no hash of private
+ * bytes.
  *
  * @param key     identifies the bytes for ever: the pin, or for an upload a hash of its pin and its length so far
  * @param content the content that a part belongs to; otherwise the pin

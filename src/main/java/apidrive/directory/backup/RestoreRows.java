@@ -67,8 +67,8 @@ public final class RestoreRows {
 
     /**
      * Opens the drive. All contents are chunks now, so this forgets their pieces and the lost servers. Contents with a
-      * {@code missing} pin keep their pieces in clouds and on desktop members, which may be their last copy. A
-      * rehearsal forgets those stores too: it would delete the pieces that the real drive has there.
+     * {@code missing} pin keep their pieces in clouds and on desktop members, which may be their last copy. A
+     * rehearsal forgets those stores too: it would delete the pieces that the real drive has there.
      */
     public void finish(Collection<UUID> missing, boolean isRehearsal) {
         database.run(connection -> {

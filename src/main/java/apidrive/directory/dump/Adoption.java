@@ -38,9 +38,9 @@ public final class Adoption {
     }
 
     /**
-      * Begins a new epoch: ends all sessions and the job lock, skips the ids that the lost changes may have used,
-      * pauses deletions, and schedules the check of all pins. The connection must use the owner role and be in a
-      * transaction.
+     * Begins a new epoch: ends all sessions and the job lock, skips the ids that the lost changes may have used,
+     * pauses deletions, and schedules the check of all pins. The connection must use the owner role and be in a
+     * transaction.
      *
      * @param atLeast       an epoch above all that the nodes remember; the directory's own is raised in any case
      * @param restoreWindow how long deletions pause, so that a later backup can still be restored instead

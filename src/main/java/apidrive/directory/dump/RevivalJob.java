@@ -30,9 +30,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Checks all pins after the directory has gone back in time. A file that was deleted after the backup is there again,
-  * but its pin stays released, so no repair would copy its chunks. Such a file gets a new pin, and its chunks are
-  * stored again from the replicas that are left. Copies that are missing for other reasons are left to the usual
-  * repair.
+ * but its pin stays released, so no repair would copy its chunks. Such a file gets a new pin, and its chunks are
+ * stored again from the replicas that are left. Copies that are missing for other reasons are left to the usual
+ * repair.
  */
 public final class RevivalJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(RevivalJob.class);

@@ -50,8 +50,8 @@ public record JoinGrant(String network, long partitions, List<String> networkKey
     }
 
     /**
-      * Reads an answer with the private {@code answerKey}. Throws MALFORMED unless it comes from the directory with
-      * this id, and answers this request.
+     * Reads an answer with the private {@code answerKey}. Throws MALFORMED unless it comes from the directory with
+     * this id, and answers this request.
      */
     public static JoinGrant decrypt(Document answer, ECKey answerKey, UUID directory) {
         try {

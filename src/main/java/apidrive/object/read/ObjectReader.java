@@ -42,8 +42,8 @@ public final class ObjectReader {
             .expireAfterWrite(LABEL_TTL).executor(Runnable::run).build();
 
     /**
-      * {@code executor} prefetches up to {@code readAhead} leaves per object. {@code lookup} may be null if no object
-      * is opened by its hash or by its id alone.
+     * {@code executor} prefetches up to {@code readAhead} leaves per object. {@code lookup} may be null if no object
+     * is opened by its hash or by its id alone.
      */
     public ObjectReader(ChunkSource chunks, ObjectLookup lookup, int readAhead, Executor executor) {
         this.chunks = chunks;
