@@ -4,13 +4,15 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
+import java.util.regex.Pattern;
 
 /**
  * Tells a confirmed commit from one with an unknown outcome. If its wait for a synchronous standby is cancelled,
  * PostgreSQL reports success with a warning. The commit is then visible, but a failover may still undo it.
  */
 final class Commits {
-    private static final String NOTICE = "00";  // the class of SQLSTATE for messages below a warning
+    /** The classes of SQLSTATE after a cancel and a shutdown. Notices, as of IF NOT EXISTS, have other classes. */
+    private static final Pattern WARNING = Pattern.compile("(01|57)...");
     private static final String TRANSACTION_RESOLUTION_UNKNOWN = "08007";
 
     private Commits() {
@@ -32,7 +34,7 @@ final class Commits {
 
     private static void requireNoWarning(SQLWarning first) throws SQLException {
         for (SQLWarning warning = first; warning != null; warning = warning.getNextWarning()) {
-            if (!String.valueOf(warning.getSQLState()).startsWith(NOTICE)) {
+            if (WARNING.matcher(String.valueOf(warning.getSQLState())).matches()) {
                 throw new SQLException("the outcome of a commit is unknown: " + warning.getMessage(),
                         TRANSACTION_RESOLUTION_UNKNOWN);
             }

@@ -59,6 +59,7 @@ class DatabaseTest {
     @Test
     void a_notice_is_no_unknown_outcome() {
         assertThat(database.update("DROP TABLE IF EXISTS missing")).isZero();
+        assertThat(database.update("DO $$ BEGIN RAISE NOTICE duplicate_object; END $$")).isZero();
     }
 
     @Test
