@@ -1,6 +1,12 @@
 -- Views for people and programs. They run with the rights of their owner, so a reader needs only USAGE on this schema
 -- and SELECT on the views. The schema exists already if the directory is in the database of a node.
-CREATE SCHEMA IF NOT EXISTS apidrive_view;
+DO $$
+BEGIN
+    IF to_regnamespace('apidrive_view') IS NULL THEN  -- IF NOT EXISTS would put a warning into the node's log
+        CREATE SCHEMA apidrive_view;
+    END IF;
+END
+$$;
 
 CREATE VIEW directory.entry_path AS
 WITH RECURSIVE folder AS (
