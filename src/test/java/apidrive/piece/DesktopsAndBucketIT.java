@@ -5,6 +5,7 @@ import static apidrive.testing.TestFiles.random;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 import apidrive.api.s3.TestS3;
 import apidrive.app.TestNode;
@@ -95,7 +97,11 @@ class DesktopsAndBucketIT {
     void the_loss_of_two_stores_is_an_error_and_not_a_short_file() {
         MEMBERS.forEach(TestDesktop::close);
         try {
-            assertThat(s3.person().status("GET", files.url("before-the-policy"))).isEqualTo(503);
+            String url = files.url("before-the-policy");
+            assertThat(Stream.of(0, MIB).map(from -> s3.person().get(url, "Range", "bytes=" + from + "-" + from)))
+                    .as("the bucket has at most one of the first two pieces").anyMatch(reply -> reply.status() == 503);
+            assertThatThrownBy(() -> s3.person().get(url).is(200)).as("503, or a download that breaks off")
+                    .hasMessageMatching("(?s).*(503|bytes received).*");
         } finally {
             for (int number = 0; number < MEMBERS.size(); number++) {
                 MEMBERS.set(number, TestDesktop.restart(memberFolder(number)));

@@ -266,10 +266,13 @@ class ShardIT {
         Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
         kalahari.store("far", "filename=far");
         try (TestInstance first = TestInstance.start("First", "network-key-file", key.toString(),
-                "GOSSIP_INSTANCE", kalahari.address());
+                "allow-private-peers", "true", "GOSSIP_INSTANCE", kalahari.address());
                 TestInstance second = TestInstance.start("Second", "network-key-file", key.toString(),
                         "directory-jdbc-url", first.node().database().jdbcUrl(), "directory-jdbc-user",
-                        TestDatabase.RUNNER, "public-access", "none")) {
+                        TestDatabase.RUNNER, "public-access", "none", "allow-private-peers", "true",
+                        "join", first.node().uri("").toString())) {
+            eventually(() -> assertThat(Stream.of(first, second)).allMatch(instance ->
+                    instance.node().database().number("SELECT count(*) FROM apidrive.peer") == 2));
             assertThat(first.store("one", "filename=n")).isEqualTo("200 First@n");
             assertThat(second.store("two", "filename=n")).isEqualTo("200 Second@n");
             first.runJob("hifadhi-shard");
