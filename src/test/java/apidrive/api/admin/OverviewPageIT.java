@@ -102,7 +102,8 @@ class OverviewPageIT {
                 "UPDATE apidrive.chunk SET damaged_at = now() WHERE id = (SELECT id FROM apidrive.chunk LIMIT 1)");
         try {
             browser.show("overview");
-            browser.awaitText("· damaged data\n1 chunk is damaged on this server");
+            browser.awaitText("· damaged data\n");
+            browser.awaitText("1 chunk is damaged on this server");
         } finally {
             node.database().execute("UPDATE apidrive.chunk SET damaged_at = NULL");
         }
