@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import apidrive.app.AdminAccess;
-import apidrive.app.DirectoryRestore;
-import apidrive.app.DirectoryTool;
-import apidrive.app.KeyReplacement;
+import apidrive.app.keys.KeyReplacement;
+import apidrive.app.recovery.DirectoryRestore;
+import apidrive.app.recovery.DirectoryTool;
 import apidrive.cluster.status.Capacity;
 import apidrive.cluster.transport.OutgoingHttp;
 import apidrive.cluster.transport.PeerAddress;

@@ -4,6 +4,8 @@ import java.net.URI;
 import java.util.function.Function;
 
 import apidrive.api.admin.auth.AdminLink;
+import apidrive.app.database.NodeDatabase;
+import apidrive.app.keys.NodeKeys;
 import apidrive.common.config.KeyRing;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.Setting;

@@ -32,6 +32,7 @@ import apidrive.api.admin.auth.SessionResource;
 import apidrive.api.admin.auth.TokenResource;
 import apidrive.api.node.DirectoryStatusJob;
 import apidrive.api.node.NodeResource;
+import apidrive.app.database.EmptyDrive;
 import apidrive.chunk.LeaseClock;
 import apidrive.chunk.postgres.PinCheck;
 import apidrive.chunk.postgres.PostgresPins;

@@ -7,6 +7,10 @@ import java.util.Optional;
 import java.util.function.Function;
 
 import apidrive.api.admin.DirectoryResource.Place;
+import apidrive.app.database.DirectoryAddressRoute;
+import apidrive.app.database.DirectoryFinder;
+import apidrive.app.database.DirectoryLocation;
+import apidrive.app.keys.NodeKeys;
 import apidrive.cluster.membership.KnownDirectory;
 import apidrive.cluster.membership.PeerTable;
 import apidrive.cluster.transport.PeerRoute;

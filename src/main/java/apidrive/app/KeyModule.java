@@ -9,6 +9,7 @@ import java.util.List;
 import apidrive.api.admin.JoinTokenResource;
 import apidrive.api.admin.MasterKeyResource;
 import apidrive.api.node.JoinResource;
+import apidrive.app.keys.NodeKeys;
 import apidrive.cluster.membership.member.AnnouncedState;
 import apidrive.cluster.membership.member.Member;
 import apidrive.cluster.membership.member.MemberTable;

@@ -1,5 +1,7 @@
 package apidrive.app;
 
+import apidrive.app.database.NodeDatabase;
+import apidrive.app.keys.NodeKeys;
 import apidrive.chunk.LeaseClock;
 import apidrive.cluster.release.DirectoryEpochs;
 import apidrive.cluster.release.PostgresDirectoryEpochs;

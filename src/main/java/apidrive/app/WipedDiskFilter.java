@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 
+import apidrive.app.database.EmptyDrive;
 import apidrive.cluster.transport.RequestSigner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
+import apidrive.app.keys.JoinClient;
 import apidrive.cluster.membership.member.NodeKey;
 import apidrive.cluster.transport.RequestSigner;
 import apidrive.common.config.JoinToken;

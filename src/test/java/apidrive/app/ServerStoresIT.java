@@ -23,6 +23,9 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.UUID;
 
+import apidrive.app.database.ConnectionPools;
+import apidrive.app.database.DirectoryLocation;
+import apidrive.app.keys.NodeKeys;
 import apidrive.chunk.LeaseClock;
 import apidrive.cluster.membership.member.AnnouncedState;
 import apidrive.cluster.membership.member.LoadReport;

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.UUID;
 import javax.sql.DataSource;
 
-import apidrive.app.DirectoryLocation;
-import apidrive.app.NodeDatabase;
+import apidrive.app.database.DirectoryLocation;
+import apidrive.app.database.NodeDatabase;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;

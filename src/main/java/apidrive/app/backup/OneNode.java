@@ -2,7 +2,7 @@ package apidrive.app.backup;
 
 import java.util.List;
 
-import apidrive.app.NodeDatabase;
+import apidrive.app.database.NodeDatabase;
 import apidrive.chunk.Lease;
 import apidrive.chunk.LeaseClock;
 import apidrive.chunk.Put;

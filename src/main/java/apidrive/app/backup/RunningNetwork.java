@@ -4,7 +4,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 
-import apidrive.app.CommandPeers;
+import apidrive.app.keys.CommandPeers;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.cluster.transport.PeerClient;

@@ -5,8 +5,8 @@ import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.Scanner;
 
-import apidrive.app.DirectoryRestore;
-import apidrive.app.DirectoryTool;
+import apidrive.app.recovery.DirectoryRestore;
+import apidrive.app.recovery.DirectoryTool;
 import apidrive.common.config.ConfigException;
 import apidrive.common.config.ConfigReader;
 import picocli.CommandLine;

@@ -1,4 +1,4 @@
-package apidrive.app;
+package apidrive.app.database;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 

@@ -1,4 +1,4 @@
-package apidrive.app;
+package apidrive.app.recovery;
 
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAccounts.appPassword;
@@ -22,6 +22,8 @@ import java.util.Properties;
 import java.util.function.Consumer;
 
 import apidrive.DocumentedCommands;
+import apidrive.app.TestNetwork;
+import apidrive.app.TestNode;
 import apidrive.app.launch.WarProcess;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.Settings;

@@ -1,4 +1,4 @@
-package apidrive.app;
+package apidrive.app.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

@@ -1,4 +1,4 @@
-package apidrive.app;
+package apidrive.app.database;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -41,7 +41,7 @@ public final class NodeDatabase implements AutoCloseable {
      * Opens the database for the node. Throws {@link IllegalStateException} with a message for the operator if it does
      * not answer within {@code timeout}.
      */
-    static NodeDatabase open(NodeConfig config, Duration timeout) {
+    public static NodeDatabase open(NodeConfig config, Duration timeout) {
         return open(config, timeout, false);
     }
 

@@ -1,4 +1,4 @@
-package apidrive.app;
+package apidrive.app.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
 
+import apidrive.app.TestNode;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.Settings;
 import apidrive.common.sql.Database;

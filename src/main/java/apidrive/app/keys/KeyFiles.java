@@ -1,4 +1,4 @@
-package apidrive.app;
+package apidrive.app.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

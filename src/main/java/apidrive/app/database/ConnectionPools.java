@@ -1,4 +1,4 @@
-package apidrive.app;
+package apidrive.app.database;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -16,7 +16,7 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 
 /** The connections to one database: that of a node, or that of the directory. Opening does not wait for it. */
-final class ConnectionPools implements AutoCloseable {
+public final class ConnectionPools implements AutoCloseable {
     /** Fits several chunks and their headers in one write. The default size wakes the server twice per chunk. */
     private static final String SEND_BUFFER_BYTES = "262144";
     private static final String DRIVER = "org.postgresql.Driver";
@@ -55,7 +55,7 @@ final class ConnectionPools implements AutoCloseable {
     }
 
     /** The pools of the container stay open when this is closed. */
-    static ConnectionPools ofContainer(DataSource runner, DataSource owner) {
+    public static ConnectionPools ofContainer(DataSource runner, DataSource owner) {
         return new ConnectionPools(addressOf(runner), runner, runner, () -> owner);
     }
 

@@ -1,4 +1,4 @@
-package apidrive.app;
+package apidrive.app.keys;
 
 import java.io.IOException;
 import java.net.URI;
@@ -48,13 +48,13 @@ public record NodeKeys(Optional<KeyRing> network, Optional<MasterKey> master) {
     }
 
     /** Whether a node with these settings starts a new drive if it knows none, instead of joining one. */
-    static boolean startsDrive(NodeConfig config) {
+    public static boolean startsDrive(NodeConfig config) {
         List<URI> join = config.network().join();
         return config.network().isOpen() || join.isEmpty() || join.get(0).equals(config.url());
     }
 
     /** Reads the keys of a node that starts on its own {@code database}. Only a new drive creates missing keys. */
-    static NodeKeys start(NodeConfig config, Database database) {
+    public static NodeKeys start(NodeConfig config, Database database) {
         State state = database.first(STATE, row -> new State(FULL.equals(row.getString(1)), row.getBoolean(2)))
                 .orElseThrow();
         Path master = config.access().masterKeyFile();

@@ -1,4 +1,4 @@
-package apidrive.app;
+package apidrive.app.keys;
 
 import java.io.IOException;
 import java.net.URI;
@@ -31,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Redeems a join token at a full node of its drive. */
-final class JoinClient {
+public final class JoinClient {
     private static final Logger LOG = LoggerFactory.getLogger(JoinClient.class);
     private static final Timeout TIMEOUT = Timeout.ofSeconds(15);  // a node waits up to 5 s for its directory
     private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -42,7 +42,7 @@ final class JoinClient {
     private final byte[] request;
 
     /** {@code self} is the key of the node that joins. */
-    JoinClient(JoinToken token, NodeKey self) {
+    public JoinClient(JoinToken token, NodeKey self) {
         this.token = token;
         try {
             this.answerKey = new ECKeyGenerator(Curve.P_256).generate();
@@ -56,7 +56,7 @@ final class JoinClient {
      * Asks the nodes in turn, again and again for up to {@code patience}. Throws {@link IllegalStateException} with a
      * message for the operator, at once if a node refuses the token.
      */
-    JoinGrant redeem(List<URI> nodes, Duration patience) {
+    public JoinGrant redeem(List<URI> nodes, Duration patience) {
         long begin = System.nanoTime();
         for (boolean isFirstRound = true; ; isFirstRound = false) {
             List<String> failures = new ArrayList<>();

@@ -1,4 +1,4 @@
-package apidrive.app;
+package apidrive.app.keys;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
+import apidrive.app.database.EmptyDrive;
+import apidrive.app.database.NodeDatabase;
 import apidrive.cluster.membership.KnownDirectory;
 import apidrive.cluster.membership.PeerTable;
 import apidrive.common.config.ConfigReader;
@@ -25,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * Joins a drive with the token in the settings, before the node starts. The file of saved settings is written last,
  * and names the token. After a crash before that, the next start redeems the token again.
  */
-final class TokenJoin {
+public final class TokenJoin {
     private static final Logger LOG = LoggerFactory.getLogger(TokenJoin.class);
     private static final String FORGET_ROLE = "UPDATE apidrive.node SET role = NULL, called_as = NULL";
     /** A wiped node that has the right network key may have met peers before it noticed. */
@@ -52,7 +54,7 @@ final class TokenJoin {
      *
      * @param patience how long to wait for the database, and then for a node that accepts the token
      */
-    static NodeConfig run(NodeConfig config, Duration patience) {
+    public static NodeConfig run(NodeConfig config, Duration patience) {
         Optional<JoinToken> token = config.settings().joinToken();
         if (token.isEmpty()) {
             return config;

@@ -1,4 +1,4 @@
-package apidrive.app;
+package apidrive.app.database;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
  * Where the directory is, as far as this machine knows, and the connections to it. The first that applies counts: the
  * setting; the address that a peer told, in {@code DATA/directory.address}; a directory on this machine, which is
  * embedded if the node's database is, and otherwise in that database. Nothing here checks the directory: a node does
- * that through {@link DirectoryModule}. Methods throw {@link IllegalStateException} with a message for the operator.
- * Thread-safe.
+ * that through {@link apidrive.app.DirectoryModule}. Methods throw {@link IllegalStateException} with a message for
+ * the operator. Thread-safe.
  */
 public final class DirectoryLocation implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryLocation.class);
@@ -53,7 +53,7 @@ public final class DirectoryLocation implements AutoCloseable {
      * @param own       the node's database
      * @param isCommand whether the node may be running in another process
      */
-    DirectoryLocation(NodeConfig config, ConnectionPools own, boolean isEmbedded, boolean isCommand) {
+    public DirectoryLocation(NodeConfig config, ConnectionPools own, boolean isEmbedded, boolean isCommand) {
         this.config = config;
         this.own = own;
         this.addressFile = config.data().resolve("directory.address");
@@ -69,7 +69,7 @@ public final class DirectoryLocation implements AutoCloseable {
     }
 
     /** Returns the node on whose machine the directory is; empty for a database of its own, or if unknown. */
-    Optional<UUID> host() {
+    public Optional<UUID> host() {
         return kind().flatMap(kind -> switch (kind) {
             case CONFIGURED -> Optional.empty();
             case FROM_PEER -> savedAddress().flatMap(DirectoryAddress::host);
@@ -78,7 +78,7 @@ public final class DirectoryLocation implements AutoCloseable {
     }
 
     /** Returns the servers in the URL of the directory's database, each as host and port. Never waits. */
-    List<String> databaseServers() {
+    public List<String> databaseServers() {
         return place.flatMap(known -> known.pools().address()).map(jdbc -> SERVERS.matcher(jdbc.url()))
                 .filter(Matcher::lookingAt).map(url -> List.of(url.group(1).split(","))).orElse(List.of());
     }
@@ -88,7 +88,7 @@ public final class DirectoryLocation implements AutoCloseable {
     }
 
     /** Whether the directory is on this machine, and so is lost with it. */
-    boolean isHere() {
+    public boolean isHere() {
         return (isCommand ? isKnown() : place.isPresent())
                 && kind().filter(kind -> kind == Kind.EMBEDDED || kind == Kind.NODE_DATABASE).isPresent();
     }
@@ -170,7 +170,7 @@ public final class DirectoryLocation implements AutoCloseable {
      * Returns the address for another full node; empty if the container does not tell it. The first call restarts an
      * embedded directory, while requests wait. Of a DBA's roles, only the one without privileges is passed on.
      */
-    synchronized Optional<DirectoryAddress> addressForPeers() {
+    public synchronized Optional<DirectoryAddress> addressForPeers() {
         Optional<NodeConfig.Jdbc> external = pools().address()
                 .map(jdbc -> new NodeConfig.Jdbc(port.forOtherMachines(jdbc.url()), jdbc.runner(), jdbc.runner()));
         return switch (kind().orElseThrow()) {
@@ -183,19 +183,19 @@ public final class DirectoryLocation implements AutoCloseable {
     }
 
     /** Returns the embedded directory if it is the one in use. */
-    Optional<EmbeddedDirectory> embedded() {
+    public Optional<EmbeddedDirectory> embedded() {
         return embedded.filter(server -> isKnown() && kind().orElseThrow() == Kind.EMBEDDED);
     }
 
     /** Renames an embedded directory that this machine has kept from before the directory moved to another. */
-    synchronized void setReplacedAside() {
+    public synchronized void setReplacedAside() {
         if (kind().equals(Optional.of(Kind.FROM_PEER))) {
             embedded.filter(EmbeddedDirectory::exists).ifPresent(EmbeddedDirectory::setAside);
         }
     }
 
     /** Ends the connections of other nodes to an embedded directory, and admits none until the node starts again. */
-    synchronized void closeToPeers() {
+    public synchronized void closeToPeers() {
         embedded().filter(EmbeddedDirectory::isExposed).ifPresent(server -> {
             server.close();
             use(Kind.EMBEDDED, server.attach());

@@ -1,4 +1,4 @@
-package apidrive.app;
+package apidrive.app.database;
 
 import java.net.URI;
 import java.sql.Connection;
@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-import apidrive.app.DirectoryAddressRoute.Answer;
-import apidrive.app.DirectoryLocation.Kind;
+import apidrive.app.database.DirectoryAddressRoute.Answer;
+import apidrive.app.database.DirectoryLocation.Kind;
 import apidrive.cluster.membership.KnownDirectory;
 import apidrive.cluster.membership.KnownDirectory.Position;
 import apidrive.cluster.transport.PeerClient;
@@ -32,12 +32,12 @@ import org.slf4j.LoggerFactory;
  * Finds the directory for a running full node. While the node cannot use it, this asks the peers where it is, and so
  * follows new passwords and a restore on another machine. It starts a new drive only if no peer belongs to one.
  */
-final class DirectoryFinder implements DirectorySource {
+public final class DirectoryFinder implements DirectorySource {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryFinder.class);
     private static final int MAX_PEERS = 5;  // per search; the next one asks others
 
     /** The nodes to ask: the seeds and known members of a closed network. */
-    record Peers(PeerClient client, Supplier<List<URI>> urls) {
+    public record Peers(PeerClient client, Supplier<List<URI>> urls) {
     }
 
     private final DirectoryLocation location;
@@ -48,7 +48,7 @@ final class DirectoryFinder implements DirectorySource {
     private volatile Optional<Peers> peers = Optional.empty();
 
     /** {@code startsDrive} says whether the settings let this node start a drive. */
-    DirectoryFinder(DirectoryLocation location, KnownDirectory known, LocalDumps dumps, MasterKey masterKey,
+    public DirectoryFinder(DirectoryLocation location, KnownDirectory known, LocalDumps dumps, MasterKey masterKey,
             boolean startsDrive) {
         this.location = location;
         this.known = known;
@@ -57,7 +57,7 @@ final class DirectoryFinder implements DirectorySource {
         this.startsDrive = startsDrive;
     }
 
-    void setPeers(Peers others) {
+    public void setPeers(Peers others) {
         peers = Optional.of(others);
     }
 

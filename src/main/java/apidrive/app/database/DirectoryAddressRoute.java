@@ -1,4 +1,4 @@
-package apidrive.app;
+package apidrive.app.database;
 
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -22,7 +22,7 @@ import apidrive.directory.secret.MasterKey;
  * Tells a node of the closed network which drive this node belongs to, and a full node also where the directory is.
  * The caller proves that it has the master key by encrypting its own id, and the address is encrypted with that key.
  */
-final class DirectoryAddressRoute implements PeerRoute {
+public final class DirectoryAddressRoute implements PeerRoute {
     private static final String PATH = "/api/peer/directory-address";
     private static final Duration TIMEOUT = Duration.ofSeconds(15);  // an embedded directory may have to restart
     private static final int MAX_BYTES = 16_384;
@@ -35,7 +35,7 @@ final class DirectoryAddressRoute implements PeerRoute {
      * @param address    empty unless the peer can use the directory now, and may pass its address on
      * @param isWrongKey whether the peer uses the directory, with another master key than the caller's
      */
-    record Answer(Optional<Position> drive, Optional<DirectoryAddress> address, boolean isWrongKey) {
+    public record Answer(Optional<Position> drive, Optional<DirectoryAddress> address, boolean isWrongKey) {
     }
 
     private final KnownDirectory known;
@@ -44,7 +44,7 @@ final class DirectoryAddressRoute implements PeerRoute {
     private final Supplier<Optional<DirectoryAddress>> address;
 
     /** {@code masterKey} is empty on a storage node. */
-    DirectoryAddressRoute(KnownDirectory known, Optional<MasterKey> masterKey, BooleanSupplier isUp,
+    public DirectoryAddressRoute(KnownDirectory known, Optional<MasterKey> masterKey, BooleanSupplier isUp,
             Supplier<Optional<DirectoryAddress>> address) {
         this.known = known;
         this.masterKey = masterKey;
@@ -53,7 +53,7 @@ final class DirectoryAddressRoute implements PeerRoute {
     }
 
     /** Asks a peer. Throws what {@link PeerClient#call} throws. */
-    static Answer ask(PeerClient client, URI peer, MasterKey masterKey) {
+    public static Answer ask(PeerClient client, URI peer, MasterKey masterKey) {
         Document request = new Document().with("Proof", masterKey.encrypt(PROOF + client.signer().id()));
         Document answer =
                 Format.BSON.readDocument(client.call(peer, PATH, Format.BSON.write(request), TIMEOUT, MAX_BYTES));

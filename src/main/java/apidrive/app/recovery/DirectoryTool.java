@@ -1,4 +1,4 @@
-package apidrive.app;
+package apidrive.app.recovery;
 
 import java.io.PrintWriter;
 import java.net.URI;
@@ -9,6 +9,11 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 
+import apidrive.app.database.DirectoryAddressRoute;
+import apidrive.app.database.DirectoryLocation;
+import apidrive.app.database.NodeDatabase;
+import apidrive.app.keys.CommandPeers;
+import apidrive.app.keys.NodeKeys;
 import apidrive.cluster.membership.KnownDirectory;
 import apidrive.cluster.membership.PeerTable;
 import apidrive.cluster.transport.PeerClient;

@@ -1,4 +1,4 @@
-package apidrive.app;
+package apidrive.app.keys;
 
 import java.net.InetAddress;
 import java.security.NoSuchAlgorithmException;

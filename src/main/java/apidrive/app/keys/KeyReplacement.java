@@ -1,4 +1,4 @@
-package apidrive.app;
+package apidrive.app.keys;
 
 import java.io.IOException;
 import java.net.URI;

@@ -1,9 +1,9 @@
-package apidrive.app;
+package apidrive.app.database;
 
 import apidrive.common.sql.Database;
 
 /** Lets a node that has started a drive of its own, by mistake or after its disk was wiped, join another. */
-final class EmptyDrive {
+public final class EmptyDrive {
     private static final String HAS_DATA = """
             SELECT EXISTS (SELECT FROM directory.account) OR EXISTS (SELECT FROM directory.entry WHERE version > 0)
                 OR EXISTS (SELECT FROM directory.object_pin)
@@ -16,7 +16,7 @@ final class EmptyDrive {
     }
 
     /** Whether a directory has an account, a file or an object. */
-    static boolean hasData(Database directory) {
+    public static boolean hasData(Database directory) {
         return directory.first(HAS_DATA, row -> row.getBoolean(1)).orElseThrow();
     }
 
@@ -24,7 +24,7 @@ final class EmptyDrive {
      * Deletes the directory on this machine and the node's memory of it, before the node starts. Returns false and
      * changes nothing if the drive has an account, a file, an object or another node, or its directory is elsewhere.
      */
-    static boolean discard(NodeDatabase node) {
+    public static boolean discard(NodeDatabase node) {
         Database own = new Database(node.runner());
         DirectoryLocation directory = node.directory();
         if (!directory.isKnown() || !directory.isHere()) {

@@ -1,4 +1,4 @@
-package apidrive.app;
+package apidrive.app.database;
 
 import java.io.IOException;
 import java.io.StringReader;
@@ -15,7 +15,7 @@ import apidrive.common.config.NodeConfig;
  *
  * @param host the node on whose machine the directory is; empty for a database of its own
  */
-record DirectoryAddress(NodeConfig.Jdbc jdbc, Optional<UUID> host) {
+public record DirectoryAddress(NodeConfig.Jdbc jdbc, Optional<UUID> host) {
     /** Reads {@link #text}; throws IllegalArgumentException for other text. */
     static DirectoryAddress parse(String text) {
         Properties fields = new Properties();

@@ -1,4 +1,4 @@
-package apidrive.app;
+package apidrive.app.keys;
 
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAccounts.invite;
@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
+import apidrive.app.TestNode;
 import apidrive.cluster.membership.member.NodeKey;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.JoinToken;
