@@ -1,0 +1,106 @@
+package apidrive.app.failover;
+
+import java.net.URI;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+import apidrive.cluster.failover.Failover;
+import apidrive.cluster.failover.Failover.Cause;
+import apidrive.cluster.failover.Roster;
+import apidrive.cluster.failover.Server;
+import apidrive.cluster.failover.ServerAddress;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.common.wire.NodeId;
+
+/**
+ * The value that Raft keeps for an embedded directory.
+ *
+ * @param passwords of the database roles, by role. A clone copies the roles, so all servers have the same
+ */
+public record GroupRecord(Roster roster, Map<String, String> passwords) {
+    /** Reads the output of {@link #bytes}, and ignores members that a later version adds. */
+    public static GroupRecord parse(byte[] bytes) {
+        Document all = Format.BSON.readDocument(bytes);
+        Optional<Roster.Ending> ending = all.text("Cause").map(cause ->
+                new Roster.Ending(Cause.valueOf(cause), all.text("Successor").map(UUID::fromString)));
+        Roster roster = new Roster(number(all, "Epoch"), Roster.Phase.valueOf(text(all, "Phase")),
+                Roster.Protection.valueOf(text(all, "Protection")), list(all, "Servers", GroupRecord::server),
+                flag(all, "WaitsForLeases"), ending, list(all, "Failovers", GroupRecord::failover));
+        Document passwords = all.get("Passwords", Document.class).orElseThrow();
+        return new GroupRecord(roster, passwords.members().keySet().stream()
+                .collect(Collectors.toUnmodifiableMap(role -> role, role -> text(passwords, role))));
+    }
+
+    /** Returns the record as BSON. */
+    public byte[] bytes() {
+        Document byRole = new Document();
+        passwords.forEach(byRole::with);
+        return Format.BSON.write(new Document().with("Epoch", roster.epoch()).with("Phase", roster.phase().name())
+                .with("Protection", roster.protection().name()).with("WaitsForLeases", roster.waitsForLeases())
+                .with("Cause", roster.ending().map(ending -> ending.cause().name()).orElse(null))
+                .with("Successor", roster.ending().flatMap(Roster.Ending::successor).map(UUID::toString).orElse(null))
+                .with("Servers", roster.servers().stream().map(GroupRecord::document).toList())
+                .with("Failovers", roster.failovers().stream().map(GroupRecord::document).toList())
+                .with("Passwords", byRole));
+    }
+
+    /** Omits the passwords. */
+    @Override
+    public String toString() {
+        return roster.toString();
+    }
+
+    private static Document document(Server server) {
+        ServerAddress address = server.address();
+        return new Document().with("Id", server.id().toString()).with("Node", address.node().toString())
+                .with("Url", address.url().toString()).with("Zone", address.zone()).with("Host", address.host())
+                .with("Port", address.port()).with("Certificate", address.certificate())
+                .with("Duty", server.duty().name()).with("CaughtUp", server.caughtUp())
+                .with("CanFollow", server.canFollow()).with("IsLeaving", server.isLeaving())
+                .with("SuspectsPrimary", server.suspectsPrimary())
+                .with("Report", server.report().isPresent() ? server.report().getAsLong() : null);
+    }
+
+    private static Server server(Document from) {
+        ServerAddress address = new ServerAddress(new NodeId(UUID.fromString(text(from, "Node"))),
+                URI.create(text(from, "Url")), text(from, "Zone"), text(from, "Host"), (int) number(from, "Port"),
+                text(from, "Certificate"));
+        return new Server(UUID.fromString(text(from, "Id")), address, Server.Duty.valueOf(text(from, "Duty")),
+                number(from, "CaughtUp"), flag(from, "CanFollow"), flag(from, "IsLeaving"),
+                flag(from, "SuspectsPrimary"), from.number("Report"));
+    }
+
+    private static Document document(Failover failover) {
+        return new Document().with("At", failover.at().toEpochMilli()).with("Epoch", failover.epoch())
+                .with("From", failover.from().toString()).with("To", failover.to().toString())
+                .with("Cause", failover.cause().name());
+    }
+
+    private static Failover failover(Document from) {
+        return new Failover(Instant.ofEpochMilli(number(from, "At")), number(from, "Epoch"),
+                URI.create(text(from, "From")), URI.create(text(from, "To")), Cause.valueOf(text(from, "Cause")));
+    }
+
+    private static <T> List<T> list(Document from, String name, Function<Document, T> reader) {
+        List<?> items = from.get(name, List.class).orElseThrow();
+        return items.stream().map(Document.class::cast).map(reader).toList();
+    }
+
+    private static String text(Document from, String name) {
+        return from.text(name).orElseThrow();
+    }
+
+    private static long number(Document from, String name) {
+        return from.number(name).orElseThrow();
+    }
+
+    private static boolean flag(Document from, String name) {
+        return from.get(name, Boolean.class).orElseThrow();
+    }
+}

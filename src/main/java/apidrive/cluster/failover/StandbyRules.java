@@ -1,0 +1,80 @@
+package apidrive.cluster.failover;
+
+import java.time.Duration;
+import java.util.Optional;
+
+import apidrive.cluster.failover.Action.Plain;
+import apidrive.cluster.failover.Action.Propose;
+import apidrive.cluster.failover.Failover.Cause;
+import apidrive.cluster.failover.LocalServer.Standby;
+import apidrive.cluster.failover.LocalServer.Unavailable;
+import apidrive.cluster.failover.Observation.Intent;
+import apidrive.cluster.failover.Roster.Phase;
+import apidrive.cluster.failover.Roster.Protection;
+import apidrive.cluster.failover.Server.Duty;
+
+/** What a voter other than the primary does until the epoch is closed: it watches the primary, and follows it. */
+final class StandbyRules {
+    /** A standby that cannot stream from a working primary for this long is too far behind, or damaged. */
+    private static final Duration STREAM_TIME = Duration.ofSeconds(10);
+    private static final Duration RECOVERY_TIME = Duration.ofMinutes(2);
+    /** How long a standby that needs a new clone waits for another to take over its commits. */
+    private static final Duration RETIRE_TIME = Duration.ofSeconds(10);
+
+    private final Timer notStreaming = new Timer();
+    private final Timer notRetired = new Timer();
+    private boolean isCloned;
+
+    /** The server is now a copy of the primary of this epoch. */
+    void recordClone() {
+        isCloned = true;
+    }
+
+    Action next(Roster roster, Server own, Observation seen, long nanos) {
+        Optional<Roster> change = watchPrimary(roster, own, seen).or(() -> checkOwnData(roster, own, seen, nanos));
+        if (change.isPresent()) {
+            return new Propose(change.get());
+        }
+        boolean isOpen = roster.phase() == Phase.OPEN;
+        if (isOpen && !own.canFollow() && own.duty() == Duty.NONE && !own.isLeaving() && seen.primary().isGood()
+                && seen.intent() == Intent.STAY) {
+            return Plain.CLONE;
+        }
+        if (isOpen && own.canFollow() && seen.local() instanceof Standby standby && !standby.followsPrimary()) {
+            return Plain.FOLLOW;
+        }
+        if (seen.local() == Unavailable.DOWN) {
+            return Plain.RESTART;
+        }
+        return roster.confirms(own) && own.canFollow() && isOpen ? Plain.DELETE_OLD_DATA : Plain.WAIT;
+    }
+
+    /** An epoch is closed only if all standbys agree: one alone may be cut off, and could not promote anyway. */
+    private static Optional<Roster> watchPrimary(Roster roster, Server own, Observation seen) {
+        boolean suspects = own.isRecordedStandby() && seen.primary().isLost() && seen.local() instanceof Standby;
+        Roster next = roster.with(own.withSuspicion(suspects));
+        if (suspects && roster.protection() == Protection.FULL
+                && next.recordedStandbys().stream().allMatch(Server::suspectsPrimary)) {
+            return Optional.of(next.closed(new Roster.Ending(Cause.FAILURE, Optional.empty())));
+        }
+        return Optional.of(next).filter(changed -> !changed.equals(roster));
+    }
+
+    private Optional<Roster> checkOwnData(Roster roster, Server own, Observation seen, long nanos) {
+        isCloned &= !own.canFollow();
+        if (isCloned) {
+            return Optional.of(roster.with(own.withCanFollow(true)));
+        }
+        boolean isPrimaryAtWork = roster.phase() == Phase.OPEN && seen.primary().isGood();
+        boolean isStreaming = seen.local() instanceof Standby standby && standby.isStreaming();
+        Duration stalled = notStreaming.update(isPrimaryAtWork && own.canFollow() && !isStreaming, nanos);
+        if (stalled.compareTo(seen.local() == Unavailable.STARTING ? RECOVERY_TIME : STREAM_TIME) > 0) {
+            return Optional.of(roster.with(own.withCanFollow(false)));
+        }
+        Duration waited = notRetired.update(isPrimaryAtWork && !own.canFollow() && own.isRecordedStandby(), nanos);
+        if (waited.compareTo(RETIRE_TIME) > 0) {  // commits still wait for a standby, but none can be promoted
+            return Optional.of(roster.with(own.withDuty(Duty.NONE)).withProtection(Protection.PARTIAL));
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,134 @@
+package apidrive.cluster.failover;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.cluster.failover.Action.Plain;
+import apidrive.cluster.failover.Action.Propose;
+import apidrive.cluster.failover.Failover.Cause;
+import apidrive.cluster.failover.LocalServer.Primary;
+import apidrive.cluster.failover.LocalServer.Standby;
+import apidrive.cluster.failover.LocalServer.Unavailable;
+import apidrive.cluster.failover.Roster.Phase;
+import apidrive.cluster.failover.Roster.Protection;
+import apidrive.cluster.failover.Server.Duty;
+
+/**
+ * Decides what one node does next for the directory's servers. It does no input or output, and reads no clock.
+ * What it remembers may be lost in a crash.
+ *
+ * <p>The caller repeats on one thread: read the roster, observe, call {@link #next}, and do the action. The roster may
+ * be old, but never older than one that this node has read before, even before a restart.
+ */
+public final class Supervisor {
+    /** One second more than a node's lease on the old primary, for clocks that run at different speeds. */
+    public static final Duration LEASE_WAIT = Duration.ofSeconds(5);
+    private static final Duration SILENCE = Duration.ofSeconds(15);  // then the own server is killed and restarted
+
+    private final UUID id;
+    private final Timer silence = new Timer();
+    private long epoch;
+    private Phase phase = Phase.CLOSED;
+    private long phaseStartNanos;
+    private PrimaryRules primaryRules;
+    private StandbyRules standbyRules;
+    private boolean mayPromote;
+
+    /** {@code id} is the node's identity in Raft. */
+    public Supervisor(UUID id) {
+        this.id = id;
+    }
+
+    /** Returns the next step. {@code nanos} is a monotonic clock, read after the roster. */
+    public Action next(Roster roster, Observation seen, long nanos) {
+        enter(roster, nanos);
+        if (roster.server(id).isEmpty()) {
+            return Voters.join(roster, id, seen).<Action>map(Propose::new).orElseGet(() -> asNonVoter(roster, seen));
+        }
+        Server own = roster.server(id).orElseThrow();
+        boolean isDeposed = seen.local() instanceof Primary && (own.duty() != Duty.PRIMARY || phase != Phase.OPEN);
+        if (isDeposed || silence.update(seen.local() == Unavailable.SILENT, nanos).compareTo(SILENCE) > 0) {
+            silence.update(false, nanos);
+            return Plain.RESTART;
+        }
+        Server updated = Voters.update(roster, own, seen);
+        if (!updated.equals(own)) {
+            return new Propose(roster.with(updated));
+        }
+        if (phase == Phase.CLOSED) {
+            return asReporter(roster, own, seen, nanos);
+        }
+        return own.duty() == Duty.PRIMARY ? asPrimary(roster, own, seen, nanos)
+                : standbyRules.next(roster, own, seen, nanos);
+    }
+
+    /** Call this when a {@link Plain#CLONE} has succeeded, before the next step. */
+    public void recordClone() {
+        standbyRules.recordClone();
+    }
+
+    private void enter(Roster roster, long nanos) {
+        if (roster.epoch() != epoch) {
+            primaryRules = new PrimaryRules();
+            standbyRules = new StandbyRules();
+            mayPromote = false;
+        }
+        if (roster.epoch() != epoch || roster.phase() != phase) {
+            phaseStartNanos = nanos;
+        }
+        epoch = roster.epoch();
+        phase = roster.phase();
+    }
+
+    /** The data of a removed voter is deleted only while the others are known to have all of it. */
+    private static Action asNonVoter(Roster roster, Observation seen) {
+        boolean isNeedless = roster.phase() == Phase.OPEN && roster.protection() != Protection.PARTIAL
+                && seen.primary().isGood()
+                && roster.where(server -> server.address().isSameMachine(seen.address())).isEmpty();
+        return isNeedless && seen.local() != Unavailable.MISSING ? Plain.DISCARD : Plain.WAIT;
+    }
+
+    private Action asReporter(Roster roster, Server own, Observation seen, long nanos) {
+        Roster reported = roster;
+        if (own.report().isEmpty() && seen.local() instanceof Standby standby) {
+            if (standby.finalPosition().isEmpty()) {
+                return Plain.DETACH;
+            }
+            reported = roster.with(own.withReport(standby.finalPosition()));
+        }
+        Roster next = new Election(reported).decide(sincePhaseStart(nanos), seen.time()).orElse(reported);
+        return next.equals(roster) ? awaitServer(seen) : new Propose(next);
+    }
+
+    private Action asPrimary(Roster roster, Server own, Observation seen, long nanos) {
+        if (seen.local() instanceof Primary primary) {
+            return primaryRules.next(roster, primary, seen, nanos);
+        }
+        if (!(seen.local() instanceof Standby standby)) {
+            return awaitServer(seen);
+        }
+        if (phase == Phase.ELECTED) {
+            mayPromote = !roster.waitsForLeases() || sincePhaseStart(nanos).compareTo(LEASE_WAIT) >= 0;
+            return mayPromote ? new Propose(roster.opened()) : Plain.WAIT;
+        }
+        if (mayPromote) {
+            mayPromote = false;
+            return Plain.PROMOTE;
+        }
+        if (standby.finalPosition().isEmpty()) {
+            return Plain.DETACH;
+        }
+        // The server has restarted. An election shows whether its disk still has all that the standbys have.
+        return new Propose(roster.with(own.withReport(standby.finalPosition()))
+                .closed(roster.ending().orElse(new Roster.Ending(Cause.RESTART, Optional.empty()))));
+    }
+
+    private static Action awaitServer(Observation seen) {
+        return seen.local() == Unavailable.DOWN ? Plain.RESTART : Plain.WAIT;
+    }
+
+    private Duration sincePhaseStart(long nanos) {
+        return Duration.ofNanos(nanos - phaseStartNanos);
+    }
+}

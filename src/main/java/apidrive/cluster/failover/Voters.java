@@ -1,0 +1,65 @@
+package apidrive.cluster.failover;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+import apidrive.cluster.failover.Observation.Intent;
+import apidrive.cluster.failover.Roster.Phase;
+import apidrive.cluster.failover.Server.Duty;
+
+/** Decides which full nodes are voters. Each node proposes itself; the primary removes those that are leaving. */
+final class Voters {
+    private static final int WANTED = 3;
+
+    private Voters() {
+    }
+
+    /** Returns the roster with this node as a new voter; empty if it is not needed. */
+    static Optional<Roster> join(Roster roster, UUID id, Observation seen) {
+        if (seen.intent() != Intent.STAY || roster.phase() != Phase.OPEN) {
+            return Optional.empty();
+        }
+        List<Server> staying = staying(roster);
+        Roster joined = roster.with(Server.joining(id, seen.address()));
+        Optional<Server> replaced = first(staying, server -> server.address().isSameMachine(seen.address()));
+        if (replaced.isEmpty() && staying.size() < WANTED) {
+            return Optional.of(joined);
+        }
+        return replaced.or(() -> first(staying, server -> seen.lost().contains(server.address().node())))
+                .or(() -> inCrowdedZone(roster, seen.address().zone()))
+                .map(server -> joined.with(server.withLeaving(true)));
+    }
+
+    /** Returns this node's entry as it should be now. A drain can be cancelled until another node takes its place. */
+    static Server update(Roster roster, Server own, Observation seen) {
+        boolean isReplaced = own.isLeaving() && staying(roster).size() >= WANTED;
+        return own.withAddress(seen.address()).withLeaving(
+                seen.intent() == Intent.STOP ? own.isLeaving() : seen.intent() == Intent.DRAIN || isReplaced);
+    }
+
+    static List<Server> staying(Roster roster) {
+        return roster.where(server -> !server.isLeaving());
+    }
+
+    /** Whether all voters that stay are the primary or confirm its commits. */
+    static boolean areAtWork(Roster roster) {
+        return staying(roster).stream().allMatch(server -> server.duty() == Duty.PRIMARY || roster.confirms(server));
+    }
+
+    /** Returns a standby that shares its zone with another voter, if a node in {@code zone} would not. */
+    private static Optional<Server> inCrowdedZone(Roster roster, String zone) {
+        List<String> zones = staying(roster).stream().map(server -> server.address().zone())
+                .filter(other -> !other.isEmpty()).toList();
+        if (zone.isEmpty() || zones.contains(zone) || !areAtWork(roster)) {
+            return Optional.empty();
+        }
+        return first(staying(roster), server -> server.duty() != Duty.PRIMARY
+                && zones.indexOf(server.address().zone()) != zones.lastIndexOf(server.address().zone()));
+    }
+
+    private static Optional<Server> first(List<Server> servers, Predicate<Server> condition) {
+        return servers.stream().filter(condition).findFirst();
+    }
+}
