@@ -57,7 +57,12 @@ public final class SecretFile {
             Files.createDirectories(folder);
         }
         Path draft = Files.createTempFile(folder, file.getFileName().toString(), ".tmp");
-        return Files.write(draft, lines, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+        try {
+            return Files.write(draft, lines, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+        } catch (IOException e) {
+            Files.deleteIfExists(draft);  // else each attempt on a full disk would leave a file
+            throw e;
+        }
     }
 
     private static void syncFolder(Path file) throws IOException {

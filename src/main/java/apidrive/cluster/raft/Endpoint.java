@@ -1,0 +1,33 @@
+package apidrive.cluster.raft;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.UUID;
+
+import io.microraft.RaftEndpoint;
+
+/** A voter as MicroRaft sees it: two endpoints with the same id are equal, whatever their URLs are. */
+record Endpoint(Voter voter) implements RaftEndpoint {
+    static Voter voterOf(RaftEndpoint endpoint) {
+        return ((Endpoint) endpoint).voter();
+    }
+
+    static List<Voter> votersOf(Collection<RaftEndpoint> endpoints) {
+        return endpoints.stream().map(Endpoint::voterOf).toList();
+    }
+
+    @Override
+    public UUID getId() {
+        return voter.id();
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Endpoint endpoint && getId().equals(endpoint.getId());
+    }
+
+    @Override
+    public int hashCode() {
+        return getId().hashCode();
+    }
+}
