@@ -100,7 +100,7 @@ public final class NodeDatabase implements AutoCloseable {
     private static NodeDatabase open(NodeConfig config, Duration timeout, boolean isCommand) {
         NodeDatabase database = config.postgres().jdbc().map(jdbc -> external(jdbc, config.postgres().pool()))
                 .or(NodeDatabase::ofContainer).map(pools -> new NodeDatabase(pools, Optional.empty(),
-                        new DirectoryLocation(config, pools, false, isCommand)))
+                        new DirectoryLocation(config, pools, config.directory().isEmbedded(), isCommand)))
                 .orElseGet(() -> embedded(config, isCommand));
         try {
             database.asOwner(owner -> database.await(owner, timeout));

@@ -473,8 +473,12 @@ public final class ConfigReader {
         Duration restoreWindow = duration(RESTORE_WINDOW, Duration.ZERO, Duration.ofDays(366));
         Duration storeRepairDelay = duration(STORE_REPAIR_DELAY, Duration.ofSeconds(1), Duration.ofDays(30));
         int pool = (int) number(Setting.DIRECTORY_POOL, 2, 200);
+        boolean isEmbedded = flag(DIRECTORY_EMBEDDED);
         if (settings.text(DIRECTORY_JDBC_URL).isEmpty()) {
-            return new NodeConfig.Directory(Optional.empty(), pool, restoreWindow, storeRepairDelay);
+            return new NodeConfig.Directory(Optional.empty(), isEmbedded, pool, restoreWindow, storeRepairDelay);
+        }
+        if (isEmbedded) {
+            errors.add(name(DIRECTORY_EMBEDDED) + "=true conflicts with " + name(DIRECTORY_JDBC_URL) + ": remove one");
         }
         checkUrl(DIRECTORY_JDBC_URL, DIRECTORY_JDBC_PASSWORD_FILE);
         rejectIfOpen(DIRECTORY_JDBC_URL, true, "shares no files and folders");
@@ -485,7 +489,7 @@ public final class ConfigReader {
                         password(Setting.DIRECTORY_JDBC_OWNER_PASSWORD_FILE));
         return new NodeConfig.Directory(
                 Optional.of(new NodeConfig.Jdbc(settings.text(DIRECTORY_JDBC_URL), role, owner)),
-                pool, restoreWindow, storeRepairDelay);
+                false, pool, restoreWindow, storeRepairDelay);
     }
 
     private void rejectIfOpen(Setting setting, boolean isSet, String reason) {

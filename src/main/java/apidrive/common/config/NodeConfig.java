@@ -71,11 +71,13 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
     /**
      * The location of the directory: the database {@code jdbc}, or this node's own database if that is empty.
      *
+     * @param isEmbedded       whether it is in an embedded PostgreSQL even if the node's own database is external
      * @param pool             the number of connections, unless the directory is in the node's own database
      * @param restoreWindow    how long the bytes of deleted files are kept
      * @param storeRepairDelay how long a desktop member or cloud may fail before its pieces are rebuilt
      */
-    public record Directory(Optional<Jdbc> jdbc, int pool, Duration restoreWindow, Duration storeRepairDelay) {
+    public record Directory(Optional<Jdbc> jdbc, boolean isEmbedded, int pool, Duration restoreWindow,
+            Duration storeRepairDelay) {
     }
 
     /** The file {@code masterKeyFile} does not exist on a storage node. */

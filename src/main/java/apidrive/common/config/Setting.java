@@ -32,6 +32,8 @@ public enum Setting {
     DIRECTORY_JDBC_PASSWORD_FILE("", "File with the password of DIRECTORY_JDBC_USER"),
     DIRECTORY_JDBC_OWNER("", "Role that owns the directory's tables and migrates them; empty: DIRECTORY_JDBC_USER"),
     DIRECTORY_JDBC_OWNER_PASSWORD_FILE("", "File with the password of DIRECTORY_JDBC_OWNER"),
+    DIRECTORY_EMBEDDED("false", "true: the directory is in an embedded PostgreSQL in DATA, which the full nodes "
+            + "replicate, although the node's own database is external"),
     DIRECTORY_PORT("", "Port on which an embedded directory listens, with TLS, once a second full node has joined; "
             + "empty: PORT + 10000, or any free port if that is taken"),
     DIRECTORY_POOL("8", "Connections to the directory, 2 to 200, plus one for heartbeats; a directory in the node's "

@@ -65,6 +65,16 @@ class NodeConfigTest {
     }
 
     @Test
+    void refuses_an_embedded_directory_together_with_its_url() {
+        options.setProperty("apidrive.directory-embedded", "true");
+        Map<String, String> url = Map.of("APIDRIVE_DIRECTORY_JDBC_URL", "jdbc:postgresql://db/apidrive");
+
+        assertThat(ConfigReader.read(Settings.of(options, Map.of())).directory().isEmbedded()).isTrue();
+        assertThatThrownBy(() -> ConfigReader.read(Settings.of(options, url)))
+                .isInstanceOf(ConfigException.class).hasMessageContaining("APIDRIVE_DIRECTORY_EMBEDDED");
+    }
+
+    @Test
     void an_option_beats_the_environment_which_beats_the_file() throws IOException {
         Files.writeString(folder.resolve("apidrive.properties"), "slots = 1\nzone = file\nport = 1001\n");
         options.setProperty("apidrive.port", "1003");
