@@ -55,7 +55,7 @@ final class FileStore implements RaftStore {
 
     @Override
     public void persistAndFlushInitialGroupMembers(RaftGroupMembersView members) {
-        // there are none: the first snapshot names the founder
+        // they are a placeholder: the first snapshot names the founder
     }
 
     @Override

@@ -46,6 +46,11 @@ final class LocalVoter {
         return isStopped;
     }
 
+    /** When heartbeats last showed a majority, by {@link Uptime}; 0 if this node is not a working voter. */
+    long majorityTime() {
+        return node().map(RunningNode::majorityTime).orElse(0L);
+    }
+
     synchronized void prepare() {
         if (node != null || isStopped) {
             return;
@@ -98,6 +103,10 @@ final class LocalVoter {
     private void startFromFile() {
         Optional<SavedState> saved = SavedState.read(folder).filter(state -> state.group().equals(group));
         if (saved.isEmpty()) {
+            if (SavedState.exists(folder)) {
+                LOG.warn("The Raft state in {} is damaged or belongs to another group. This node votes again when "
+                        + "the other full nodes have added it; they need a majority for that.", folder);
+            }
             forget();
             return;
         }

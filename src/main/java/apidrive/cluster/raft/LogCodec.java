@@ -106,7 +106,8 @@ final class LogCodec {
     }
 
     private static UpdateRaftGroupMembersOp readChange(Fields change) {
-        return MODELS.createUpdateRaftGroupMembersOpBuilder().setMode(MembershipChangeMode.valueOf(change.text("Mode")))
+        return MODELS.createUpdateRaftGroupMembersOpBuilder()
+                .setMode(MembershipChangeMode.valueOf(change.text("Mode")))
                 .setEndpoint(readEndpoint(change.part("Member")))
                 .setMembers(change.list("Members", LogCodec::readEndpoint))
                 .setVotingMembers(change.list("Voters", LogCodec::readEndpoint)).build();

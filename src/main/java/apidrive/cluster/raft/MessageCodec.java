@@ -34,8 +34,9 @@ final class MessageCodec {
         int term = body.integer("Term");
         return switch (body.text("Type")) {
             case "append" -> MODELS.createAppendEntriesRequestBuilder().setGroupId(group).setSender(sender)
-                    .setTerm(term).setPreviousLogTerm(body.integer("LogTerm")).setPreviousLogIndex(body.number("Index"))
-                    .setCommitIndex(body.number("Commit")).setLogEntries(body.list("Entries", LogCodec::readEntry))
+                    .setTerm(term).setPreviousLogTerm(body.integer("LogTerm"))
+                    .setPreviousLogIndex(body.number("Index")).setCommitIndex(body.number("Commit"))
+                    .setLogEntries(body.list("Entries", LogCodec::readEntry))
                     .setQuerySequenceNumber(body.number("Query")).setFlowControlSequenceNumber(body.number("Flow"))
                     .build();
             case "appended" -> MODELS.createAppendEntriesSuccessResponseBuilder().setGroupId(group).setSender(sender)

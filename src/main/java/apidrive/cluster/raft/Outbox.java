@@ -51,7 +51,7 @@ final class Outbox implements Transport {
     @Override
     public void send(RaftEndpoint target, RaftMessage message) {
         Waiting waiting = new Waiting(locate(target), message);
-        if (!enqueue(waiting)) {
+        if (!target.equals(Endpoint.PLACEHOLDER) && !enqueue(waiting)) {
             transmit(waiting);
         }
     }

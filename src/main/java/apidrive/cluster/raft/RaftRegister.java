@@ -16,22 +16,14 @@ import java.util.stream.Stream;
 
 import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerRoute;
-import apidrive.common.job.Threads;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.NodeId;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * One value with compare-and-set, on which the full nodes of a group agree. Every full node has a register; only voters
- * store the value. Methods that use the folder throw {@link UncheckedIOException} if its disk fails. Thread-safe.
+ * One value with compare-and-set, on which the full nodes of a group agree. Every full node has a register; only
+ * voters store the value. A disk failure is thrown as {@link UncheckedIOException}. Thread-safe.
  */
 public final class RaftRegister implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(RaftRegister.class);
-    private static final Duration TICK = Duration.ofMillis(50);
-    private static final Duration READER_POLL = Duration.ofSeconds(1);
-    private static final Duration VOTER_POLL = Duration.ofMillis(1_250);  // only if a heartbeat is late
-
     /**
      * A committed state.
      *
@@ -56,8 +48,7 @@ public final class RaftRegister implements AutoCloseable {
     private final SealedCalls calls;
     private final LocalVoter local;
     private final LeaderCalls leader;
-    private final Thread poller = Threads.named("apidrive-raft-poller").newThread(this::poll);
-    private volatile boolean isClosed;
+    private final Poller poller;
 
     private RaftRegister(Path folder, UUID group, Peers peers, Runnable onChange) {
         this.group = group;
@@ -67,8 +58,8 @@ public final class RaftRegister implements AutoCloseable {
         this.local = new LocalVoter(folder, group, saved -> new RunningNode(saved,
                 new Voter(saved.id(), peers.self(), peers.url()), new FileStore(folder, saved, known::applied),
                 outbox));
-        this.leader = new LeaderCalls(peers.self(), calls, local,
-                () -> known.current().map(Committed::voters).orElse(List.of()), peers.fullNodes());
+        this.leader = new LeaderCalls(peers.self(), calls, local, known, peers.fullNodes());
+        this.poller = new Poller(local, known, leader);
     }
 
     /** Atomically replaces the folder's state with that of a new group, whose only voter is {@code self}. */
@@ -96,9 +87,7 @@ public final class RaftRegister implements AutoCloseable {
      * @param onChange runs when {@link #current} has a newer version or other voters; must not block or throw
      */
     public static RaftRegister open(Path folder, UUID group, Peers peers, Runnable onChange) {
-        RaftRegister register = new RaftRegister(folder, group, peers, onChange);
-        register.poller.start();
-        return register;
+        return new RaftRegister(folder, group, peers, onChange);
     }
 
     /** The routes that other registers call. They need no gossip membership, and ignore calls without a register. */
@@ -126,12 +115,12 @@ public final class RaftRegister implements AutoCloseable {
      * {@link #current} is up to date; also false if the outcome is unknown, and then the write may still happen.
      */
     public boolean compareAndSet(long version, byte[] next) {
-        return run(new Revision(version + 1, next.clone()));
+        return leader.run(new Revision(version + 1, next.clone()));
     }
 
     /** The time since a majority was last known to work, or since {@link #open}; under 1.5 s in a healthy group. */
     public Duration sinceMajority() {
-        return known.sinceMajority(heartbeatTime());
+        return known.sinceMajority(local.majorityTime());
     }
 
     /** Stores {@link #id}, so that this node can be added as a voter. Does nothing if it has a state already. */
@@ -141,7 +130,8 @@ public final class RaftRegister implements AutoCloseable {
 
     /**
      * On the leader, starts one step towards these voters, without waiting; call it again and again on every node.
-     * Members that are in neither argument are removed first. A new voter counts only after it has caught up.
+     * Members that are in neither argument are removed first. A new voter counts only after it has caught up, and a
+     * group never gets more than three.
      *
      * @param version the version on which the caller has decided; the call is ignored if the leader has another
      */
@@ -165,39 +155,12 @@ public final class RaftRegister implements AutoCloseable {
     /** Stops all threads. It does not hand leadership over. */
     @Override
     public void close() {
-        isClosed = true;
-        poller.interrupt();
+        poller.close();
         local.stop(RunningNode::close);
-        Uninterrupted.join(poller, SealedCalls.TIMEOUT);
     }
 
     private static Value valueOf(Committed state) {
         return new Value(state.revision().version(), state.revision().bytes(), state.voters());
-    }
-
-    private long heartbeatTime() {
-        return local.node().map(RunningNode::majorityTime).orElse(0L);
-    }
-
-    private boolean run(Revision operation) {
-        Optional<LeaderCalls.Result> result = leader.run(operation);
-        result.ifPresent(answer -> known.confirmed(answer.state(), answer.sentAt()));
-        return result.isPresent() && result.get().state().isWritten();
-    }
-
-    private void poll() {
-        do {
-            try {
-                local.restartIfTerminated();
-                Duration interval = heartbeatTime() > 0 ? VOTER_POLL : READER_POLL;
-                if (known.current().isEmpty() || local.isStopped() || sinceMajority().compareTo(interval) >= 0) {
-                    run(Revision.NONE);
-                }
-            } catch (RuntimeException e) {
-                LOG.warn("reading from the Raft leader failed", e);
-                Threads.sleep(READER_POLL);
-            }
-        } while (!isClosed && Threads.sleep(TICK));
     }
 
     private List<ByteBuffer> answer(String path, NodeId sender, byte[] body) {

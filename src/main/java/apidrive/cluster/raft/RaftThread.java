@@ -67,8 +67,10 @@ final class RaftThread implements RaftNodeExecutor, AutoCloseable {
     /** Runs the tasks that are due, and waits for the thread's end. Throws if the thread may still write. */
     @Override
     public void close() {
-        executor.shutdown();
-        if (thread != null && !Uninterrupted.join(thread, STOP_TIMEOUT)) {
+        if (!executor.isShutdown()) {
+            executor.execute(executor::shutdown);  // in turn, because the tasks before it may submit further ones
+        }
+        if (!Uninterrupted.join(thread, STOP_TIMEOUT)) {
             throw new IllegalStateException("the Raft thread does not stop; check the disk of the data folder");
         }
     }

@@ -22,6 +22,7 @@ import io.microraft.RaftNode;
 import io.microraft.RaftNodeStatus;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
+import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.report.RaftLogStats;
 import io.microraft.report.RaftNodeReport;
@@ -36,7 +37,7 @@ final class RunningNode implements AutoCloseable {
     private static final java.util.logging.Logger MICRORAFT = java.util.logging.Logger.getLogger("io.microraft");
     private static final int MAX_WRITES = 8;  // uncommitted at one time, which limits the size of the state file
     /**
-     * A snapshot after every commit keeps the file small, and a node that is added again never replays its own removal.
+     * A snapshot after every commit keeps the file small, and a node that is added again never replays its removal.
      * The log has much room, because a leader that cannot append the first entry of its term never commits again.
      */
     private static final RaftConfig CONFIG = RaftConfig.newBuilder().setLeaderHeartbeatPeriodSecs(1)
@@ -97,6 +98,9 @@ final class RunningNode implements AutoCloseable {
                 || message instanceof AppendEntriesSuccessResponse;
         if (isHeartbeat && message.getTerm() == node.getTerm().getTerm()) {
             contacts.put(message.getSender(), Uptime.millis());
+        }
+        if (message instanceof PreVoteResponse && message.getTerm() > node.getTerm().getTerm() + 1) {
+            node.handle(termNotice(message));
         }
         node.handle(message);
     }
@@ -165,6 +169,15 @@ final class RunningNode implements AutoCloseable {
     public void close() {
         node.terminate();
         thread.close();
+    }
+
+    /**
+     * MicroRaft ignores the term in a refused pre-vote, so a voter with the longer log and one with the higher term
+     * would refuse each other for ever. A vote request with an empty log gets no vote, but makes it adopt the term.
+     */
+    private RaftMessage termNotice(RaftMessage refusal) {
+        return LogCodec.MODELS.createVoteRequestBuilder().setGroupId(node.getGroupId()).setSender(refusal.getSender())
+                .setTerm(refusal.getTerm()).setLastLogTerm(0).setLastLogIndex(0).setSticky(true).build();
     }
 
     private void onReport(RaftNodeReport report) {

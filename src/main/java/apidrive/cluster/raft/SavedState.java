@@ -64,6 +64,10 @@ record SavedState(UUID group, UUID id, int term, Optional<RaftEndpoint> vote, Op
                 state.optional("Snapshot").map(LogCodec::readSnapshot), state.list("Entries", LogCodec::readEntry)));
     }
 
+    static boolean exists(Path folder) {
+        return Files.exists(folder.resolve(FILE));
+    }
+
     static void delete(Path folder) throws IOException {
         Files.deleteIfExists(folder.resolve(FILE));
     }
@@ -87,15 +91,15 @@ record SavedState(UUID group, UUID id, int term, Optional<RaftEndpoint> vote, Op
     }
 
     /**
-     * The state as MicroRaft takes it. The role follows from the snapshot, because MicroRaft fails to restore a learner
-     * that its snapshot makes a voter; it promotes the node again if the log says so.
+     * The state as MicroRaft takes it. The role follows from the snapshot, because MicroRaft fails to restore a
+     * learner that its snapshot makes a voter; it promotes the node again if the log says so.
      */
     RestoredRaftState restore(Endpoint self) {
         boolean isVoter = snapshot.filter(last -> last.getGroupMembersView().getVotingMembers().contains(self))
                 .isPresent();
         return new RestoredRaftState(
                 MODELS.createRaftEndpointPersistentStateBuilder().setLocalEndpoint(self).setVoting(isVoter).build(),
-                view(0, List.of()),
+                view(0, List.of(Endpoint.PLACEHOLDER)),
                 MODELS.createRaftTermPersistentStateBuilder().setTerm(term).setVotedFor(vote.orElse(null)).build(),
                 snapshot.map(last -> MODELS.createSnapshotEntryBuilder().setIndex(last.getIndex())
                         .setTerm(last.getTerm()).setGroupMembersView(last.getGroupMembersView())

@@ -16,8 +16,8 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.NodeId;
 
 /**
- * Calls between the full nodes of one group. Storage nodes can sign peer calls too, so each body is also encrypted with
- * the master key. It names its path, group, sender and receiver, and an answer repeats the random id of its request.
+ * Calls between the full nodes of one group. Storage nodes can sign peer calls too, so each body is also encrypted
+ * with the master key. It names its path, group, sender and receiver; an answer repeats the random id of its request.
  * A call that fails these checks gets an empty answer. Thread-safe.
  */
 final class SealedCalls {

@@ -18,6 +18,11 @@ import io.microraft.report.RaftNodeReport;
 final class VoterChange {
     private static final long MAX_SILENCE_MILLIS = 1_500;  // a member answers a heartbeat every second
     private static final long MAX_LAG = 2;  // log entries
+    /**
+     * Among four voters MicroRaft commits with two. A leader elected by two of the three that remain after a removal
+     * could miss such a commit.
+     */
+    private static final int MAX_VOTERS = 3;
 
     private final RaftNode node;
     private final RaftNodeReport report;
@@ -69,7 +74,7 @@ final class VoterChange {
 
     private void add(List<RaftEndpoint> added) {
         List<RaftEndpoint> missing = added.stream().filter(member -> !voters.contains(member)).toList();
-        missing.stream().filter(this::isWorking).findFirst().ifPresentOrElse(
+        missing.stream().filter(member -> voters.size() < MAX_VOTERS && isWorking(member)).findFirst().ifPresentOrElse(
                 learner -> change(learner, MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER),
                 () -> missing.stream().filter(member -> !members.contains(member)).findFirst()
                         .ifPresent(member -> change(member, MembershipChangeMode.ADD_LEARNER)));
