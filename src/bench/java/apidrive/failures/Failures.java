@@ -12,8 +12,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The command behind {@code ops/test/failures}: injects all faults repeatedly, for a given time. */
-@Command(name = "ops/test/failures", mixinStandardHelpOptions = true, sortOptions = false, description = {
+/** The command behind {@code ops/test/chunk-failures}: injects all faults repeatedly, for a given time. */
+@Command(name = "ops/test/chunk-failures", mixinStandardHelpOptions = true, sortOptions = false, description = {
         "Starts a network of nodes, each with its own process and PostgreSQL, and injects faults while clients store "
                 + "and retrieve. Fails if an acknowledged chunk is lost or lacks a copy at the end, or if a node ever "
                 + "returned wrong bytes."})

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Injects a few faults into a network of three processes; {@code ops/test/failures} runs longer. With
+ * Injects a few faults into a network of three processes; {@code ops/test/chunk-failures} runs longer. With
  * {@code -Dapidrive-test.previous=WAR}, the network starts with that build and is upgraded.
  */
 class FailuresIT {

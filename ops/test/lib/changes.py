@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Changes a drive through S3, WebDAV and the native API on all nodes; later checks that no acknowledged change is lost.
 
-    ops/test/lib/changes run JOURNAL URL... --until FILE [--pause 0.2]
-    ops/test/lib/changes check JOURNAL URL... [--answering-since SECONDS]
+    ops/test/lib/changes.py run JOURNAL URL... --until FILE [--pause 0.2]
+    ops/test/lib/changes.py check JOURNAL URL... [--answering-since SECONDS]
 
 `run` registers an account (the nodes need APIDRIVE_REGISTRATION=true), and works until FILE exists. It writes,
 overwrites and deletes files, creates and revokes links, app passwords and access keys, and races conditional writes.
@@ -12,7 +12,7 @@ all others are repeated until they are answered. Nodes whose URLs are in the fil
 
 `check` fails (1) if a result did not last, or if a request got any other error than 503 with Retry-After. After
 --answering-since (seconds since 1970), each request must also have got an answer. The last line is a summary.
-Tested by ops/test/patroni.
+Tested by ops/test/patroni. ops/test/failures imports the classes.
 """
 import argparse
 import base64
@@ -51,14 +51,14 @@ def sha256(data):
     return hashlib.sha256(data).hexdigest()
 
 
-def content():
-    return secrets.token_bytes(random.choice(SIZES))
-
-
 def send(url, method, path, body, headers):
-    """Each request comes from another loopback address, so that trying revoked credentials locks no other out."""
-    source = "127." + ".".join(str(random.randint(1, 254)) for _ in range(3))
-    connection = http.client.HTTPConnection(urllib.parse.urlparse(url).netloc, timeout=TIMEOUT, source_address=(source, 0))
+    """Each request comes from another address, so that trying revoked credentials locks no other out.
+
+    The address is in the upper half of the node's /8 network, which must belong to this machine, as 127.0.0.0/8 does.
+    """
+    node = urllib.parse.urlparse(url).netloc
+    source = ".".join([node.split(".")[0], *(str(random.randint(128, 254)) for _ in range(3))])
+    connection = http.client.HTTPConnection(node, timeout=TIMEOUT, source_address=(source, 0))
     try:
         connection.request(method, path, body, headers)
         answer = connection.getresponse()
@@ -96,8 +96,9 @@ class Drive:
         began = time.time()
         reply = send(url, method, path, body, (headers or {}) | (signature(url, method, path, key) if key else {}))
         is_allowed = reply.status in (*expected, NO_ANSWER) or reply.status == 503 and "Retry-After" in reply.headers
-        self.record(request=f"{method} {url}{path}", status=reply.status, began=began, ended=time.time(),
-                    error=None if is_allowed else reply.body[:300].decode(errors="replace"))
+        reason = "" if reply.status in expected else reply.body[:300].decode(errors="replace")
+        self.record(request=f"{method} {url}{path}", status=reply.status, began=began, ended=time.time(), reason=reason,
+                    error=None if is_allowed else reason)
         return reply
 
     def post(self, path, document, headers=None):
@@ -137,13 +138,17 @@ def answered(request):
 class Load:
     """Each method works on new names, so that no later change can hide the loss of an earlier one."""
 
-    def __init__(self, drive):
+    def __init__(self, drive, sizes):
         self.drive = drive
+        self.sizes = sizes
         self.record = drive.record
         self.numbers = itertools.count()
         self.signed_in_at = None
         self.bearer = None
         self.kept = 0
+
+    def content(self):
+        return secrets.token_bytes(random.choice(self.sizes))
 
     def register(self):
         account = self.drive.account
@@ -170,7 +175,7 @@ class Load:
         name = f"file-{next(self.numbers)}"
         possible = [None]
         for _ in range(random.choice([1, 2])):
-            data = content()
+            data = self.content()
             if self.drive.file(random.choice(PROTOCOLS), "PUT", name, DONE, data).status not in DONE:
                 self.record(file=name, possible=possible + [sha256(data)])
                 return
@@ -200,13 +205,13 @@ class Load:
         conditions = {protocol: {"If-None-Match": "*"} for protocol in PROTOCOLS}
         replaces = random.random() < 0.5
         if replaces:
-            if self.drive.file("native", "PUT", name, DONE, content()).status not in DONE:
+            if self.drive.file("native", "PUT", name, DONE, self.content()).status not in DONE:
                 return
             for protocol in PROTOCOLS:
                 conditions[protocol] = {"If-Match": answered(lambda: self.drive.file(protocol, "HEAD", name, DONE)).headers["ETag"]}
 
         def compete(protocol):
-            data = content()
+            data = self.content()
             reply = answered(lambda: self.drive.file(protocol, "PUT", name, (*DONE, 412), data, conditions[protocol]))
             return sha256(data), reply.status in DONE
 
@@ -233,7 +238,7 @@ def run(options):
             with lock:
                 journal.write(json.dumps(entry) + "\n")
 
-        load = Load(Drive(nodes, {"Name": "load-" + secrets.token_hex(4), "Password": secrets.token_hex(16)}, record))
+        load = Load(Drive(nodes, {"Name": "load-" + secrets.token_hex(4), "Password": secrets.token_hex(16)}, record), SIZES)
         load.register()
         workers = [load.change_file] * WRITERS + [load.change_credential, load.race]
         with concurrent.futures.ThreadPoolExecutor(len(workers)) as threads:
@@ -305,4 +310,5 @@ def main():
     return options.action(options)
 
 
-sys.exit(main())
+if __name__ == "__main__":
+    sys.exit(main())
