@@ -172,10 +172,10 @@ final class AdminModule implements AutoCloseable {
         ObjectModule objects = storage.objects();
         int copies = config.network().copies();
         // A directory that is away may have data.
-        BooleanSupplier hostsData =
-                () -> directoryModule.isHere() && (!connection.isUp() || EmptyDrive.hasData(directory));
-        BooleanSupplier isNeeded =
-                () -> hostsData.getAsBoolean() || directoryModule.isHere() && objects.pins().unsettled() > 0;
+        BooleanSupplier hostsData = () -> (directoryModule.isHere() || directoryModule.group().isLastServer())
+                && (!connection.isUp() || EmptyDrive.hasData(directory));
+        BooleanSupplier isNeeded = () -> hostsData.getAsBoolean() || directoryModule.group().isNeeded()
+                || directoryModule.isHere() && objects.pins().unsettled() > 0;
         return List.of(
                 new NetworkResource(config.network().name(), network.isClosed(), network.membership(), hostsData,
                         audit),

@@ -2,6 +2,7 @@ package apidrive.app;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -10,9 +11,12 @@ import apidrive.api.admin.DirectoryResource.Place;
 import apidrive.app.database.DirectoryAddressRoute;
 import apidrive.app.database.DirectoryFinder;
 import apidrive.app.database.DirectoryLocation;
+import apidrive.app.failover.ReplicatedDirectory;
 import apidrive.app.keys.NodeKeys;
 import apidrive.cluster.membership.KnownDirectory;
+import apidrive.cluster.membership.Membership;
 import apidrive.cluster.membership.PeerTable;
+import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.job.JobRunner;
@@ -35,6 +39,8 @@ final class DirectoryModule implements AutoCloseable {
     private final KnownDirectory known;
     private final DirectoryConnection connection;
     private final JobLock jobLock;
+    private DirectoryFinder.Peers peers;
+    private ReplicatedDirectory group;
 
     /** {@code database} is the node's own. */
     DirectoryModule(NodeConfig config, NodeKeys keys, Database database, DirectoryLocation location) {
@@ -77,7 +83,7 @@ final class DirectoryModule implements AutoCloseable {
         return jobLock;
     }
 
-    /** Whether the directory is on this node's machine, and so is lost with it. */
+    /** Whether the directory is only on this node's machine, and so is lost with it. */
     boolean isHere() {
         return location.isHere();
     }
@@ -89,25 +95,33 @@ final class DirectoryModule implements AutoCloseable {
                 .orElseGet(location::databaseServers));
     }
 
-    /** Before the last dump: returns the directory's database, which peers can no longer change if it is embedded. */
-    Database closeToPeers() {
-        if (location.embedded().isEmpty()) {
-            return connection.database();
-        }
-        location.closeToPeers();
-        return location.database();
+    /** Adds the part that needs the peers. Call it once, before the methods below. */
+    void connect(Membership members, PeerClient peerClient) {
+        peers = new DirectoryFinder.Peers(peerClient, members::contacts);
+        group = new ReplicatedDirectory(config,
+                new ReplicatedDirectory.Parts(location, connection, members, peerClient, masterKey));
+    }
+
+    /** The servers of an embedded directory that several full nodes share. */
+    ReplicatedDirectory group() {
+        return group;
     }
 
     /** The routes that the nodes of a closed network call. */
     List<PeerRoute> routes() {
-        return config.network().isOpen() ? List.of() : List.of(new DirectoryAddressRoute(known, keys.master(),
-                connection::isUp, location::addressForPeers));
+        if (config.network().isOpen()) {
+            return List.of();
+        }
+        List<PeerRoute> all = new ArrayList<>(group.routes());
+        all.add(new DirectoryAddressRoute(known, keys.master(), connection::isUp, group::addressForPeers));
+        return all;
     }
 
     /** Returns after the first check of the directory, whatever its result. */
-    void start(JobRunner jobs, DirectoryFinder.Peers peers) {
+    void start(JobRunner jobs) {
         if (!config.network().isOpen()) {
-            finder.setPeers(peers);
+            finder.setPeers(peers, group::hasMajority);
+            group.start();
         }
         connection.start();
         jobs.start(known);
@@ -118,5 +132,6 @@ final class DirectoryModule implements AutoCloseable {
     public void close() {
         jobLock.close();
         connection.close();
+        group.close();
     }
 }

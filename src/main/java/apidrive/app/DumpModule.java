@@ -70,7 +70,7 @@ final class DumpModule {
             return;
         }
         try {
-            DumpJob last = dumps.get().apply(directory.closeToPeers());
+            DumpJob last = dumps.get().apply(context.directoryDatabase());
             LOG.info("directory dumped before the stop copies={}", last.dumpNow());
         } catch (RuntimeException e) {
             LOG.warn("The last changes of the directory are in no dump: {}", e.getMessage());

@@ -23,7 +23,6 @@ import apidrive.api.node.Readiness;
 import apidrive.api.node.ServersResource;
 import apidrive.api.pages.PageFilter;
 import apidrive.api.pages.StorageNodeFilter;
-import apidrive.app.database.DirectoryFinder;
 import apidrive.app.database.NodeDatabase;
 import apidrive.app.keys.TokenJoin;
 import apidrive.cluster.membership.member.LoadReport;
@@ -112,6 +111,7 @@ public final class Node implements AutoCloseable {
         this.jobs = new JobRunner(context.clock());
         NodeLoad load = new NodeLoad(chunks.service(), traffic.metrics());
         this.network = new MembershipModule(context, version, () -> loadReport(load));
+        context.directory().connect(network.membership(), network.client());
         this.keys = new KeyModule(context, network.membership().table());
         this.wipedDisk = new WipedDiskFilter(context, network.client().signer(), traffic.metrics());
         Readiness readiness = createReadiness();
@@ -166,6 +166,7 @@ public final class Node implements AutoCloseable {
             stopped = true;
             admin.close();
             dumps.dumpBeforeStop();
+            context.directory().group().handOver();
             network.close();
             jobs.close();
             context.directory().close();
@@ -193,8 +194,7 @@ public final class Node implements AutoCloseable {
         NodeConfig config = context.config();
         boolean isFullNode = context.directory().isFullNode();
         if (isFullNode) {
-            context.directory().start(jobs,
-                    new DirectoryFinder.Peers(network.client(), network.membership()::contacts));
+            context.directory().start(jobs);
         } else {
             context.directory().connection().startAsStorageNode(new ServingNodes(network.view()));
         }

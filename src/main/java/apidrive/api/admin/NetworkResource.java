@@ -101,8 +101,8 @@ public final class NetworkResource {
         String state = ServerState.of(declared).text();
         boolean isLeaving = declared == AnnouncedState.DRAINING || declared == AnnouncedState.LEFT;
         if (isLeaving && hostsData.getAsBoolean()) {
-            throw FORBIDDEN.because("the directory with all accounts, files and objects is on this server's machine, "
-                    + "and a drain moves only chunks. To replace the server, stop it and run "
+            throw FORBIDDEN.because("only this server has the directory with all accounts, files and objects. If it "
+                    + "is embedded, let another full node join first. Otherwise stop this server, and run "
                     + "'apidrive directory restore' on another one");
         }
         actions.run(AccessFilter.actor(request), "set-state", state, () -> {

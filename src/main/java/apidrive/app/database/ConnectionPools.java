@@ -23,6 +23,7 @@ public final class ConnectionPools implements AutoCloseable {
     private static final String OWNER_POOL = "apidrive-owner";
     private static final int OWNER_CONNECTIONS = 2;  // Flyway needs two
     private static final long CONNECTION_TIMEOUT_MILLIS = 5_000;  // then the request fails with 503
+    private static final long HEARTBEAT_WAIT_MILLIS = 250;  // the pool's minimum; the primary may move meanwhile
     private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(90);  // longer than the statement timeout
     private static final Duration MAX_IDLE_WAIT = Duration.ofSeconds(2);
     private static final Duration IDLE_POLL = Duration.ofMillis(10);
@@ -63,7 +64,7 @@ public final class ConnectionPools implements AutoCloseable {
         HikariConfig requests = directory("apidrive-directory", jdbc, connections, SOCKET_TIMEOUT);
         HikariConfig heartbeats = directory(EmbeddedDirectory.HEARTBEAT_CLIENT, jdbc, 1, DirectoryConnection.LEASE);
         heartbeats.addDataSourceProperty("ApplicationName", EmbeddedDirectory.HEARTBEAT_CLIENT);
-        heartbeats.setConnectionTimeout(Duration.ofSeconds(1).toMillis());  // the node then asks where it has moved
+        heartbeats.setConnectionTimeout(HEARTBEAT_WAIT_MILLIS);
         return new ConnectionPools(Optional.of(jdbc), new HikariDataSource(requests), new HikariDataSource(heartbeats),
                 () -> new HikariDataSource(toPrimary(owners(jdbc))));
     }

@@ -3,10 +3,12 @@ package apidrive.app.database;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import apidrive.app.database.DirectoryAddressRoute.Answer;
@@ -34,6 +36,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class DirectoryFinder implements DirectorySource {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryFinder.class);
+    private static final int CONNECTION_ATTEMPTS = 4;  // one second in all; then the node asks where it has moved
     private static final int MAX_PEERS = 5;  // per search; the next one asks others
 
     /** The nodes to ask: the seeds and known members of a closed network. */
@@ -46,6 +49,7 @@ public final class DirectoryFinder implements DirectorySource {
     private final MasterKey masterKey;
     private final boolean startsDrive;
     private volatile Optional<Peers> peers = Optional.empty();
+    private volatile BooleanSupplier hasMajority = () -> true;
 
     /** {@code startsDrive} says whether the settings let this node start a drive. */
     public DirectoryFinder(DirectoryLocation location, KnownDirectory known, LocalDumps dumps, MasterKey masterKey,
@@ -57,7 +61,8 @@ public final class DirectoryFinder implements DirectorySource {
         this.startsDrive = startsDrive;
     }
 
-    public void setPeers(Peers others) {
+    public void setPeers(Peers others, BooleanSupplier groupHasMajority) {
+        hasMajority = groupHasMajority;
         peers = Optional.of(others);
     }
 
@@ -109,7 +114,28 @@ public final class DirectoryFinder implements DirectorySource {
 
     @Override
     public Connection openForCheck() throws SQLException {
-        return location.pools().heartbeat().getConnection();
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return location.pools().heartbeat().getConnection();
+            } catch (SQLTransientConnectionException e) {
+                if (attempt == CONNECTION_ATTEMPTS || isInNodeDatabase()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    @Override
+    public void awaitIdle() {
+        location.awaitIdle();
+    }
+
+    @Override
+    public Failover failover() {
+        if (location.group().isEmpty()) {
+            return Failover.EXTERNAL;
+        }
+        return hasMajority.getAsBoolean() ? Failover.POSSIBLE : Failover.NO_MAJORITY;
     }
 
     @Override
@@ -127,11 +153,12 @@ public final class DirectoryFinder implements DirectorySource {
         return location.migrate();
     }
 
-    /** A directory on this machine is given up only if it is proven to be out of date. */
+    /** A directory on this machine is given up only if it is out of date. A working group names its primary. */
     private boolean mayHaveMoved(Optional<DirectoryState> last) {
         return switch (location.kind().orElseThrow()) {
             case CONFIGURED -> false;
-            case FROM_PEER -> last.isPresent();
+            case FROM_PEER -> last.filter(state -> state != DirectoryState.UNREACHABLE
+                    || failover() != Failover.POSSIBLE).isPresent();
             case EMBEDDED, NODE_DATABASE ->
                     last.filter(state -> state == DirectoryState.BEHIND || state == DirectoryState.EMPTY).isPresent();
         };

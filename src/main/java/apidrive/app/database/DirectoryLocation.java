@@ -17,6 +17,7 @@ import apidrive.cluster.membership.PeerTable;
 import apidrive.cluster.membership.member.NodeKey;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.SecretFile;
+import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Schema;
 import apidrive.common.sql.SqlFailure;
@@ -25,7 +26,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Where the directory is, as far as this machine knows, and the connections to it. The first that applies counts: the
- * setting; the address that a peer told, in {@code DATA/directory.address}; a directory on this machine, which is
+ * setting; the address that a peer or the group of an embedded directory told, in
+ * {@code DATA/directory.address}; a directory on this machine, which is
  * embedded if the node's database is, and otherwise in that database. Nothing here checks the directory: a node does
  * that through {@link apidrive.app.DirectoryModule}. Methods throw {@link IllegalStateException} with a message for
  * the operator. Thread-safe.
@@ -37,7 +39,8 @@ public final class DirectoryLocation implements AutoCloseable {
 
     enum Kind { CONFIGURED, FROM_PEER, EMBEDDED, NODE_DATABASE }
 
-    private record Place(Kind kind, ConnectionPools pools) {
+    /** {@code told} is present for {@link Kind#FROM_PEER}. */
+    private record Place(Kind kind, ConnectionPools pools, Optional<DirectoryAddress> told) {
     }
 
     private final NodeConfig config;
@@ -58,8 +61,7 @@ public final class DirectoryLocation implements AutoCloseable {
         this.own = own;
         this.addressFile = config.data().resolve("directory.address");
         this.port = new DirectoryPort(config, this::nodeKey);
-        this.embedded = isEmbedded ? Optional.of(new EmbeddedDirectory(config.data(), port::exposure))
-                : Optional.empty();
+        this.embedded = isEmbedded ? Optional.of(new EmbeddedDirectory(config.data())) : Optional.empty();
         this.isCommand = isCommand;
     }
 
@@ -72,9 +74,28 @@ public final class DirectoryLocation implements AutoCloseable {
     public Optional<UUID> host() {
         return kind().flatMap(kind -> switch (kind) {
             case CONFIGURED -> Optional.empty();
-            case FROM_PEER -> savedAddress().flatMap(DirectoryAddress::host);
+            case FROM_PEER -> told().flatMap(DirectoryAddress::host);
             case EMBEDDED, NODE_DATABASE -> self();
         });
+    }
+
+    /** Returns the group of nodes that replicate the embedded directory in use. Never waits. */
+    public Optional<UUID> group() {
+        return told().flatMap(DirectoryAddress::groupId);
+    }
+
+    /** Returns the {@link #group}; while no place is known, that of the data on this machine. */
+    public Optional<UUID> groupToJoin() {
+        return place.isPresent() ? group() : embedded.flatMap(EmbeddedDirectory::group);
+    }
+
+    /** Whether the settings let this machine run an embedded directory, or a standby of one. */
+    public boolean canEmbed() {
+        return embedded.isPresent();
+    }
+
+    public DirectoryPort port() {
+        return port;
     }
 
     /** Returns the servers in the URL of the directory's database, each as host and port. Never waits. */
@@ -119,11 +140,11 @@ public final class DirectoryLocation implements AutoCloseable {
     /**
      * Looks at the files of this machine again, which a command may have changed; returns whether the place is new.
      */
-    synchronized boolean refresh() {
+    public synchronized boolean refresh() {
         Optional<DirectoryAddress> saved = savedAddress();
         if (config.directory().jdbc().isEmpty() && saved.isPresent()) {
             embedded.ifPresent(EmbeddedDirectory::close);
-            return use(Kind.FROM_PEER, saved.get().jdbc());
+            return !isInGroupOf(saved.get()) && use(Kind.FROM_PEER, saved.get().jdbc(), saved);
         }
         return (config.directory().jdbc().isPresent() || existsHere()) && createHere();
     }
@@ -135,12 +156,13 @@ public final class DirectoryLocation implements AutoCloseable {
     public synchronized boolean createHere() {
         requireOpen();
         if (config.directory().jdbc().isPresent()) {
-            return use(Kind.CONFIGURED, config.directory().jdbc().get());
+            return use(Kind.CONFIGURED, config.directory().jdbc().get(), Optional.empty());
         }
         if (embedded.isPresent()) {
-            return use(Kind.EMBEDDED, isCommand ? embedded.get().attach() : embedded.get().start());
+            return use(Kind.EMBEDDED, isCommand ? embedded.get().attach() : embedded.get().start(), Optional.empty());
         }
-        return !kind().equals(Optional.of(Kind.NODE_DATABASE)) && switchTo(new Place(Kind.NODE_DATABASE, own));
+        return !kind().equals(Optional.of(Kind.NODE_DATABASE))
+                && switchTo(new Place(Kind.NODE_DATABASE, own, Optional.empty()));
     }
 
     /** Forgets the address that a peer told. */
@@ -154,32 +176,60 @@ public final class DirectoryLocation implements AutoCloseable {
 
     /** Saves and uses an address that a peer told, unless it leads here; returns whether the place is new. */
     synchronized boolean moveTo(DirectoryAddress address) {
-        if (address.host().equals(self()) || savedAddress().equals(Optional.of(address))) {
+        if (address.host().equals(self()) || isInGroupOf(address) || savedAddress().equals(Optional.of(address))) {
             return false;
         }
-        try {
-            SecretFile.replace(addressFile, address.text().lines().toList());
-        } catch (IOException e) {
-            throw new IllegalStateException("The address of the directory cannot be saved in " + addressFile
-                    + ". Let APIDRIVE_DATA name a folder that this server may write to: " + e, e);
-        }
+        save(address);
         return refresh();
     }
 
     /**
-     * Returns the address for another full node; empty if the container does not tell it. The first call restarts an
-     * embedded directory, while requests wait. Of a DBA's roles, only the one without privileges is passed on.
+     * Uses the new primary or the new passwords of this node's group at once, and saves them for commands and the next
+     * start. Ignores the address of another group.
+     */
+    public synchronized void follow(DirectoryAddress address) {
+        if (isClosed || isKnown() && !isInGroupOf(address) || told().equals(Optional.of(address))) {
+            return;
+        }
+        Optional<ConnectionPools> old = place.map(Place::pools);
+        place = Optional.of(new Place(Kind.FROM_PEER, newPools(address.jdbc()), Optional.of(address)));
+        old.ifPresent(pools -> Threads.start("apidrive-directory-close", () -> {  // a dead server takes seconds
+            pools.awaitIdle();
+            pools.close();
+        }));
+        save(address);
+    }
+
+    /**
+     * If the directory in use is that of a lone node, lets {@code founder} give it to a group and return its new
+     * address. Requests wait meanwhile.
+     */
+    public synchronized void share(Function<EmbeddedDirectory, DirectoryAddress> founder) {
+        embedded().ifPresent(server -> {
+            pools().awaitIdle();
+            DirectoryAddress address = founder.apply(server);
+            use(Kind.FROM_PEER, address.jdbc(), Optional.of(address));
+            save(address);
+        });
+    }
+
+    /**
+     * Returns the address for another full node; empty if the container does not tell it, or if an embedded directory
+     * is yet to be {@linkplain #share shared}. Of a DBA's roles, only the one without privileges is passed on.
      */
     public synchronized Optional<DirectoryAddress> addressForPeers() {
         Optional<NodeConfig.Jdbc> external = pools().address()
                 .map(jdbc -> new NodeConfig.Jdbc(port.forOtherMachines(jdbc.url()), jdbc.runner(), jdbc.runner()));
         return switch (kind().orElseThrow()) {
-            case CONFIGURED -> external.map(jdbc -> new DirectoryAddress(jdbc, Optional.empty()));
-            case NODE_DATABASE -> external.map(jdbc -> new DirectoryAddress(jdbc, self()));
-            case FROM_PEER -> savedAddress();
-            case EMBEDDED -> Optional.of(new DirectoryAddress(
-                    exposed(embedded.orElseThrow()).address(port.host(), port.tlsParameters()), self()));
+            case CONFIGURED, NODE_DATABASE ->
+                    external.map(jdbc -> new DirectoryAddress(jdbc, host(), Optional.empty()));
+            case FROM_PEER, EMBEDDED -> told();
         };
+    }
+
+    /** Waits up to two seconds until no connection is in use. */
+    void awaitIdle() {
+        place.ifPresent(known -> known.pools().awaitIdle());
     }
 
     /** Returns the embedded directory if it is the one in use. */
@@ -192,14 +242,6 @@ public final class DirectoryLocation implements AutoCloseable {
         if (kind().equals(Optional.of(Kind.FROM_PEER))) {
             embedded.filter(EmbeddedDirectory::exists).ifPresent(EmbeddedDirectory::setAside);
         }
-    }
-
-    /** Ends the connections of other nodes to an embedded directory, and admits none until the node starts again. */
-    public synchronized void closeToPeers() {
-        embedded().filter(EmbeddedDirectory::isExposed).ifPresent(server -> {
-            server.close();
-            use(Kind.EMBEDDED, server.attach());
-        });
     }
 
     /** Deletes the directory on this machine. */
@@ -216,21 +258,27 @@ public final class DirectoryLocation implements AutoCloseable {
         embedded.ifPresent(EmbeddedDirectory::close);
     }
 
-    private EmbeddedDirectory exposed(EmbeddedDirectory server) {
-        if (!server.isExposed()) {
-            pools().awaitIdle();
-            try {
-                server.expose();
-            } finally {
-                use(Kind.EMBEDDED, server.start());
-            }
+    private Optional<DirectoryAddress> told() {
+        return place.flatMap(Place::told);
+    }
+
+    /** Within its group, a node takes the address only from Raft's record: a peer's or a saved one may be older. */
+    private boolean isInGroupOf(DirectoryAddress address) {
+        return group().isPresent() && group().equals(address.groupId());
+    }
+
+    private void save(DirectoryAddress address) {
+        try {
+            SecretFile.replace(addressFile, address.text().lines().toList());
+        } catch (IOException e) {
+            throw new IllegalStateException("The address of the directory cannot be saved in " + addressFile
+                    + ". Let APIDRIVE_DATA name a folder that this server may write to: " + e, e);
         }
-        return server;
     }
 
     private boolean existsHere() {
         if (embedded.isPresent()) {
-            return embedded.get().exists();
+            return embedded.get().exists() && embedded.get().group().isEmpty();
         }
         Database database = new Database(own.runner());
         try {
@@ -243,15 +291,20 @@ public final class DirectoryLocation implements AutoCloseable {
         }
     }
 
-    private boolean use(Kind kind, NodeConfig.Jdbc jdbc) {
+    private boolean use(Kind kind, NodeConfig.Jdbc jdbc, Optional<DirectoryAddress> told) {
         requireOpen();
-        if (place.filter(old -> old.kind() == kind && old.pools().address().equals(Optional.of(jdbc))).isPresent()) {
+        if (place.filter(old -> old.kind() == kind && old.told().equals(told)
+                && old.pools().address().equals(Optional.of(jdbc))).isPresent()) {
             return false;
         }
         if (kind != Kind.EMBEDDED) {
             LOG.info("directory {} as {}", jdbc.url().replaceAll("\\?.*", ""), jdbc.runner());
         }
-        return switchTo(new Place(kind, ConnectionPools.ofDirectory(jdbc, config.directory().pool())));
+        return switchTo(new Place(kind, newPools(jdbc), told));
+    }
+
+    private ConnectionPools newPools(NodeConfig.Jdbc jdbc) {
+        return ConnectionPools.ofDirectory(jdbc, config.directory().pool());
     }
 
     private boolean switchTo(Place next) {

@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import apidrive.app.postgres.ServerPlan;
+import apidrive.cluster.failover.ServerAddress;
 import apidrive.cluster.membership.member.NodeKey;
 import apidrive.common.config.NodeConfig;
 import apidrive.piece.desktop.ServerCertificate;
@@ -21,7 +22,7 @@ import org.postgresql.ssl.SingleCertValidatingFactory;
  * How other machines reach a directory on this one. An embedded directory has a self-signed certificate, derived from
  * the node's key, and the URL that other nodes get accepts no other.
  */
-final class DirectoryPort {
+public final class DirectoryPort {
     private static final int PORT_OFFSET = 10_000;  // from the HTTP port
     private static final int MAX_PORT = 65_535;
     private static final int ANY_PORT = 0;
@@ -38,7 +39,7 @@ final class DirectoryPort {
     }
 
     /** The name by which other nodes reach this machine. */
-    String host() {
+    public String host() {
         return config.url().getHost().equals("localhost") ? "127.0.0.1" : config.url().getHost();
     }
 
@@ -48,13 +49,15 @@ final class DirectoryPort {
                 : LOOPBACK_IN_URL.matcher(url).replaceAll(Matcher.quoteReplacement(host()));
     }
 
-    /** Returns the parameters of the JDBC URL of the embedded directory. */
-    String tlsParameters() {
-        return "sslmode=require&sslfactory=" + SingleCertValidatingFactory.class.getName() + "&sslfactoryarg="
-                + URLEncoder.encode(exposure().certificate(), US_ASCII);
+    /** Returns the URL of a database of an embedded directory, which accepts only that server's certificate. */
+    public static String jdbcUrl(ServerAddress server, String database) {
+        return "jdbc:postgresql://" + server.host() + ":" + server.port() + "/" + database
+                + "?sslmode=require&sslfactory=" + SingleCertValidatingFactory.class.getName() + "&sslfactoryarg="
+                + URLEncoder.encode(server.certificate(), US_ASCII);
     }
 
-    ServerPlan.Exposure exposure() {
+    /** Returns how the embedded directory listens for other nodes. */
+    public ServerPlan.Exposure exposure() {
         int usual = config.serve().port() + PORT_OFFSET;
         List<Integer> ports = config.postgres().directoryPort().map(List::of)
                 .orElse(usual > PORT_OFFSET && usual <= MAX_PORT ? List.of(usual, ANY_PORT) : List.of(ANY_PORT));

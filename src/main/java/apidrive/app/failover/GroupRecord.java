@@ -1,6 +1,7 @@
 package apidrive.app.failover;
 
 import java.net.URI;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -9,14 +10,20 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import apidrive.app.database.DirectoryAddress;
+import apidrive.app.database.DirectoryPort;
+import apidrive.app.postgres.EmbeddedDatabase;
+import apidrive.app.postgres.Passwords;
 import apidrive.cluster.failover.Failover;
 import apidrive.cluster.failover.Failover.Cause;
 import apidrive.cluster.failover.Roster;
 import apidrive.cluster.failover.Server;
 import apidrive.cluster.failover.ServerAddress;
+import apidrive.common.config.NodeConfig;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.common.wire.NodeId;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * The value that Raft keeps for an embedded directory.
@@ -50,10 +57,34 @@ public record GroupRecord(Roster roster, Map<String, String> passwords) {
                 .with("Passwords", byRole));
     }
 
+    /** Returns how a node of the group with this id reaches the primary. */
+    DirectoryAddress address(UUID group) {
+        ServerAddress primary = roster.primary().address();
+        return new DirectoryAddress(new NodeConfig.Jdbc(DirectoryPort.jdbcUrl(primary, EmbeddedDatabase.NAME),
+                role(Passwords.RUNNER), role(Passwords.OWNER)), Optional.of(primary.node().uuid()),
+                Optional.of(new DirectoryAddress.Group(group, roster.epoch())));
+    }
+
+    /** Returns the connections with which a standby clones and watches the primary. */
+    PGSimpleDataSource primaryForStandbys(Duration timeout) {
+        PGSimpleDataSource source = new PGSimpleDataSource();
+        source.setUrl(DirectoryPort.jdbcUrl(roster.primary().address(), "postgres"));
+        source.setUser(Passwords.REPLICATION);
+        source.setPassword(passwords.get(Passwords.REPLICATION));
+        source.setConnectTimeout((int) timeout.toSeconds());
+        source.setSocketTimeout((int) timeout.toSeconds());
+        source.setPrepareThreshold(-1);  // bytes in binary from the first execution on
+        return source;
+    }
+
     /** Omits the passwords. */
     @Override
     public String toString() {
         return roster.toString();
+    }
+
+    private NodeConfig.Role role(String name) {
+        return new NodeConfig.Role(name, passwords.get(name));
     }
 
     private static Document document(Server server) {

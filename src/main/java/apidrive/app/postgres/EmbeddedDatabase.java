@@ -2,12 +2,8 @@ package apidrive.app.postgres;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -28,22 +24,20 @@ public final class EmbeddedDatabase implements AutoCloseable {
     public static final String OWNER = Passwords.OWNER;
     public static final String RUNNER = Passwords.RUNNER;
 
-    private static final String LOCK = "lock";
     private static final int PORT_LINE = 3;  // zero-based line in postmaster.pid
-    private static final String OWNER_ONLY_FOLDER = "rwx------";
     private static final int CONNECTIONS = 100;
     private static final String ROLE = "SELECT FROM pg_roles WHERE rolname = ?";
     private static final String DATABASE = "SELECT FROM pg_database WHERE datname = ?";
 
     private final Path folder;
     private final EmbeddedServer server;
-    private final FileChannel lockFile;
+    private final FolderLock lock;
     private final Disk disk;
 
-    private EmbeddedDatabase(Path folder, EmbeddedServer server, FileChannel lockFile) {
+    private EmbeddedDatabase(Path folder, EmbeddedServer server, FolderLock lock) {
         this.folder = folder;
         this.server = server;
-        this.lockFile = lockFile;
+        this.lock = lock;
         this.disk = server.disk(NAME);
     }
 
@@ -64,14 +58,14 @@ public final class EmbeddedDatabase implements AutoCloseable {
     /** Starts a server as planned; throws like {@link #start(Path)}. */
     public static EmbeddedDatabase start(ServerPlan plan) {
         Path folder = plan.folder();
-        FileChannel lockFile = lock(folder);
+        FolderLock lock = FolderLock.acquire(folder);
         try {
             EmbeddedDatabase database = new EmbeddedDatabase(folder,
-                    EmbeddedServer.start(plan, Passwords.load(folder).of(ServerSetup.SUPERUSER)), lockFile);
+                    EmbeddedServer.start(plan, Passwords.load(folder).of(Passwords.SUPERUSER)), lock);
             database.createRolesAndDatabase();
             return database;
         } catch (IOException | UncheckedIOException | IllegalStateException e) {
-            release(lockFile);
+            lock.close();
             throw new IllegalStateException("The embedded PostgreSQL in " + folder + " did not start: "
                     + e.getMessage() + "." + advice(String.valueOf(e.getMessage())), e);
         }
@@ -86,13 +80,13 @@ public final class EmbeddedDatabase implements AutoCloseable {
 
     /** Whether {@code folder} contains an initialized database. */
     public static boolean exists(Path folder) {
-        return Files.exists(EmbeddedServer.pidFile(folder).resolveSibling("PG_VERSION"));
+        return Files.exists(ServerProcess.pidFile(folder).resolveSibling("PG_VERSION"));
     }
 
     /** Returns the server of the node that is using {@code folder}, if any. Throws {@link IllegalStateException}. */
     public static Optional<Running> ofRunningNode(Path folder) {
-        Path pidFile = EmbeddedServer.pidFile(folder);
-        if (!Files.exists(pidFile) || !isInUse(folder)) {
+        Path pidFile = ServerProcess.pidFile(folder);
+        if (!Files.exists(pidFile) || !FolderLock.isHeld(folder)) {
             return Optional.empty();
         }
         try {
@@ -149,58 +143,12 @@ public final class EmbeddedDatabase implements AutoCloseable {
     /** Shuts the server down cleanly. */
     @Override
     public void close() {
-        try {
-            server.close();
-            lockFile.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        server.close();
+        lock.close();
     }
 
     private static String jdbcUrl(int port, String database) {
         return "jdbc:postgresql://127.0.0.1:" + port + "/" + database;
-    }
-
-    private static boolean isInUse(Path folder) {
-        try (FileChannel channel = FileChannel.open(folder.resolve(LOCK), StandardOpenOption.WRITE)) {
-            return !tryLock(channel);
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
-    /** Creates the folder, and locks it for this node. */
-    private static FileChannel lock(Path folder) {
-        try {
-            Files.createDirectories(folder, PosixFilePermissions.asFileAttribute(
-                    PosixFilePermissions.fromString(OWNER_ONLY_FOLDER)));
-            FileChannel channel = FileChannel.open(folder.resolve(LOCK), StandardOpenOption.CREATE,
-                    StandardOpenOption.WRITE);
-            if (tryLock(channel)) {
-                return channel;
-            }
-            channel.close();
-        } catch (IOException e) {
-            throw new IllegalStateException("The node's folder " + folder + " cannot be used: " + e, e);
-        }
-        throw new IllegalStateException("Another node is running on the folder " + folder
-                + ": stop it, or name another folder with APIDRIVE_DATA.");
-    }
-
-    private static boolean tryLock(FileChannel channel) throws IOException {
-        try {
-            return channel.tryLock() != null;
-        } catch (OverlappingFileLockException e) {
-            return false;
-        }
-    }
-
-    private static void release(FileChannel lockFile) {
-        try {
-            lockFile.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private static String advice(String failure) {

@@ -1,17 +1,16 @@
 package apidrive.app.postgres;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
+import java.util.UUID;
 
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.SecretFile;
@@ -19,39 +18,90 @@ import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
-import org.postgresql.ds.PGSimpleDataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The embedded PostgreSQL of the directory, in {@code DATA/directory}. It is a server of its own, so that a standby
- * carries no chunks. Only this machine can connect until {@link #expose} is called. Methods throw
+ * carries no chunks. It is for a node that is alone, and only this machine can connect. Once a group of
+ * nodes shares the folder's data, a {@link ReplicatedServer} runs it instead. Methods throw
  * {@link IllegalStateException} with a message for the operator. For one thread at a time.
  */
 public final class EmbeddedDirectory implements AutoCloseable {
     /** The application name of the connections that commit heartbeats. */
     public static final String HEARTBEAT_CLIENT = "apidrive-heartbeat";
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedDirectory.class);
-    private static final int CONNECTIONS = 300;  // for about 25 full nodes with the default pool
+    static final int CONNECTIONS = 300;  // for about 25 full nodes with the default pool
     private static final List<String> ROLES = List.of(Passwords.OWNER, Passwords.RUNNER);
     private static final String END_SESSIONS = """
             SELECT pg_terminate_backend(pid) FROM pg_stat_activity
              WHERE usename = ANY (?) AND backend_start <= ? AND application_name LIKE ?""";
+    private static final String HAS_ROLE = "SELECT FROM pg_roles WHERE rolname = ?";
+    /** Without {@code pg_read_server_files}, these functions reach only the server's data folder. */
+    private static final String GRANT_CLONING = """
+            GRANT EXECUTE ON FUNCTION pg_backup_start(text, boolean), pg_backup_stop(boolean),
+                  pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean),
+                  pg_read_binary_file(text, bigint, bigint, boolean) TO apidrive_replication;
+            GRANT pg_read_all_stats TO apidrive_replication, apidrive""";
+    private static final String GROUP_FILE = "group";
     private static final Duration SWITCH_TIME = Duration.ofSeconds(8);  // for all nodes to fetch the new passwords
 
     private final Path home;
     private final Path folder;
-    private final Path exposedMark;
-    private final Supplier<ServerPlan.Exposure> exposure;
     private Optional<EmbeddedDatabase> server = Optional.empty();  // empty unless this process has started it
     private int port;
 
     /** {@code home} is the node's folder. */
-    public EmbeddedDirectory(Path home, Supplier<ServerPlan.Exposure> exposure) {
+    public EmbeddedDirectory(Path home) {
         this.home = home;
-        this.folder = home.resolve("directory");
-        this.exposedMark = folder.resolve("exposed");
-        this.exposure = exposure;
+        this.folder = folder(home);
+    }
+
+    /** Returns the folder of the directory below that of its node. */
+    public static Path folder(Path home) {
+        return home.resolve("directory");
+    }
+
+    /** Returns the group whose data is in the folder; empty if there is none, or it is that of a lone node. */
+    public Optional<UUID> group() {
+        try {
+            return Optional.of(UUID.fromString(Files.readString(folder.resolve(GROUP_FILE)).strip()));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Stops the server, and gives the folder to a group for good. */
+    public void assignTo(UUID group) {
+        close();
+        try {
+            SecretFile.replace(folder.resolve(GROUP_FILE), List.of(group.toString()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns a port on which other nodes could reach the server; throws if there is none. */
+    public int freePort(ServerPlan.Exposure exposure) throws IOException {
+        return new ServerSetup(new ServerPlan(home, folder, CONNECTIONS, Optional.of(exposure))).choosePort();
+    }
+
+    /** Creates the role of the standbys, and returns the passwords of all roles. Can be repeated. */
+    public Map<String, String> allowStandbys() {
+        Passwords passwords = Passwords.load(folder);
+        passwords.generate(List.of(Passwords.REPLICATION));
+        superuser(passwords).run(connection -> {
+            if (Sql.first(connection, HAS_ROLE, row -> true, Passwords.REPLICATION).isEmpty()) {
+                Sql.run(connection, "CREATE ROLE " + Passwords.REPLICATION + " LOGIN REPLICATION");
+            }
+            Sql.run(connection,
+                    "ALTER ROLE " + Passwords.REPLICATION + " PASSWORD '" + passwords.of(Passwords.REPLICATION) + "'");
+            Sql.run(connection, GRANT_CLONING);
+        });
+        passwords.save();
+        return passwords.all();
     }
 
     /** Whether this machine has such a server, running or not. */
@@ -62,43 +112,17 @@ public final class EmbeddedDirectory implements AutoCloseable {
     /** Starts the server unless this process has done so, and creates it if it does not exist. */
     public NodeConfig.Jdbc start() {
         if (server.isEmpty()) {
-            start(isExposed() ? Optional.of(exposure.get()) : Optional.empty());
+            launch();
         }
         return localAddress();
     }
 
-    /** Uses the server of the running node, or else starts it like {@link #start}, but for this machine only. */
+    /** Uses the server of the running node, or else starts it like {@link #start}. */
     public NodeConfig.Jdbc attach() {
         if (server.isEmpty()) {
-            EmbeddedDatabase.ofRunningNode(folder).ifPresentOrElse(running -> port = running.port(),
-                    () -> start(Optional.empty()));
+            EmbeddedDatabase.ofRunningNode(folder).ifPresentOrElse(running -> port = running.port(), this::launch);
         }
         return localAddress();
-    }
-
-    public boolean isExposed() {
-        return Files.exists(exposedMark);
-    }
-
-    /** Restarts the server so that other machines can connect, also after later starts. */
-    public void expose() {
-        Optional<ServerPlan.Exposure> reach = Optional.of(exposure.get());
-        try {
-            new ServerSetup(plan(reach)).choosePort();  // a port that is taken must not cost a restart at each call
-            close();
-            start(reach);
-            SecretFile.create(exposedMark, List.of("Other nodes use this directory."));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /** Returns the roles with their passwords, for the server as {@code host} and {@code parameters} reach it. */
-    public NodeConfig.Jdbc address(String host, String parameters) {
-        Passwords passwords = Passwords.load(folder);
-        return new NodeConfig.Jdbc("jdbc:postgresql://" + host + ":" + port + "/" + EmbeddedDatabase.NAME + "?"
-                + parameters, new NodeConfig.Role(Passwords.RUNNER, passwords.of(Passwords.RUNNER)),
-                new NodeConfig.Role(Passwords.OWNER, passwords.of(Passwords.OWNER)));
     }
 
     /**
@@ -107,11 +131,7 @@ public final class EmbeddedDirectory implements AutoCloseable {
      */
     public void replacePasswords() {
         Passwords passwords = Passwords.load(folder);
-        PGSimpleDataSource superuser = new PGSimpleDataSource();
-        superuser.setUrl(attach().url());
-        superuser.setUser(ServerSetup.SUPERUSER);
-        superuser.setPassword(passwords.of(ServerSetup.SUPERUSER));
-        Database database = new Database(superuser);
+        Database database = superuser(passwords);
         passwords.generate(ROLES);
         database.run(connection -> {
             for (String role : ROLES) {
@@ -138,8 +158,8 @@ public final class EmbeddedDirectory implements AutoCloseable {
 
     /** Stops the server, and deletes it with all its data. */
     public void delete() {
-        try (Stream<Path> files = Files.walk(setAside())) {
-            files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
+        try {
+            Folders.delete(setAside());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -152,19 +172,27 @@ public final class EmbeddedDirectory implements AutoCloseable {
         server = Optional.empty();
     }
 
-    private void start(Optional<ServerPlan.Exposure> reach) {
-        server = Optional.of(EmbeddedDatabase.start(plan(reach)));
+    private void launch() {
+        if (group().isPresent()) {
+            throw new IllegalStateException(folder + " has one of several copies of the directory, which must not "
+                    + "run by itself. Start the other servers, or run 'apidrive directory take-over'.");
+        }
+        server = Optional.of(EmbeddedDatabase.start(new ServerPlan(home, folder, CONNECTIONS, Optional.empty())));
         port = server.get().port();
-        LOG.info("directory embedded in {}{}", folder,
-                reach.map(open -> ", and listens for other nodes on " + open.address() + ":" + port).orElse(""));
+        LOG.info("directory embedded in {}", folder);
     }
 
-    private ServerPlan plan(Optional<ServerPlan.Exposure> reach) {
-        return new ServerPlan(home, folder, CONNECTIONS, reach);
+    private Database superuser(Passwords passwords) {
+        attach();
+        return new Database(ServerSetup.superuser(port, "postgres", passwords.of(Passwords.SUPERUSER)));
     }
 
     private NodeConfig.Jdbc localAddress() {
-        return address(ServerSetup.LOCAL_HOST, "sslmode=disable");
+        Passwords passwords = Passwords.load(folder);
+        return new NodeConfig.Jdbc("jdbc:postgresql://" + ServerSetup.LOCAL_HOST + ":" + port + "/"
+                + EmbeddedDatabase.NAME + "?sslmode=disable",
+                new NodeConfig.Role(Passwords.RUNNER, passwords.of(Passwords.RUNNER)),
+                new NodeConfig.Role(Passwords.OWNER, passwords.of(Passwords.OWNER)));
     }
 
     private static boolean endSessions(Database database, Instant openedUntil, String clients) {

@@ -9,15 +9,20 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
+import java.util.stream.Collectors;
 
 import apidrive.common.config.SecretFile;
 
 /** The passwords of an embedded PostgreSQL, in a file of its folder. Methods throw {@link UncheckedIOException}. */
-final class Passwords {
+public final class Passwords {
+    public static final String SUPERUSER = "postgres";
+    /** The role with which standbys clone, stream and watch the primary. */
+    public static final String REPLICATION = "apidrive_replication";
     /** The roles that own the tables and run the node. */
-    static final String OWNER = "apidrive_owner";
-    static final String RUNNER = "apidrive";
+    public static final String OWNER = "apidrive_owner";
+    public static final String RUNNER = "apidrive";
     private static final int BYTES = 24;
 
     private final Path file;
@@ -31,7 +36,7 @@ final class Passwords {
     static Passwords load(Path folder) {
         Passwords all = new Passwords(folder);
         if (!Files.exists(all.file)) {
-            all.generate(List.of(ServerSetup.SUPERUSER, OWNER, RUNNER));
+            all.generate(List.of(SUPERUSER, OWNER, RUNNER));
             all.save();
         }
         try (Reader reader = Files.newBufferedReader(all.file)) {
@@ -45,6 +50,20 @@ final class Passwords {
     /** Returns the password of a role: hexadecimal digits, which need no escaping in SQL. */
     String of(String role) {
         return passwords.getProperty(role);
+    }
+
+    /** Returns the passwords by role. */
+    Map<String, String> all() {
+        return passwords.stringPropertyNames().stream().collect(Collectors.toUnmodifiableMap(role -> role, this::of));
+    }
+
+    /** Replaces the file, unless it has these passwords. */
+    static void store(Path folder, Map<String, String> byRole) {
+        Passwords next = new Passwords(folder);
+        if (!Files.exists(next.file) || !load(folder).all().equals(byRole)) {
+            next.passwords.putAll(byRole);
+            next.save();
+        }
     }
 
     /** Chooses new passwords, without saving them. */

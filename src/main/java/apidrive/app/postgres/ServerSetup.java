@@ -7,25 +7,33 @@ import java.net.ServerSocket;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import apidrive.common.config.SecretFile;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /** The files, port and options with which an embedded PostgreSQL starts. */
 final class ServerSetup {
-    static final String SUPERUSER = "postgres";
     static final String LOCAL_HOST = "127.0.0.1";
     private static final String DATA_PREFIX = "pgdata-";
     /** The major version of the bundled binaries. Each major version has its own data folder. */
     private static final int MAJOR = 15;
     private static final String LOCAL_CLIENTS = "host all all 127.0.0.1/32 scram-sha-256\n";
     /** The superuser cannot connect from another machine. */
-    private static final String REMOTE_CLIENTS = "hostssl apidrive apidrive,apidrive_owner all scram-sha-256\n";
+    private static final String REMOTE_CLIENTS = """
+            hostssl apidrive apidrive,apidrive_owner all scram-sha-256
+            hostssl replication,postgres apidrive_replication all scram-sha-256
+            """;
     private static final String SETTINGS = "-c fsync=on -c synchronous_commit=on -c full_page_writes=on "
             + "-c unix_socket_directories= -c timezone=UTC -c shared_buffers=128MB";
     /** The keepalives end the sessions of a machine that has died within a minute, not after two hours. */
     private static final String EXPOSED_SETTINGS = "-c ssl=on -c ssl_min_protocol_version=TLSv1.3 "
             + "-c tcp_keepalives_idle=30 -c tcp_keepalives_interval=10 -c tcp_keepalives_count=3";
+    /** The directory is cloned to other machines, which may lack this one's locale, or sort differently in it. */
+    private static final List<String> DIRECTORY_OPTIONS = List.of("--data-checksums", "--locale=C",
+            "--lc-ctype=" + (System.getProperty("os.name").startsWith("Mac") ? "UTF-8" : "C.UTF-8"));
     private static final int WAL_DIVISOR = 8;  // the write-ahead log may use an eighth of the free space
     private static final int SEGMENT_MIB = 16;  // PostgreSQL's default size of a file of that log
     private static final int SMALL_SEGMENT_MIB = 2;
@@ -45,12 +53,28 @@ final class ServerSetup {
         return folder.resolve(DATA_PREFIX + MAJOR);
     }
 
-    /** Creates the data folder at the first start, and writes who may connect. */
-    void prepare(PostgresPrograms programs, String password) throws IOException {
+    /** Returns the superuser's connections to a server on this machine. */
+    static PGSimpleDataSource superuser(int port, String database, String password) {
+        PGSimpleDataSource source = new PGSimpleDataSource();
+        source.setServerNames(new String[] {LOCAL_HOST});
+        source.setPortNumbers(new int[] {port});
+        source.setDatabaseName(database);
+        source.setUser(Passwords.SUPERUSER);
+        source.setPassword(password);
+        source.setSslMode("disable");
+        return source;
+    }
+
+    /** Creates the data folder at the first start. */
+    void create(PostgresPrograms programs, String password) throws IOException {
         if (!Files.exists(data.resolve("postgresql.conf"))) {
             refuseOtherVersion();
             initialize(programs, password);
         }
+    }
+
+    /** Writes who may connect. */
+    void writeAccess() throws IOException {
         writeIfChanged("pg_hba.conf", LOCAL_CLIENTS + (plan.exposure().isPresent() ? REMOTE_CLIENTS : ""));
         if (plan.exposure().isPresent()) {
             writeIfChanged("server.crt", plan.exposure().get().certificate());
@@ -60,7 +84,19 @@ final class ServerSetup {
 
     /** Returns the first free port of the plan; throws if all are in use. */
     int choosePort() throws IOException {
-        List<Integer> ports = plan.exposure().map(ServerPlan.Exposure::ports).orElse(List.of(0));
+        return choosePort(ports());
+    }
+
+    /** Returns {@code last} if it is still free, and else another port of the plan. */
+    int choosePort(int last) throws IOException {
+        return choosePort(Stream.concat(Stream.of(last), ports().stream()).toList());
+    }
+
+    private List<Integer> ports() {
+        return plan.exposure().map(ServerPlan.Exposure::ports).orElse(List.of(0));
+    }
+
+    private int choosePort(List<Integer> ports) throws IOException {
         String address = plan.exposure().map(ServerPlan.Exposure::address).orElse(LOCAL_HOST);
         for (int port : ports) {
             try (ServerSocket socket =
@@ -100,15 +136,20 @@ final class ServerSetup {
         Path passwordFile = Files.createTempFile(plan.folder(), "initdb", null);
         try {
             Files.writeString(passwordFile, password);
-            programs.run("initdb", "--pgdata=" + data, "--encoding=UTF-8", "--username=" + SUPERUSER,
-                    "--auth=scram-sha-256", "--pwfile=" + passwordFile, "--wal-segsize=" + segmentMib());
+            List<String> options = new ArrayList<>(List.of("--pgdata=" + data, "--encoding=UTF-8",
+                    "--username=" + Passwords.SUPERUSER, "--auth=scram-sha-256", "--pwfile=" + passwordFile,
+                    "--wal-segsize=" + segmentMib()));
+            if (plan.isSmall()) {
+                options.addAll(DIRECTORY_OPTIONS);
+            }
+            programs.run("initdb", options.toArray(String[]::new));
         } finally {
             Files.delete(passwordFile);
         }
     }
 
     /** A server must start on a full disk too. */
-    private void writeIfChanged(String name, String text) throws IOException {
+    void writeIfChanged(String name, String text) throws IOException {
         Path file = data.resolve(name);
         if (!Files.exists(file) || !Files.readString(file).equals(text)) {
             SecretFile.replace(file, text.lines().toList());

@@ -3,6 +3,7 @@ package apidrive.directory.connection;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -12,6 +13,7 @@ import apidrive.common.job.Threads;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.directory.connection.DirectoryCheck.Passed;
+import apidrive.directory.connection.DirectorySource.Failover;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,12 +30,20 @@ public final class DirectoryConnection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryConnection.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Duration LEASE_POLL = Duration.ofMillis(200);
-    private static final Duration MAX_WAIT = Duration.ofSeconds(5);  // for a failover; clients give up after 30 s
+    private static final Duration MAX_WAIT = Duration.ofSeconds(5);  // for a server that may or may not return
+    private static final Duration FAILOVER_WAIT = Duration.ofSeconds(20);  // clients give up after 30 s
+    private static final Duration FAILOVER_POLL = Duration.ofMillis(50);
+    private static final Duration MAX_HOLD = Duration.ofSeconds(5);  // in case the announced switch does not happen
+    private static final Duration LAST_CONFIRMATION = Duration.ofMillis(20);  // for a request to confirm its last read
     private static final Duration LONG_OUTAGE = Duration.ofMinutes(1);  // longer than a failover: waiting is no use
     private static final Duration MIGRATION_RETRY = Duration.ofSeconds(10);
 
     /** The result of the last check that decided something, and when that check began. */
     private record Verdict(DirectoryState state, Optional<Passed> passed, long nanos) {
+    }
+
+    /** A server that is about to stop, and until when requests wait for another. */
+    private record Hold(Instant server, long endNanos) {
     }
 
     private final DirectorySource source;
@@ -46,6 +56,7 @@ public final class DirectoryConnection implements AutoCloseable {
     private volatile boolean hasFailed;  // whether the last check got no answer
     private volatile long passedNanos = System.nanoTime();  // start of the last check that passed
     private volatile Optional<ServingNodes> others = Optional.empty();  // present on a storage node
+    private volatile Optional<Hold> hold = Optional.empty();
     private DirectoryState logged = DirectoryState.UP;
 
     public DirectoryConnection(DirectorySource source, DirectoryCheck check) {
@@ -66,14 +77,25 @@ public final class DirectoryConnection implements AutoCloseable {
         verdict = new Verdict(DirectoryState.STORAGE_NODE, Optional.empty(), System.nanoTime());
     }
 
-    /** The database. During a failover, a call waits up to five seconds for the new primary. */
+    /** The database. While it does not answer, a call waits up to 5 seconds, or 20 if the nodes can fail over. */
     public Database database() {
         return database;
     }
 
     /** Returns the identity as of the last check. Waits like {@link #database}. */
     public DirectoryIdentity identity() {
-        return awaitPassed().identity();
+        return awaitPassed(deadline()).identity();
+    }
+
+    /**
+     * Prepares for the stop of the present server: new transactions wait for the next one. Returns when the running
+     * transactions have ended, or after two seconds.
+     */
+    public void holdRequests() {
+        hold = verdict.passed().map(passed -> new Hold(passed.server(), System.nanoTime() + MAX_HOLD.toNanos()));
+        source.awaitIdle();
+        Threads.sleep(LAST_CONFIRMATION);
+        source.awaitIdle();
     }
 
     /** Returns the state as of the last check, at once. */
@@ -110,22 +132,50 @@ public final class DirectoryConnection implements AutoCloseable {
         timer.shutdownNow();
     }
 
+    /** No statement has run before this returns, so it can wait out a failover. */
     private Connection open() throws SQLException {
-        Passed passed = awaitPassed();
-        if (passed.copies().isSynchronous()) {
-            UnconfirmedReads.recordRead(passed.server());
+        long deadline = deadline();
+        while (true) {
+            Passed passed = awaitPassed(deadline);
+            try {
+                Connection connection = isLeased(passed) ? connections.open(passed.server()) : source.open();
+                if (!isHeld(passed)) {
+                    if (passed.copies().isSynchronous()) {
+                        UnconfirmedReads.recordRead(passed.server());
+                    }
+                    return connection;
+                }
+                connection.close();
+            } catch (SQLException e) {
+                if (source.failover() != Failover.POSSIBLE || System.nanoTime() - deadline > 0
+                        || !Threads.sleep(FAILOVER_POLL)) {
+                    throw e;
+                }
+            }
         }
-        return isLeased(passed) ? connections.open(passed.server()) : source.open();
     }
 
-    private Passed awaitPassed() {
+    private long deadline() {
+        return System.nanoTime() + (source.failover() == Failover.EXTERNAL ? MAX_WAIT : FAILOVER_WAIT).toNanos();
+    }
+
+    private Passed awaitPassed(long deadline) {
         Verdict last = verdict;
-        return last.passed().isPresent() && !hasExpired(last) ? last.passed().get() : awaitNextVerdict();
+        return isUsable(last) ? last.passed().orElseThrow() : awaitNextVerdict(deadline);
     }
 
-    private synchronized Passed awaitNextVerdict() {
-        long deadline = System.nanoTime() + MAX_WAIT.toNanos();
-        while (verdict.passed().isEmpty() || hasExpired(verdict)) {
+    private boolean isUsable(Verdict last) {
+        return last.passed().isPresent() && !hasExpired(last) && !isHeld(last.passed().get())
+                && !(hasFailed && source.failover() == Failover.POSSIBLE);
+    }
+
+    private boolean isHeld(Passed passed) {
+        return hold.filter(held -> held.server().equals(passed.server()) && held.endNanos() - System.nanoTime() > 0)
+                .isPresent() && !UnconfirmedReads.isConfirming();
+    }
+
+    private synchronized Passed awaitNextVerdict(long deadline) {
+        while (!isUsable(verdict)) {
             DirectoryState state = verdict.passed().isPresent() ? DirectoryState.UNREACHABLE : verdict.state();
             long left = Math.min(deadline, verdict.nanos() + LONG_OUTAGE.toNanos()) - System.nanoTime();
             if (state != DirectoryState.UNREACHABLE || left <= 0) {
@@ -152,12 +202,31 @@ public final class DirectoryConnection implements AutoCloseable {
             log(refused.state(), refused.getMessage());
             pause = refused.state() == DirectoryState.UNKNOWN_SCHEMA ? MIGRATION_RETRY : INTERVAL;
         } catch (RuntimeException | Error e) {
-            hasFailed = true;
-            log(DirectoryState.UNREACHABLE, e.getMessage());
+            pause = recordFailure(begin, e.getMessage());
         }
         if (!timer.isShutdown()) {
             timer.schedule(this::checkAndRepeat, begin + pause.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
         }
+    }
+
+    /** Records a check that got no answer; returns the time from its start to the next. */
+    private Duration recordFailure(long begin, String cause) {
+        Failover failover = source.failover();
+        if (failover == Failover.NO_MAJORITY) {
+            accept(new Verdict(DirectoryState.NO_MAJORITY, Optional.empty(), begin));
+            log(DirectoryState.NO_MAJORITY, cause);
+            return INTERVAL;
+        }
+        if (verdict.state() == DirectoryState.NO_MAJORITY) {
+            accept(new Verdict(DirectoryState.UNREACHABLE, Optional.empty(), begin));
+        }
+        hasFailed = true;
+        if (failover == Failover.POSSIBLE && sinceLastUp().compareTo(FAILOVER_WAIT) < 0) {
+            LOG.debug("waiting for a primary cause={}", cause);
+            return FAILOVER_POLL;
+        }
+        log(DirectoryState.UNREACHABLE, cause);
+        return INTERVAL;
     }
 
     private synchronized void accept(Verdict next) {

@@ -8,6 +8,16 @@ import apidrive.common.sql.Database;
 
 /** How a node reaches the database of the directory, which may move. Thread-safe. */
 public interface DirectorySource {
+    /** What happens if the server fails. */
+    enum Failover {
+        /** Nothing that the nodes know of. */
+        EXTERNAL,
+        /** The nodes promote a standby within seconds. */
+        POSSIBLE,
+        /** The nodes would promote a standby, but most of the voters do not answer. */
+        NO_MAJORITY
+    }
+
     /**
      * Looks for the database, before the first check and after each that failed. Returns whether connections now lead
      * to another place. Throws {@link DirectoryRefusal} if it knows no place.
@@ -27,6 +37,12 @@ public interface DirectorySource {
 
     /** Lends a connection that no request can occupy, unless the directory {@link #isInNodeDatabase}. */
     Connection openForCheck() throws SQLException;
+
+    /** Waits up to two seconds until no connection is lent. */
+    void awaitIdle();
+
+    /** Never waits. */
+    Failover failover();
 
     boolean isInNodeDatabase();
 

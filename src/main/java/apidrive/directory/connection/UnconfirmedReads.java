@@ -24,6 +24,7 @@ public final class UnconfirmedReads implements AutoCloseable {
     private final Database directory;
     private final UnconfirmedReads outer = CURRENT.get();  // a request may run a step of a job
     private Optional<Instant> server = Optional.empty();  // of the oldest unconfirmed read
+    private boolean isConfirming;
 
     private UnconfirmedReads(Database directory) {
         this.directory = directory;
@@ -41,8 +42,13 @@ public final class UnconfirmedReads implements AutoCloseable {
      * Throws DIRECTORY_UNAVAILABLE or {@link apidrive.common.sql.SqlFailure} otherwise.
      */
     public void confirm() {
-        if (server.isPresent() && !server.equals(directory.first(WRITE, row -> Instants.instant(row, 1)))) {
-            throw DirectoryState.UNREACHABLE.refusal();
+        isConfirming = true;
+        try {
+            if (server.isPresent() && !server.equals(directory.first(WRITE, row -> Instants.instant(row, 1)))) {
+                throw DirectoryState.UNREACHABLE.refusal();
+            }
+        } finally {
+            isConfirming = false;
         }
         server = Optional.empty();
     }
@@ -55,6 +61,11 @@ public final class UnconfirmedReads implements AutoCloseable {
     /** Returns what this thread tracks. */
     static Optional<UnconfirmedReads> current() {
         return Optional.ofNullable(CURRENT.get());
+    }
+
+    /** Whether this thread is in {@link #confirm}, which only the server of its reads can do. */
+    static boolean isConfirming() {
+        return current().filter(reads -> reads.isConfirming).isPresent();
     }
 
     /** This thread begins to use the server that started at {@code server}. */

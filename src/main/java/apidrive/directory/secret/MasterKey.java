@@ -5,6 +5,7 @@ import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.Optional;
 
+import apidrive.cluster.raft.Seal;
 import apidrive.common.config.KeyRing;
 import com.nimbusds.jose.EncryptionMethod;
 import com.nimbusds.jose.JOSEException;
@@ -16,7 +17,7 @@ import com.nimbusds.jose.crypto.DirectDecrypter;
 import com.nimbusds.jose.crypto.DirectEncrypter;
 
 /** A key that is not in the database. It encrypts secrets that must stay readable, and signs JWTs. Thread-safe. */
-public final class MasterKey {
+public final class MasterKey implements Seal {
     private static final String ENCRYPTION = "stored secrets";
 
     private final KeyRing ring;
@@ -45,6 +46,7 @@ public final class MasterKey {
     }
 
     /** Encrypts with AES-256-GCM; returns a JWE in compact form (RFC 7516). */
+    @Override
     public String encrypt(String text) {
         byte[] key = keys(ENCRYPTION).current();
         JWEObject jwe = new JWEObject(header(key), new Payload(text));
@@ -62,6 +64,7 @@ public final class MasterKey {
     }
 
     /** Returns the text; empty if it was encrypted with a key that is not accepted. */
+    @Override
     public Optional<String> decrypt(String encrypted) {
         return keys(ENCRYPTION).all().stream().flatMap(key -> decrypt(encrypted, key).stream()).findFirst();
     }

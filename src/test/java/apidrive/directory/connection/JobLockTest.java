@@ -97,6 +97,15 @@ class JobLockTest {
 
     private final class SameDatabase implements DirectorySource {
         @Override
+        public void awaitIdle() {
+        }
+
+        @Override
+        public Failover failover() {
+            return Failover.EXTERNAL;
+        }
+
+        @Override
         public void compareWithDumps(Database directory) {
             // there are none
         }

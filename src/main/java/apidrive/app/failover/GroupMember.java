@@ -1,0 +1,181 @@
+package apidrive.app.failover;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+import apidrive.app.database.DirectoryLocation;
+import apidrive.app.postgres.EmbeddedDirectory;
+import apidrive.app.postgres.ReplicatedServer;
+import apidrive.app.postgres.ServerPlan;
+import apidrive.cluster.failover.DirectoryGroup;
+import apidrive.cluster.failover.Roster;
+import apidrive.cluster.failover.Server;
+import apidrive.cluster.raft.RaftRegister;
+import apidrive.cluster.raft.Voter;
+import apidrive.common.job.Threads;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This node in one group: it follows Raft's record, and, if it can be a voter, keeps a server.
+ * {@link #step} and {@link #close} are for one thread; the other methods are thread-safe.
+ */
+final class GroupMember implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupMember.class);
+    /** Longer than Raft needs to replace its leader. */
+    private static final Duration MAJORITY_TIMEOUT = Duration.ofSeconds(7);
+    private static final Duration IDLE = Duration.ofMillis(250);
+
+    /** {@code wake} makes the next step begin at once. */
+    record Setup(Path home, DirectoryLocation location, RaftRegister.Peers peers, ServerKeeper.Surroundings node,
+            Runnable wake) {
+    }
+
+    private final UUID group;
+    private final Setup setup;
+    private final Path raftFolder;
+    private final boolean canVote;
+    /** Follows the record while a step takes long, such as a clone. */
+    private final ExecutorService follower = Executors.newSingleThreadExecutor(Threads.named("apidrive-roster"));
+    private final RaftRegister register;
+    private volatile Optional<ServerKeeper> keeper = Optional.empty();
+    private Optional<Roster> followed = Optional.empty();
+
+    /** Data of a lone node or of another group is set aside, and kept. */
+    GroupMember(UUID group, Setup setup) {
+        EmbeddedDirectory files = new EmbeddedDirectory(setup.home());
+        this.group = group;
+        this.setup = setup;
+        this.raftFolder = raftFolder(setup.home());
+        if (!files.group().equals(Optional.of(group)) && setup.location().canEmbed()) {
+            if (files.exists() || files.group().isPresent()) {
+                LOG.warn("The directory has moved to other servers. Its earlier state is in {}.", files.setAside());
+            }
+            files.assignTo(group);
+        }
+        this.canVote = files.group().equals(Optional.of(group));
+        this.register = RaftRegister.open(raftFolder, group, setup.peers(), this::noticeChange);
+        noticeChange();
+    }
+
+    /** Returns the folder of the Raft state, below that of the node. */
+    static Path raftFolder(Path home) {
+        return EmbeddedDirectory.folder(home).resolve("raft");
+    }
+
+    UUID group() {
+        return group;
+    }
+
+    RaftRegister register() {
+        return register;
+    }
+
+    Optional<ServerKeeper> keeper() {
+        return keeper;
+    }
+
+    boolean hasMajority() {
+        return register.sinceMajority().compareTo(MAJORITY_TIMEOUT) < 0;
+    }
+
+    Optional<DirectoryGroup.View> view() {
+        return register.current().map(value ->
+                new DirectoryGroup.View(GroupRecord.parse(value.bytes()).roster(), ids(value), hasMajority()));
+    }
+
+    /** Does one step; returns how long to wait for a change of the record before the next. */
+    Duration step() throws SQLException, IOException {
+        Optional<RaftRegister.Value> value = register.current().filter(current -> hasMajority());
+        if (!canVote || value.isEmpty()) {
+            keeper.ifPresent(ServerKeeper::pause);
+            return IDLE;
+        }
+        GroupRecord record = GroupRecord.parse(value.get().bytes());
+        changeVoters(value.get().version(), record.roster());
+        if (record.roster().server(register.id()).isPresent()) {
+            register.prepareToVote();
+        } else if (RaftRegister.groupIn(raftFolder).isPresent()) {
+            if (!ids(value.get()).contains(register.id())) {
+                closeKeeper();
+                register.retire();
+            }
+            return IDLE;
+        }
+        if (keeper.isEmpty()) {
+            ServerPlan.Exposure exposure = setup.location().port().exposure();
+            keeper = Optional.of(
+                    new ServerKeeper(ReplicatedServer.open(setup.home(), exposure), register, setup.node()));
+        }
+        return keeper.get().step(value.get().version(), record);
+    }
+
+    @Override
+    public void close() {
+        register.close();
+        follower.shutdown();
+        closeKeeper();
+        try {
+            follower.awaitTermination(MAJORITY_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** A new server votes only once it has caught up: one that cannot reach the primary must not count. */
+    private void changeVoters(long version, Roster roster) {
+        register.changeVoters(version, roster.servers().stream().map(Server::id).collect(Collectors.toSet()),
+                roster.servers().stream().filter(server -> server.duty() != Server.Duty.NONE && !server.isLeaving())
+                        .map(server -> new Voter(server.id(), server.address().node(), server.address().url()))
+                        .toList());
+    }
+
+    private void noticeChange() {
+        setup.wake().run();
+        try {
+            follower.execute(this::follow);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("the record has changed while the node stops");
+        }
+    }
+
+    private void follow() {
+        Optional<GroupRecord> record = Optional.ofNullable(register).flatMap(RaftRegister::current)
+                .map(value -> GroupRecord.parse(value.bytes()));
+        if (record.isEmpty()) {
+            return;
+        }
+        Roster roster = record.get().roster();
+        if (followed.filter(old -> old.epoch() != roster.epoch() || old.phase() != roster.phase()).isPresent()) {
+            keeper.ifPresent(ServerKeeper::cancelClone);
+        }
+        RosterLog.logChanges(followed, roster);
+        followed = Optional.of(roster);
+        try {
+            if (roster.phase() == Roster.Phase.OPEN) {
+                setup.location().follow(record.get().address(group));
+            }
+        } catch (IllegalStateException e) {
+            LOG.warn("Commands on this machine may not find the directory. {}", e.getMessage());
+        }
+    }
+
+    private void closeKeeper() {
+        keeper.ifPresent(ServerKeeper::close);
+        keeper = Optional.empty();
+    }
+
+    private static Set<UUID> ids(RaftRegister.Value value) {
+        return value.voters().stream().map(Voter::id).collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,283 @@
+package apidrive.app.failover;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import apidrive.app.database.DirectoryAddress;
+import apidrive.app.database.DirectoryLocation;
+import apidrive.app.postgres.EmbeddedDirectory;
+import apidrive.app.postgres.FolderLock;
+import apidrive.app.postgres.Folders;
+import apidrive.app.postgres.ServerPlan;
+import apidrive.cluster.failover.DirectoryGroup;
+import apidrive.cluster.failover.Observation.Intent;
+import apidrive.cluster.failover.Roster;
+import apidrive.cluster.failover.Server;
+import apidrive.cluster.failover.ServerAddress;
+import apidrive.cluster.membership.Membership;
+import apidrive.cluster.raft.RaftRegister;
+import apidrive.cluster.raft.Voter;
+import apidrive.cluster.transport.PeerClient;
+import apidrive.cluster.transport.PeerRoute;
+import apidrive.common.config.NodeConfig;
+import apidrive.common.job.Threads;
+import apidrive.common.wire.NodeId;
+import apidrive.directory.connection.DirectoryConnection;
+import apidrive.directory.secret.MasterKey;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A full node's part in the group that replicates an embedded directory. Its thread joins the group that the
+ * directory's address names, and is idle if there is none. Thread-safe.
+ */
+public final class ReplicatedDirectory implements DirectoryGroup, AutoCloseable {
+    /** While another process has locked this file in the node's folder, the node keeps out of the directory's. */
+    public static final String MAINTENANCE_FILE = "directory.maintenance";
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicatedDirectory.class);
+    private static final Duration IDLE = Duration.ofMillis(500);
+    private static final Duration MAX_RETRY_PAUSE = Duration.ofSeconds(4);  // the supervisor's timers need steps
+    private static final Duration HAND_OVER_TIMEOUT = Duration.ofSeconds(25);  // service managers wait 45 s
+    private static final Duration HAND_OVER_POLL = Duration.ofMillis(100);
+
+    /** The parts of the node that the group uses. */
+    public record Parts(DirectoryLocation location, DirectoryConnection connection, Membership membership,
+            PeerClient client, MasterKey masterKey) {
+    }
+
+    private final NodeConfig config;
+    private final Parts node;
+    private final GroupNetwork network;
+    private final SwitchRoutes switches;
+    private final Semaphore changes = new Semaphore(0);
+    private final Thread thread = Threads.named("apidrive-supervisor").newThread(this::run);
+    private volatile Optional<GroupMember> member = Optional.empty();
+    private volatile Optional<String> failure = Optional.empty();
+    private volatile boolean isStopping;
+    private volatile boolean isClosed;
+    private Duration retryPause = IDLE;
+    private boolean wasInMaintenance;
+
+    public ReplicatedDirectory(NodeConfig config, Parts node) {
+        this.config = config;
+        this.node = node;
+        this.network = new GroupNetwork(node.membership());
+        this.switches = new SwitchRoutes(node.client(), node.masterKey(), node.connection()::holdRequests);
+    }
+
+    public List<PeerRoute> routes() {
+        return Stream.concat(switches.routes().stream(),
+                RaftRegister.routes(() -> member.map(GroupMember::register)).stream()).toList();
+    }
+
+    public void start() {
+        thread.start();
+    }
+
+    /**
+     * Returns the directory's address for another full node. The first call on a lone node founds the group, which
+     * restarts the directory while requests wait.
+     */
+    public Optional<DirectoryAddress> addressForPeers() {
+        if (node.location().embedded().isPresent()) {
+            node.connection().holdRequests();
+            node.location().share(this::found);
+            changes.release();
+            node.connection().identity();  // waits for the restart
+        }
+        return node.location().addressForPeers();
+    }
+
+    /** False if this node is in a group, and has heard of no majority for some seconds. */
+    public boolean hasMajority() {
+        return member.map(GroupMember::hasMajority).orElse(true);
+    }
+
+    /** Whether this node is a voter, or has a server that others rely on. True while that is unknown. */
+    public boolean isNeeded() {
+        return member.filter(own -> own.view().map(view -> view.voters().contains(own.register().id())
+                || view.roster().server(own.register().id()).isPresent()).orElse(true)).isPresent();
+    }
+
+    /** Whether the directory would have no server without this node. */
+    public boolean isLastServer() {
+        return view().filter(view -> view.roster().servers().stream()
+                .allMatch(server -> server.isLeaving() || isOwn(server))).isPresent() && isNeeded();
+    }
+
+    @Override
+    public Optional<View> view() {
+        return member.flatMap(GroupMember::view);
+    }
+
+    @Override
+    public Optional<String> localProblem() {
+        return failure.or(() -> member.flatMap(GroupMember::keeper).filter(keeper -> !keeper.isWorking())
+                .flatMap(ServerKeeper::lastError));
+    }
+
+    @Override
+    public boolean compareAndSet(Roster expected, Roster next) {
+        return member.map(GroupMember::register).flatMap(register -> register.current().map(value -> {
+            GroupRecord record = GroupRecord.parse(value.bytes());
+            return record.roster().equals(expected)
+                    && register.compareAndSet(value.version(), new GroupRecord(next, record.passwords()).bytes());
+        })).orElse(false);
+    }
+
+    /**
+     * Waits up to 25 seconds until the other voters can do without this one, if two of them run; the primary hands
+     * over. The node's own requests must have ended. Calls from peers need not reach it any more.
+     */
+    public void handOver() {
+        isStopping = true;
+        member.ifPresent(own -> {
+            own.keeper().ifPresent(ServerKeeper::cancelClone);
+            own.register().stopVoting();
+            changes.release();
+            long deadline = System.nanoTime() + HAND_OVER_TIMEOUT.toNanos();
+            while (own.view().filter(this::isWorthWaiting).isPresent() && Threads.sleep(HAND_OVER_POLL)) {
+                if (System.nanoTime() - deadline > 0) {
+                    LOG.warn("This node stops before the other voters are ready to run the directory without it.");
+                    return;
+                }
+            }
+        });
+    }
+
+    /** Stops this node's server. */
+    @Override
+    public void close() {
+        isClosed = true;
+        member.flatMap(GroupMember::keeper).ifPresent(ServerKeeper::cancelClone);
+        changes.release();
+        try {
+            thread.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean isWorthWaiting(View view) {
+        Roster roster = view.roster();
+        List<Server> others = roster.servers().stream().filter(server -> !isOwn(server)).toList();
+        boolean isDone = others.size() == roster.servers().size() || roster.phase() == Roster.Phase.OPEN
+                && !isOwn(roster.primary()) && others.stream().anyMatch(roster::confirms);
+        Map<NodeId, URI> voters = others.stream().filter(server -> view.voters().contains(server.id()))
+                .map(Server::address).collect(Collectors.toMap(ServerAddress::node, ServerAddress::url, (a, b) -> b));
+        return !isDone && view.hasMajority() && voters.size() > 1 && switches.countRunning(voters) > 1;
+    }
+
+    private boolean isOwn(Server server) {
+        return member.filter(own -> own.register().id().equals(server.id())).isPresent();
+    }
+
+    private DirectoryAddress found(EmbeddedDirectory directory) {
+        Path raftFolder = GroupMember.raftFolder(config.data());
+        ServerPlan.Exposure exposure = node.location().port().exposure();
+        UUID group = UUID.randomUUID();
+        Voter self = new Voter(UUID.randomUUID(), node.membership().id(), config.url());
+        try {
+            ServerAddress address = address(exposure, directory.freePort(exposure));
+            GroupRecord first = new GroupRecord(Roster.found(self.id(), address), directory.allowStandbys());
+            Folders.delete(raftFolder);  // of an attempt that a crash has ended before any other node knew of it
+            RaftRegister.found(raftFolder, group, self, first.bytes());
+            directory.assignTo(group);
+            LOG.info("a second full node joins, so the directory listens for other nodes on {}:{}", exposure.address(),
+                    address.port());
+            return first.address(group);
+        } catch (IOException e) {
+            throw new IllegalStateException("The directory cannot be shared with other nodes: " + e.getMessage(), e);
+        }
+    }
+
+    private ServerAddress address(ServerPlan.Exposure exposure, int port) {
+        return new ServerAddress(node.membership().id(), config.url(), config.zone(), node.location().port().host(),
+                port, exposure.certificate());
+    }
+
+    private void run() {
+        try {
+            while (!isClosed) {
+                changes.tryAcquire(step().toNanos(), TimeUnit.NANOSECONDS);
+                changes.drainPermits();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            leave();
+        }
+    }
+
+    private Duration step() {
+        try {
+            joinGroup();
+            Duration pause = member.isPresent() ? member.get().step() : IDLE;
+            if (member.flatMap(GroupMember::keeper).map(ServerKeeper::isWorking).orElse(true)) {
+                failure = Optional.empty();
+                retryPause = IDLE;
+            }
+            return pause;
+        } catch (SQLException | IOException | RuntimeException | Error e) {
+            Optional<String> cause = Optional.of(String.valueOf(e.getMessage()));
+            if (!failure.equals(cause) && !isStopping) {
+                LOG.warn("this node's server of the directory has a problem; retrying cause={}", cause.get());
+                LOG.debug("the failed step", e);
+            }
+            failure = cause;
+            Duration pause = retryPause;
+            retryPause = pause.compareTo(MAX_RETRY_PAUSE) < 0 ? pause.multipliedBy(2) : pause;
+            return pause;
+        }
+    }
+
+    private void joinGroup() {
+        if (FolderLock.isLocked(config.data().resolve(MAINTENANCE_FILE))) {
+            wasInMaintenance = true;
+            leave();
+            return;
+        }
+        if (wasInMaintenance) {
+            node.location().refresh();
+            wasInMaintenance = false;
+        }
+        Optional<UUID> group = node.location().groupToJoin();
+        if (!member.map(GroupMember::group).equals(group)) {
+            leave();
+            member = group.map(id -> new GroupMember(id, setup()));
+        }
+    }
+
+    private GroupMember.Setup setup() {
+        ServerPlan.Exposure exposure = node.location().port().exposure();
+        return new GroupMember.Setup(config.data(), node.location(),
+                new RaftRegister.Peers(node.client(), node.masterKey(), node.membership().id(), config.url(),
+                        network::fullNodes),
+                new ServerKeeper.Surroundings(port -> address(exposure, port), network, this::intent,
+                        () -> switches.holdRequests(network.fullNodes())), changes::release);
+    }
+
+    private Intent intent() {
+        if (isStopping) {
+            return Intent.STOP;
+        }
+        return network.isDrained() || !node.location().canEmbed() ? Intent.DRAIN : Intent.STAY;
+    }
+
+    private void leave() {
+        Optional<GroupMember> old = member;
+        member = Optional.empty();
+        old.ifPresent(GroupMember::close);
+    }
+}

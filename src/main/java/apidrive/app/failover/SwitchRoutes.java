@@ -1,0 +1,68 @@
+package apidrive.app.failover;
+
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+import apidrive.cluster.transport.PeerClient;
+import apidrive.cluster.transport.PeerRoute;
+import apidrive.common.problem.Problem;
+import apidrive.common.wire.NodeId;
+import apidrive.directory.secret.MasterKey;
+
+/** The two calls with which a node prepares the stop of its server. Only full nodes can make them. Thread-safe. */
+final class SwitchRoutes {
+    private static final String HOLD = "/api/peer/directory-hold";
+    private static final String RUNNING = "/api/peer/directory-running";
+    private static final Duration TIMEOUT = Duration.ofMillis(2_500);  // a node waits two seconds for a transaction
+    private static final int MAX_BYTES = 1_024;
+
+    private final PeerClient client;
+    private final MasterKey masterKey;
+    private final Runnable holdRequests;
+
+    /** {@code holdRequests} makes this node's new transactions wait, and returns when the running ones have ended. */
+    SwitchRoutes(PeerClient client, MasterKey masterKey, Runnable holdRequests) {
+        this.client = client;
+        this.masterKey = masterKey;
+        this.holdRequests = holdRequests;
+    }
+
+    List<PeerRoute> routes() {
+        return List.of(route(HOLD, holdRequests), route(RUNNING, () -> { }));
+    }
+
+    /** Holds the requests of this node and of the others. A node that does not answer may have some fail. */
+    void holdRequests(Map<NodeId, URI> others) {
+        List<CompletableFuture<Boolean>> calls = callAll(HOLD, others);
+        holdRequests.run();
+        calls.forEach(CompletableFuture::join);
+    }
+
+    /** Returns how many of the nodes run, and are not stopping. */
+    long countRunning(Map<NodeId, URI> nodes) {
+        return callAll(RUNNING, nodes).stream().filter(CompletableFuture::join).count();
+    }
+
+    private List<CompletableFuture<Boolean>> callAll(String path, Map<NodeId, URI> nodes) {
+        byte[] proof = masterKey.encrypt(path + client.signer().id()).getBytes(StandardCharsets.US_ASCII);
+        return nodes.entrySet().stream().map(node -> client
+                .send(node.getKey(), node.getValue(), path, List.of(ByteBuffer.wrap(proof)), TIMEOUT, MAX_BYTES)
+                .handle((answer, failure) -> failure == null)).toList();
+    }
+
+    private PeerRoute route(String path, Runnable action) {
+        return new PeerRoute.Of(path, MAX_BYTES, false, (sender, body) -> {
+            if (!masterKey.decrypt(new String(body, StandardCharsets.US_ASCII)).equals(Optional.of(path + sender))) {
+                throw Problem.FORBIDDEN.because("this call needs the master key");
+            }
+            action.run();
+            return List.of();
+        });
+    }
+}

@@ -1,0 +1,66 @@
+package apidrive.app.postgres;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/** Keeps two processes from running a server in one folder. The operating system releases it after a crash. */
+public final class FolderLock implements AutoCloseable {
+    private static final String FILE = "lock";
+
+    private final FileChannel channel;
+
+    private FolderLock(FileChannel channel) {
+        this.channel = channel;
+    }
+
+    /** Creates the folder, and locks it. Throws {@link IllegalStateException} with a message for the operator. */
+    static FolderLock acquire(Path folder) {
+        try {
+            Folders.create(folder);
+            FileChannel channel =
+                    FileChannel.open(folder.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            if (tryLock(channel)) {
+                return new FolderLock(channel);
+            }
+            channel.close();
+        } catch (IOException e) {
+            throw new IllegalStateException("The node's folder " + folder + " cannot be used: " + e, e);
+        }
+        throw new IllegalStateException("Another node is running on the folder " + folder
+                + ": stop it, or name another folder with APIDRIVE_DATA.");
+    }
+
+    static boolean isHeld(Path folder) {
+        return isLocked(folder.resolve(FILE));
+    }
+
+    /** Whether the file exists, and a process has locked it. */
+    public static boolean isLocked(Path file) {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            return !tryLock(channel);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            channel.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static boolean tryLock(FileChannel channel) throws IOException {
+        try {
+            return channel.tryLock() != null;
+        } catch (OverlappingFileLockException e) {
+            return false;
+        }
+    }
+}
