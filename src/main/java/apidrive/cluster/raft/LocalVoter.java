@@ -31,7 +31,7 @@ final class LocalVoter {
         this.folder = folder;
         this.group = group;
         this.starter = starter;
-        startFromFile();
+        start(read());
     }
 
     UUID id() {
@@ -86,8 +86,12 @@ final class LocalVoter {
         warn(node.writeFailure().map(IOException::toString).orElse("a failure in MicroRaft"));
         try {
             node.close();
-            startFromFile();
-        } catch (RuntimeException e) {
+            Optional<SavedState> saved = read();
+            if (saved.isPresent()) {
+                saved.get().write(folder);  // first, because on Java 17 each MicroRaft node leaks a thread group
+            }
+            start(saved);
+        } catch (IOException | RuntimeException e) {
             warn(e.toString());
         }
     }
@@ -100,8 +104,11 @@ final class LocalVoter {
         running.ifPresent(closer);
     }
 
-    private void startFromFile() {
-        Optional<SavedState> saved = SavedState.read(folder).filter(state -> state.group().equals(group));
+    private Optional<SavedState> read() {
+        return SavedState.read(folder).filter(state -> state.group().equals(group));
+    }
+
+    private void start(Optional<SavedState> saved) {
         if (saved.isEmpty()) {
             if (SavedState.exists(folder)) {
                 LOG.warn("The Raft state in {} is damaged or belongs to another group. This node votes again when "

@@ -12,11 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.logging.Level;
 
 import io.microraft.Ordered;
 import io.microraft.QueryPolicy;
-import io.microraft.RaftConfig;
 import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;
 import io.microraft.RaftNodeStatus;
@@ -33,24 +31,7 @@ import org.slf4j.LoggerFactory;
 /** One MicroRaft node, from its start until it is closed or MicroRaft terminates it. Thread-safe. */
 final class RunningNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RunningNode.class);
-    /** The logging system forgets the level of a logger that is not referenced. */
-    private static final java.util.logging.Logger MICRORAFT = java.util.logging.Logger.getLogger("io.microraft");
     private static final int MAX_WRITES = 8;  // uncommitted at one time, which limits the size of the state file
-    /**
-     * A snapshot after every commit keeps the file small, and a node that is added again never replays its removal.
-     * The log has much room, because a leader that cannot append the first entry of its term never commits again.
-     */
-    private static final RaftConfig CONFIG = RaftConfig.newBuilder().setLeaderHeartbeatPeriodSecs(1)
-            .setLeaderHeartbeatTimeoutSecs(3).setLeaderElectionTimeoutMillis(400).setCommitCountToTakeSnapshot(1)
-            .setMaxPendingLogEntryCount(10_000).setAppendEntriesRequestBatchSize(4)
-            .setTransferSnapshotsFromFollowersEnabled(false).build();
-
-    static {
-        // MicroRaft warns several times a second while a voter is down. A level that the operator has set stays.
-        if (MICRORAFT.getLevel() == null) {
-            MICRORAFT.setLevel(Level.OFF);
-        }
-    }
 
     private final RaftThread thread = new RaftThread();
     private final RegisterMachine machine = new RegisterMachine(this::voters);
@@ -65,9 +46,9 @@ final class RunningNode implements AutoCloseable {
     RunningNode(SavedState saved, Voter self, FileStore store, Outbox outbox) {
         this.store = store;
         this.outbox = outbox;
-        this.node = RaftNode.newBuilder().setGroupId(saved.group()).setRestoredState(saved.restore(new Endpoint(self)))
-                .setConfig(CONFIG).setExecutor(thread).setTransport(outbox).setStateMachine(machine).setStore(store)
-                .setClock(Uptime.CLOCK).setRaftNodeReportListener(this::onReport).build();
+        this.node = RaftSettings.builder().setGroupId(saved.group()).setExecutor(thread).setTransport(outbox)
+                .setRestoredState(saved.restore(new Endpoint(self))).setStateMachine(machine).setStore(store)
+                .setRaftNodeReportListener(this::onReport).build();
         node.start();
     }
 
@@ -146,22 +127,25 @@ final class RunningNode implements AutoCloseable {
 
     /**
      * Stops; a leader then tells its most advanced follower to start an election. MicroRaft's own transfer waits for
-     * acknowledgements, which cannot arrive once the HTTP port is closed.
+     * acknowledgements, which cannot arrive once the HTTP port is closed. For the same reason this node may have
+     * stepped down already, while its followers still wait for it.
      */
     void handOverAndClose() {
         CompletableFuture<Ordered<RaftNodeReport>> last = node.getReport();
         close();
-        RaftNodeReport report = last.join().getResult();
+        Map<RaftEndpoint, Long> stored = last.join().getResult().getLog().getFollowerMatchIndices();
+        RaftEndpoint self = node.getLocalEndpoint();
+        if (!self.equals(node.getTerm().getVotedEndpoint())) {
+            return;
+        }
         RaftLogStats log = node.getReport().join().getResult().getLog();
         RaftMessage startElection = LogCodec.MODELS.createTriggerLeaderElectionRequestBuilder()
-                .setGroupId(node.getGroupId()).setSender(node.getLocalEndpoint()).setTerm(report.getTerm().getTerm())
+                .setGroupId(node.getGroupId()).setSender(self).setTerm(node.getTerm().getTerm())
                 .setLastLogTerm(log.getLastLogOrSnapshotTerm()).setLastLogIndex(log.getLastLogOrSnapshotIndex())
                 .build();
-        report.getLog().getFollowerMatchIndices().entrySet().stream()
-                .filter(follower -> report.getEffectiveMembers().getVotingMembers().contains(follower.getKey()))
-                .max(Map.Entry.comparingByValue()).ifPresent(follower ->
-                        outbox.sendNow(outbox.locate(follower.getKey()), startElection)
-                                .exceptionally(failure -> null).join());
+        node.getEffectiveMembers().getVotingMembers().stream().filter(voter -> !voter.equals(self))
+                .max(Comparator.comparing(voter -> stored.getOrDefault(voter, 0L))).map(outbox::locate)
+                .ifPresent(successor -> outbox.sendNow(successor, startElection).exceptionally(lost -> null).join());
     }
 
     /** When this returns, the node writes no more. */

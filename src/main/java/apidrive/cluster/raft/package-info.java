@@ -9,5 +9,7 @@
  *
  * <p>The state is one file that is replaced as a whole. An append-only log would write less, but needs recovery and
  * compaction, and the value rarely changes.
+ *
+ * <p>MicroRaft's own log is off. To see it, give the logger {@code io.microraft} a level.
  */
 package apidrive.cluster.raft;

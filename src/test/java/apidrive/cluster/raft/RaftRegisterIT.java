@@ -6,6 +6,7 @@ import static apidrive.cluster.raft.RegisterGroup.write;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import apidrive.common.job.Threads;
@@ -91,7 +93,7 @@ class RaftRegisterIT {
         group.isolate(a);
 
         assertThat(a.register.compareAndSet(1, "lost".getBytes(UTF_8))).isFalse();
-        assertThat(a.register.sinceMajority()).isGreaterThan(Duration.ofMillis(1_500));
+        until(() -> a.register.sinceMajority().compareTo(Duration.ofSeconds(2)) > 0);
         write(b, "second");
         group.heal();
 
@@ -174,6 +176,19 @@ class RaftRegisterIT {
 
         write(b, "second");
         assertThat(b.register.current().orElseThrow().version()).isEqualTo(2);
+    }
+
+    @Test
+    void an_answer_to_another_request_is_refused() {
+        SealedCalls calls = new SealedCalls(group.id, b.id(), b.client, RegisterGroup.KEY);
+        Supplier<Fields> read = () ->
+                calls.send(a.id(), a.url(), SealedCalls.REQUEST, LogCodec.write(Revision.NONE)).join();
+        b.kill();
+        await().ignoreExceptions().until(() -> read.get() != null);
+
+        a.repeatsAnswer = true;
+
+        assertThatThrownBy(read::get).isInstanceOf(CompletionException.class);
     }
 
     @Test

@@ -45,10 +45,13 @@ final class RegisterNode implements AutoCloseable {
     final PeerClient client;
     volatile RaftRegister register;
     volatile boolean isPortClosed;
+    /** Whether a caller gets its last answer again. */
+    volatile boolean repeatsAnswer;
 
     private final RequestSigner signer = new RequestSigner("test", 10, Optional.empty(),
             NodeKey.generate(new SecureRandom()), InstantSource.system());
     private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final Map<NodeId, List<ByteBuffer>> answers = new ConcurrentHashMap<>();
     private final HttpServer server;
     private final Supplier<Map<NodeId, URI>> fullNodes;
 
@@ -132,7 +135,8 @@ final class RegisterNode implements AutoCloseable {
         if (isPortClosed) {
             exchange.close();
         } else if (!ignored.contains(call.sender())) {
-            List<ByteBuffer> answer = route.handle(call.sender(), body);
+            List<ByteBuffer> answer = repeatsAnswer ? answers.get(call.sender()) : route.handle(call.sender(), body);
+            answers.put(call.sender(), answer);
             exchange.sendResponseHeaders(200, 0);
             for (ByteBuffer part : answer) {
                 exchange.getResponseBody().write(part.array());
