@@ -5,7 +5,7 @@ public sealed interface Action {
     /** The steps without arguments. */
     enum Plain implements Action {
         WAIT,
-        /** Stops the server if it runs, and starts it as a standby that receives from no other. */
+        /** Stops the server without fail, and starts it as a standby that receives from no other. */
         RESTART,
         /** Lets the nodes finish their transactions and the standbys receive everything, then does a RESTART. */
         HAND_OVER,
@@ -13,7 +13,7 @@ public sealed interface Action {
         DETACH,
         /** Makes the standby receive from the primary, under a name that contains the epoch. */
         FOLLOW,
-        /** Sets {@link Roster#confirmers}, and then promotes the standby. */
+        /** Sets {@link Roster#confirmers}, promotes the standby, and waits until it accepts writes. */
         PROMOTE,
         /** Sets {@link Roster#confirmers}. If commits needed no standby before, returns when all new ones do. */
         SET_CONFIRMERS,

@@ -82,7 +82,7 @@ final class PrimaryRules {
     }
 
     private Optional<Roster> change(Server server, Observation seen) {
-        if (server.isLeaving() && server.duty() == Duty.NONE) {
+        if (server.isLeaving() && server.duty() == Duty.NONE && hasStayingMajority()) {
             return Optional.of(roster.withServers(roster.where(other -> !other.equals(server))));
         }
         if (!server.isLeaving() && seen.forgotten().contains(server.address().node())
@@ -116,6 +116,13 @@ final class PrimaryRules {
     private boolean hasStandbyPastMark() {
         return !roster.where(server -> roster.confirms(server) && hasReached(server, mark.orElseThrow().position()))
                 .isEmpty();
+    }
+
+    /** Otherwise a leaving voter may be needed for Raft's majority, and as the only standby. */
+    private boolean hasStayingMajority() {
+        List<Server> staying = Voters.staying(roster);
+        return 2 * staying.stream().filter(server -> server.duty() == Duty.PRIMARY
+                || roster.confirms(server) && isCurrent(server)).count() > staying.size();
     }
 
     private boolean hasOtherConfirmer(Server server) {

@@ -36,8 +36,8 @@ final class StandbyRules {
             return new Propose(change.get());
         }
         boolean isOpen = roster.phase() == Phase.OPEN;
-        if (isOpen && !own.canFollow() && own.duty() == Duty.NONE && !own.isLeaving() && seen.primary().isGood()
-                && seen.intent() == Intent.STAY) {
+        if (isOpen && !own.canFollow() && own.duty() == Duty.NONE && seen.primary().isGood()
+                && seen.intent() != Intent.STOP) {
             return Plain.CLONE;
         }
         if (isOpen && own.canFollow() && seen.local() instanceof Standby standby && !standby.followsPrimary()) {

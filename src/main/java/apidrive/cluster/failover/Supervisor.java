@@ -34,6 +34,7 @@ public final class Supervisor {
     private PrimaryRules primaryRules;
     private StandbyRules standbyRules;
     private boolean mayPromote;
+    private boolean isPromoting;
 
     /** {@code id} is the node's identity in Raft. */
     public Supervisor(UUID id) {
@@ -43,6 +44,12 @@ public final class Supervisor {
     /** Returns the next step. {@code nanos} is a monotonic clock, read after the roster. */
     public Action next(Roster roster, Observation seen, long nanos) {
         enter(roster, nanos);
+        // A promotion that has timed out could still happen later, after the server has reported its position.
+        boolean hasFailedToPromote = isPromoting && !(seen.local() instanceof Primary);
+        isPromoting = false;
+        if (hasFailedToPromote) {
+            return Plain.RESTART;
+        }
         if (roster.server(id).isEmpty()) {
             return Voters.join(roster, id, seen).<Action>map(Propose::new).orElseGet(() -> asNonVoter(roster, seen));
         }
@@ -52,9 +59,9 @@ public final class Supervisor {
             silence.update(false, nanos);
             return Plain.RESTART;
         }
-        Server updated = Voters.update(roster, own, seen);
-        if (!updated.equals(own)) {
-            return new Propose(roster.with(updated));
+        Roster updated = Voters.update(roster, own, seen);
+        if (!updated.equals(roster)) {
+            return new Propose(updated);
         }
         if (phase == Phase.CLOSED) {
             return asReporter(roster, own, seen, nanos);
@@ -114,6 +121,7 @@ public final class Supervisor {
         }
         if (mayPromote) {
             mayPromote = false;
+            isPromoting = true;
             return Plain.PROMOTE;
         }
         if (standby.finalPosition().isEmpty()) {

@@ -16,27 +16,40 @@ final class Voters {
     private Voters() {
     }
 
-    /** Returns the roster with this node as a new voter; empty if it is not needed. */
+    /**
+     * Returns the roster with this node as a new voter; empty if it is not needed. A node that is drained only gives
+     * up the place that it had under an earlier identity.
+     */
     static Optional<Roster> join(Roster roster, UUID id, Observation seen) {
-        if (seen.intent() != Intent.STAY || roster.phase() != Phase.OPEN) {
+        if (roster.phase() != Phase.OPEN) {
             return Optional.empty();
         }
         List<Server> staying = staying(roster);
         Roster joined = roster.with(Server.joining(id, seen.address()));
         Optional<Server> replaced = first(staying, server -> server.address().isSameMachine(seen.address()));
+        if (seen.intent() != Intent.STAY) {
+            return replaced.filter(server -> seen.intent() == Intent.DRAIN)
+                    .map(server -> roster.with(server.withLeaving(true)));
+        }
         if (replaced.isEmpty() && staying.size() < WANTED) {
             return Optional.of(joined);
         }
-        return replaced.or(() -> first(staying, server -> seen.lost().contains(server.address().node())))
-                .or(() -> inCrowdedZone(roster, seen.address().zone()))
+        return replaced.or(() -> lost(roster, seen)).or(() -> inCrowdedZone(roster, seen.address().zone()))
                 .map(server -> joined.with(server.withLeaving(true)));
     }
 
-    /** Returns this node's entry as it should be now. A drain can be cancelled until another node takes its place. */
-    static Server update(Roster roster, Server own, Observation seen) {
-        boolean isReplaced = own.isLeaving() && staying(roster).size() >= WANTED;
-        return own.withAddress(seen.address()).withLeaving(
-                seen.intent() == Intent.STOP ? own.isLeaving() : seen.intent() == Intent.DRAIN || isReplaced);
+    /**
+     * Returns the roster with this node's entry as it should be now. A drain can be cancelled until another node takes
+     * its place. A voter that was to be replaced stays if it can take the place of a lost one.
+     */
+    static Roster update(Roster roster, Server own, Observation seen) {
+        Server moved = own.withAddress(seen.address());
+        if (seen.intent() != Intent.STAY) {
+            return roster.with(moved.withLeaving(own.isLeaving() || seen.intent() == Intent.DRAIN));
+        }
+        Roster stayed = roster.with(moved.withLeaving(false));
+        return staying(stayed).size() <= WANTED ? stayed
+                : lost(roster, seen).map(server -> stayed.with(server.withLeaving(true))).orElse(roster.with(moved));
     }
 
     static List<Server> staying(Roster roster) {
@@ -46,6 +59,10 @@ final class Voters {
     /** Whether all voters that stay are the primary or confirm its commits. */
     static boolean areAtWork(Roster roster) {
         return staying(roster).stream().allMatch(server -> server.duty() == Duty.PRIMARY || roster.confirms(server));
+    }
+
+    private static Optional<Server> lost(Roster roster, Observation seen) {
+        return first(staying(roster), server -> seen.lost().contains(server.address().node()));
     }
 
     /** Returns a standby that shares its zone with another voter, if a node in {@code zone} would not. */
