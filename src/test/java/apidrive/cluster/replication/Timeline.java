@@ -7,7 +7,7 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /** The event queue of a simulation, and its real time, from which the clocks of the nodes deviate. */
-final class Timeline {
+public final class Timeline {
     private static final Instant BEGIN = Instant.parse("2030-01-01T00:00:00Z");
     private static final int MAX_DEPTH = 4;  // maximum nesting of slow calls
 
@@ -18,7 +18,7 @@ final class Timeline {
         }
     }
 
-    final Random random;
+    public final Random random;
     private final PriorityQueue<Event> events = new PriorityQueue<>();
     private final Consumer<String> trace;
     private Duration slept = Duration.ZERO;
@@ -28,18 +28,18 @@ final class Timeline {
     private long hash = 17;
 
     /** {@code trace} receives the events, and may be null. */
-    Timeline(long seed, Consumer<String> trace) {
+    public Timeline(long seed, Consumer<String> trace) {
         this.random = new Random(seed);
         this.trace = trace;
     }
 
     /** Simulated milliseconds since the start, without those that {@link #sleep} skipped. */
-    long millis() {
+    public long millis() {
         return now;
     }
 
     /** The real time in the simulation. */
-    Instant time() {
+    public Instant time() {
         return BEGIN.plusMillis(now).plus(slept);
     }
 
@@ -48,12 +48,12 @@ final class Timeline {
         slept = slept.plus(duration);
     }
 
-    void after(long millis, Runnable action) {
+    public void after(long millis, Runnable action) {
         events.add(new Event(now + millis, serial++, action));
     }
 
     /** Runs all events that are due by {@code until}. */
-    void run(long until) {
+    public void run(long until) {
         while (!events.isEmpty() && events.peek().at() <= until) {
             next();
         }
@@ -79,15 +79,15 @@ final class Timeline {
     }
 
     /** Returns true with this probability. */
-    boolean chance(double chance) {
+    public boolean chance(double chance) {
         return chance > 0 && random.nextDouble() < chance;
     }
 
-    long between(long min, long max) {
+    public long between(long min, long max) {
         return min + (long) (random.nextDouble() * (max - min));
     }
 
-    void log(String event) {
+    public void log(String event) {
         hash = hash * 31 + event.hashCode();
         if (trace != null) {
             trace.accept(String.format("%,11d ms  %s", now, event));
@@ -95,11 +95,11 @@ final class Timeline {
     }
 
     /** A hash of the events logged so far, which is equal for equal runs. */
-    long hash() {
+    public long hash() {
         return hash * 31 + now;
     }
 
-    boolean isTraced() {
+    public boolean isTraced() {
         return trace != null;
     }
 
