@@ -62,7 +62,7 @@ record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FileP
             }
             return to;
         } catch (ProblemException e) {
-            throw e.problem() == DIRECTORY_UNAVAILABLE ? interrupted(e) : e;
+            throw DIRECTORY_UNAVAILABLE.matches(e) ? interrupted(e) : e;
         } catch (SqlFailure e) {
             throw SqlFailure.isUnavailable(e) ? interrupted(e) : e;
         }

@@ -1,5 +1,6 @@
 package apidrive.piece;
 
+import static apidrive.common.problem.Problem.DIRECTORY_UNAVAILABLE;
 import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
 
 import java.time.Duration;
@@ -10,7 +11,6 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.directory.store.Piece;
 import apidrive.directory.store.PieceDeletions;
@@ -106,16 +106,12 @@ final class StoreScrub implements ParallelJob.Task {
         try {
             return reader.fetch(piece).isPresent();
         } catch (ProblemException e) {
-            if (isForLackOfDirectory(e)) {
+            if (Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+                    .anyMatch(DIRECTORY_UNAVAILABLE::matches)) {
                 throw e;
             }
             connector.open(piece.place().orElseThrow().store().address()).usage();  // throws if the store is failing
             return false;
         }
-    }
-
-    private static boolean isForLackOfDirectory(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).anyMatch(cause ->
-                cause instanceof ProblemException refusal && refusal.problem() == Problem.DIRECTORY_UNAVAILABLE);
     }
 }

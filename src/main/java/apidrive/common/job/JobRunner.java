@@ -1,5 +1,7 @@
 package apidrive.common.job;
 
+import static apidrive.common.problem.Problem.DIRECTORY_UNAVAILABLE;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -11,8 +13,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-import apidrive.common.problem.Problem;
-import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Outage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -164,18 +164,13 @@ public final class JobRunner implements AutoCloseable {
                 pause = FIRST_PAUSE;
             } catch (RuntimeException | Error e) {
                 status = status.withFailure(Duration.ofNanos(System.nanoTime() - startNanos), e);
-                if (!Outage.logIfOutage(e) && !isForLackOfDirectory(e)) {
+                if (!Outage.logIfOutage(e) && !DIRECTORY_UNAVAILABLE.matches(e)) {  // the node has logged that once
                     LOG.warn("job failed name={} retry_after={}", job.name(), pause, e);
                 }
                 wait = pause;
                 pause = pause.multipliedBy(2).compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : pause.multipliedBy(2);
             }
             schedule(wait);
-        }
-
-        /** The node has logged that once, with the reason. */
-        private static boolean isForLackOfDirectory(Throwable failure) {
-            return failure instanceof ProblemException refusal && refusal.problem() == Problem.DIRECTORY_UNAVAILABLE;
         }
 
         private synchronized boolean tryStart(Instant now) {

@@ -129,6 +129,11 @@ public enum Problem {
         return Optional.ofNullable(BY_TYPE.get(type));
     }
 
+    /** Whether {@code failure} is an occurrence of this problem. Its causes are not examined. */
+    public boolean matches(Throwable failure) {
+        return failure instanceof ProblemException occurrence && occurrence.problem() == this;
+    }
+
     /** Returns the exception to throw. Clients see {@code detail}, so it must contain no secret or class name. */
     public ProblemException because(String detail) {
         return new ProblemException(this, detail, null, null);
