@@ -79,7 +79,7 @@ final class BackupServer implements AutoCloseable {
 
     /** Returns an encoded segment, not yet verified. Throws a {@link ProblemException} if the drive cannot read it. */
     byte[] segment(CatalogItem item, int number) throws InterruptedException {
-        long start = System.nanoTime();
+        Retries retries = new Retries(TIMEOUT, PAUSE);
         for (int attempt = 1; ; attempt++) {
             RequestFailure failure;
             try {
@@ -93,10 +93,7 @@ final class BackupServer implements AutoCloseable {
             } catch (ExecutionException e) {
                 failure = RequestFailure.of(e.getCause());
             }
-            if (System.nanoTime() - start > TIMEOUT.toNanos()) {
-                throw interrupted(failure);
-            }
-            Thread.sleep(PAUSE.toMillis());
+            retries.pauseOrThrow(interrupted(failure));
         }
     }
 

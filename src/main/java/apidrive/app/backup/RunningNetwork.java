@@ -53,16 +53,13 @@ final class RunningNetwork implements ChunkTarget {
 
     @Override
     public void store(List<RestoredChunk> chunks) throws InterruptedException {
-        long start = System.nanoTime();
+        Retries retries = new Retries(TIMEOUT, PAUSE);
         while (true) {
             try {
                 call(chunks);
                 return;
             } catch (ProblemException | PeerFailure e) {
-                if (System.nanoTime() - start > TIMEOUT.toNanos()) {
-                    throw failure(e);
-                }
-                Thread.sleep(PAUSE.toMillis());
+                retries.pauseOrThrow(failure(e));
             }
         }
     }
