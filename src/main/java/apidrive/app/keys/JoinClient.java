@@ -10,6 +10,7 @@ import apidrive.api.node.JoinResource;
 import apidrive.cluster.membership.member.NodeKey;
 import apidrive.cluster.transport.OutgoingHttp;
 import apidrive.common.config.JoinToken;
+import apidrive.common.job.Threads;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -74,7 +75,9 @@ public final class JoinClient {
             if (isFirstRound) {
                 LOG.warn("The node waits for a server that accepts its join token: {}", String.join("; ", failures));
             }
-            pause();
+            if (!Threads.sleep(PAUSE)) {
+                throw new IllegalStateException("stopped while waiting to join");
+            }
         }
     }
 
@@ -106,14 +109,5 @@ public final class JoinClient {
                     throw new IllegalStateException(node + " refused to join: " + detail + ".");
             default -> throw new IOException("status " + answer.getCode() + ", " + detail);
         };
-    }
-
-    private static void pause() {
-        try {
-            Thread.sleep(PAUSE.toMillis());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("stopped while waiting to join", e);
-        }
     }
 }
