@@ -5,12 +5,9 @@ import static apidrive.common.problem.Problem.NOT_READY;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 
 /**
@@ -34,8 +31,6 @@ public final class DeletionPause {
              WHERE pause = ? AND ends_at > now()""";
     private static final String END = "DELETE FROM directory.deletion_pause WHERE pause = ?";
     private static final String END_AFTER_RESTORE = "DELETE FROM directory.deletion_pause WHERE reason = 'restore'";
-    private static final String UNTIL =
-            "SELECT ends_at FROM directory.deletion_pause WHERE ends_at > now() ORDER BY ends_at DESC LIMIT 1";
 
     private final Database directory;
 
@@ -68,11 +63,6 @@ public final class DeletionPause {
     /** Ends the pause of a backup; does nothing if it has ended. */
     public void end(UUID pause) {
         directory.update(END, pause);
-    }
-
-    /** Returns when the last pause ends; empty if deletions are not paused. */
-    public Optional<Instant> until() {
-        return directory.first(UNTIL, row -> Instants.instant(row, 1));
     }
 
     private static UUID begin(Connection connection, String reason, Duration duration) throws SQLException {

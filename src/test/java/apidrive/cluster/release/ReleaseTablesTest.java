@@ -158,7 +158,7 @@ class ReleaseTablesTest {
         UUID backup = pause.beginBackup(HOUR.negated());
 
         assertThatThrownBy(() -> pause.renew(backup, HOUR)).isInstanceOf(ProblemException.class);
-        assertThat(pause.until()).isEmpty();
+        assertThat(database.first("SELECT " + DeletionPause.IS_OVER, row -> row.getBoolean(1))).hasValue(true);
     }
 
     @Test
