@@ -40,11 +40,6 @@ public final class TestNetwork implements AutoCloseable {
         }
     }
 
-    /** Starts full nodes that share a key and a directory. */
-    public static TestNetwork startWithDirectory(int size, Path keyFile) {
-        return start(size, closed(keyFile));
-    }
-
     /** Settings of a network whose nodes share this key. */
     public static Map<String, String> closed(Path keyFile) {
         return Map.of("network-key-file", keyFile.toString(), "gossip-period", "PT0.5S", "allow-private-peers",

@@ -64,7 +64,7 @@ class EncryptionIT {
 
     @BeforeAll
     static void start() throws IOException {
-        network = TestNetwork.startWithDirectory(2, Files.writeString(homes.resolve("key"), "k".repeat(40)));
+        network = TestNetwork.start(2, TestNetwork.closed(Files.writeString(homes.resolve("key"), "k".repeat(40))));
         proxy = new RecordingProxy(network.node(0));
         administrator = TestAccounts.administrator(network.node(0));
         adaOnTheWeb = invite(administrator, "ada");

@@ -34,8 +34,8 @@ class OtherNodeIT {
 
     @BeforeAll
     static void start() throws IOException {
-        network = TestNetwork.startWithDirectory(2,
-                Files.writeString(folder.resolve("key"), "0123456789abcdef0123456789abcdef"));
+        network = TestNetwork.start(2,
+                TestNetwork.closed(Files.writeString(folder.resolve("key"), "0123456789abcdef0123456789abcdef")));
         web = invite(administrator(network.node(0)), "ada");
         awaitBothConfirmed();
     }

@@ -21,7 +21,7 @@ class CopyReportIT {
 
     @Test
     void names_the_files_that_lack_copies_or_depend_on_one_server() {
-        try (TestNetwork network = TestNetwork.startWithDirectory(3, TestNode.NETWORK_KEY_FILE)) {
+        try (TestNetwork network = TestNetwork.start(3, TestNetwork.closed(TestNode.NETWORK_KEY_FILE))) {
             TestNode node = network.node(0);
             TestClient.of(node).put(FILES + "a.txt", "a").is(201);
             await().until(() -> network.node(2).database().number("SELECT count(*) FROM apidrive.pin") > 0);

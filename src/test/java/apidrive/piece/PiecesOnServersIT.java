@@ -30,7 +30,7 @@ class PiecesOnServersIT {
     @Test
     void four_plus_two_survives_two_lost_nodes_and_a_drain_moves_pieces(@TempDir Path folder) throws IOException {
         Path key = Files.writeString(folder.resolve("key"), "0123456789abcdef0123456789abcdef");
-        try (TestNetwork network = TestNetwork.startWithDirectory(NODES, key)) {
+        try (TestNetwork network = TestNetwork.start(NODES, TestNetwork.closed(key))) {
             TestNode[] nodes = IntStream.range(0, NODES).mapToObj(network::node).toArray(TestNode[]::new);
             TestClient admin = administrator(nodes[0]);
             StoredFiles files = new StoredFiles(invite(admin, "ada").at(nodes[1]), "ada");
@@ -60,7 +60,7 @@ class PiecesOnServersIT {
     @Test
     void verify_scrub_and_fsck_each_find_a_piece_that_a_server_has_changed(@TempDir Path folder) throws IOException {
         Path key = Files.writeString(folder.resolve("key"), "0123456789abcdef0123456789abcdef");
-        try (TestNetwork network = TestNetwork.startWithDirectory(3, key)) {
+        try (TestNetwork network = TestNetwork.start(3, TestNetwork.closed(key))) {
             TestClient admin = administrator(network.node(0));
             TestDatabase directory = network.directory();
             StoredFiles files = new StoredFiles(invite(admin, "ada"), "ada");

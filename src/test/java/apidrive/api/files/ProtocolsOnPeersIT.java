@@ -43,7 +43,7 @@ class ProtocolsOnPeersIT {
     @BeforeAll
     static void start() throws Exception {
         Path file = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
-        network = TestNetwork.startWithDirectory(2, file);
+        network = TestNetwork.start(2, TestNetwork.closed(file));
         node = network.node(1);
         near = TestClient.of(network.node(0));
         far = TestClient.of(node);

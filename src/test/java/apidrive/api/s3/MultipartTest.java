@@ -104,7 +104,7 @@ class MultipartTest {
 
     @BeforeAll
     static void uploadLargeFile(@TempDir Path folder) throws IOException {
-        network = TestNetwork.startWithDirectory(2, Files.writeString(folder.resolve("key"), "k".repeat(40)));
+        network = TestNetwork.start(2, TestNetwork.closed(Files.writeString(folder.resolve("key"), "k".repeat(40))));
         s3 = TestS3.on(network.node(0), "alice");
         client = s3.client();
         atPeer = s3.clientOf(network.node(1));

@@ -95,7 +95,7 @@ class BackupIT {
     static void backUpUnderLoad() throws Exception {
         backup = shared.resolve("backup");
         Files.copy(TestNode.MASTER_KEY_FILE, shared.resolve("master.key"));
-        network = TestNetwork.startWithDirectory(3, TestNode.NETWORK_KEY_FILE);
+        network = TestNetwork.start(3, TestNetwork.closed(TestNode.NETWORK_KEY_FILE));
         serverUrl = network.node(1).uri("").toString();
         TestClient admin = administrator(network.node(0));
         Files.writeString(shared.resolve("admin.token"),

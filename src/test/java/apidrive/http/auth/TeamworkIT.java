@@ -72,7 +72,7 @@ class TeamworkIT {
     @Test
     void no_sequence_of_shares_moves_and_group_changes_gives_more_access(@TempDir Path folder) throws IOException {
         Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
-        try (TestNetwork network = TestNetwork.startWithDirectory(2, key)) {
+        try (TestNetwork network = TestNetwork.start(2, TestNetwork.closed(key))) {
             TestClient admin = administrator(network.node(1));
             clients.put("admin", List.of(admin));
             clients.put("outsider", List.of(TestClient.of(network.node(0)), TestClient.of(network.node(1))));

@@ -70,7 +70,7 @@ class OriginalClientsIT {
     void serves_blobs_everywhere_with_two_nodes_down(@TempDir Path folder)
             throws Exception {
         Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
-        try (TestNetwork network = TestNetwork.startWithDirectory(5, key)) {
+        try (TestNetwork network = TestNetwork.start(5, TestNetwork.closed(key))) {
             byte[] data = random(400_000);
             assertThat(TestClient.of(network.node(0)).post("/upload", data, "X-Colour", "blue").status())
                     .isEqualTo(200);

@@ -28,7 +28,7 @@ class CloudstrypeCopiesIT {
     @Test
     void stores_the_wanted_copies_and_repairs_to_that_number(@TempDir Path folder) throws IOException {
         Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
-        try (TestNetwork network = TestNetwork.startWithDirectory(4, key)) {
+        try (TestNetwork network = TestNetwork.start(4, TestNetwork.closed(key))) {
             TestClient ada = inviteWithJwt(network.node(0), "ada").at(network.node(1));
             Map<String, Integer> copiesById = new HashMap<>();
             Map.of("none", 1, "raid1(1)", 1, "raid1-2", 2, "raid1(3)", 3, "raid1(4)", 4)
