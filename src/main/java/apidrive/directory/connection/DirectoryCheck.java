@@ -13,6 +13,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -65,12 +66,16 @@ public final class DirectoryCheck {
         }
     }
 
+    private record Decrypted(String from, List<String> masterKeys, NodeKey key) {
+    }
+
     private final DirectorySource source;
     private final Database database;
     private final NodeId self;
     private final KnownDirectory known;
     private final MasterKey masterKey;
     private Optional<DirectoryState> last = Optional.empty();
+    private Decrypted decrypted;  // null until the first success
     private int version;  // of the schema; 0 until it is migrated
     private boolean isCompared;  // with the dumps of the peers
 
@@ -105,8 +110,7 @@ public final class DirectoryCheck {
         Row row = read().orElseGet(this::create);
         requireKnown(row);
         requireVersion(row.version());
-        NodeKey key = masterKey.decrypt(row.encryptedKey()).map(HexFormat.of()::parseHex).map(NodeKey::ofEncoded)
-                .orElseThrow(() -> new DirectoryRefusal(WRONG_KEY, "the directory's key cannot be decrypted"));
+        NodeKey key = decrypt(row.encryptedKey());
         if (row.isRestoring()) {
             throw new DirectoryRefusal(DirectoryState.RESTORING, "directory.backup_restore has a row");
         }
@@ -122,6 +126,17 @@ public final class DirectoryCheck {
         long heartbeat = isShared || position.heartbeat() == 0 ? heartbeat(row) : position.heartbeat();
         known.advance(new Position(position.directory(), position.epoch(), heartbeat));
         return new Passed(new DirectoryIdentity(key, position.epoch()), row.server(), isShared, copies);
+    }
+
+    /** Decrypts the directory's key, unless neither it nor the master keys have changed since the last check. */
+    private NodeKey decrypt(String encrypted) {
+        List<String> masterKeys = masterKey.ring().fingerprints();
+        if (decrypted == null || !decrypted.from().equals(encrypted) || !decrypted.masterKeys().equals(masterKeys)) {
+            NodeKey key = masterKey.decrypt(encrypted).map(HexFormat.of()::parseHex).map(NodeKey::ofEncoded)
+                    .orElseThrow(() -> new DirectoryRefusal(WRONG_KEY, "the directory's key cannot be decrypted"));
+            decrypted = new Decrypted(encrypted, masterKeys, key);
+        }
+        return decrypted.key();
     }
 
     private void migrate() {
