@@ -2,7 +2,7 @@ package apidrive.app;
 
 import java.util.List;
 
-import apidrive.api.admin.BackupResource;
+import apidrive.api.admin.drive.BackupResource;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.directory.account.Audit;
 import apidrive.drive.backup.RestoreRoute;

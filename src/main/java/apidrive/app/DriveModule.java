@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-import apidrive.api.admin.FileAdminResource;
+import apidrive.api.admin.drive.FileAdminResource;
 import apidrive.api.dav.DavProtocol;
 import apidrive.api.dav.DavQueries;
 import apidrive.api.files.FileRoutes;

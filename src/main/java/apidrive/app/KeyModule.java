@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-import apidrive.api.admin.JoinTokenResource;
-import apidrive.api.admin.MasterKeyResource;
+import apidrive.api.admin.drive.MasterKeyResource;
+import apidrive.api.admin.network.JoinTokenResource;
 import apidrive.api.node.JoinResource;
 import apidrive.app.keys.NodeKeys;
 import apidrive.cluster.membership.member.AnnouncedState;

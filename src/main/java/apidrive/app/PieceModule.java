@@ -7,7 +7,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-import apidrive.api.admin.StoreProblemsResource;
+import apidrive.api.admin.drive.StoreProblemsResource;
 import apidrive.api.storage.SharedStoreResource;
 import apidrive.api.storage.SpaceStorageResource;
 import apidrive.cluster.replication.replica.ClusterView;

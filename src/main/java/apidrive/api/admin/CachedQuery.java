@@ -6,7 +6,7 @@ import java.util.function.Supplier;
  * Caches the result of a query that gets slower as the database grows. The result is reused for 100 times the
  * shorter of the last two durations, so the query runs about 1 % of the time. Thread-safe.
  */
-final class CachedQuery<T> {
+public final class CachedQuery<T> {
     private static final int REUSE_FACTOR = 100;
 
     private final Supplier<T> query;
@@ -14,11 +14,11 @@ final class CachedQuery<T> {
     private long lastNanos;
     private long validUntil;  // System.nanoTime
 
-    CachedQuery(Supplier<T> query) {
+    public CachedQuery(Supplier<T> query) {
         this.query = query;
     }
 
-    synchronized T result() {
+    public synchronized T result() {
         long begun = System.nanoTime();
         if (result == null || begun - validUntil >= 0) {
             result = query.get();

@@ -5,19 +5,19 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import apidrive.common.wire.ChunkId;
 
 /** Parses numbers and ids in URLs. JAX-RS could convert them, but it answers 404 instead of 400 for invalid values. */
-final class QueryParameters {
+public final class QueryParameters {
     private static final int MAX_ROWS = 1_000;
 
     private QueryParameters() {
     }
 
     /** Parses a page size and clamps it to the range 1 to 1,000. Throws MALFORMED. */
-    static int limit(String text) {
+    public static int limit(String text) {
         return (int) Math.max(1, Math.min(MAX_ROWS, number("limit", text)));
     }
 
     /** Parses the parameter {@code name} as a whole number. Throws MALFORMED. */
-    static long number(String name, String text) {
+    public static long number(String name, String text) {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
@@ -26,7 +26,7 @@ final class QueryParameters {
     }
 
     /** Parses a chunk id. Throws MALFORMED. */
-    static ChunkId chunk(String text) {
+    public static ChunkId chunk(String text) {
         return ChunkId.parse(text).orElseThrow(() -> MALFORMED.because("'" + text + "' is not a chunk's id"));
     }
 }

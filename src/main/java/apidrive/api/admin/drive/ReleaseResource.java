@@ -1,8 +1,9 @@
-package apidrive.api.admin;
+package apidrive.api.admin.drive;
 
 import java.time.InstantSource;
 import java.util.List;
 
+import apidrive.api.admin.CachedQuery;
 import apidrive.cluster.release.DeletionPause;
 import apidrive.cluster.release.PendingReleases;
 import apidrive.common.sql.Database;

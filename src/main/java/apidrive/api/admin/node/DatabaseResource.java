@@ -1,4 +1,4 @@
-package apidrive.api.admin;
+package apidrive.api.admin.node;
 
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;

@@ -1,4 +1,4 @@
-package apidrive.api.admin;
+package apidrive.api.admin.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,7 +1,9 @@
-package apidrive.api.admin;
+package apidrive.api.admin.node;
 
 import java.util.List;
 
+import apidrive.api.admin.AuditedActions;
+import apidrive.api.admin.QueryParameters;
 import apidrive.cluster.replication.ChunkBlocker;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Document;

@@ -1,4 +1,4 @@
-package apidrive.api.admin;
+package apidrive.api.admin.network;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 

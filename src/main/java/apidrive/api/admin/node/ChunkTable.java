@@ -1,4 +1,4 @@
-package apidrive.api.admin;
+package apidrive.api.admin.node;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;

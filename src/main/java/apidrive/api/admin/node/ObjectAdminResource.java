@@ -1,4 +1,4 @@
-package apidrive.api.admin;
+package apidrive.api.admin.node;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 
@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
+import apidrive.api.admin.AuditedActions;
+import apidrive.api.admin.QueryParameters;
 import apidrive.cluster.replication.read.ReplicaLocator;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.tree.TreeWalk;

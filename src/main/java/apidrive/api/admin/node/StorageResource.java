@@ -1,7 +1,8 @@
-package apidrive.api.admin;
+package apidrive.api.admin.node;
 
 import java.util.function.Supplier;
 
+import apidrive.api.admin.CachedQuery;
 import apidrive.cluster.status.Capacity;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Disk;

@@ -1,9 +1,12 @@
-package apidrive.api.admin;
+package apidrive.api.admin.drive;
 
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
+import apidrive.api.admin.AuditedActions;
+import apidrive.api.admin.CachedQuery;
+import apidrive.api.admin.QueryParameters;
 import apidrive.api.files.FileDocuments;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;

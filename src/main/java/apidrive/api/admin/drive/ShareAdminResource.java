@@ -1,4 +1,4 @@
-package apidrive.api.admin;
+package apidrive.api.admin.drive;
 
 import java.util.Optional;
 

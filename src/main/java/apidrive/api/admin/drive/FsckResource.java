@@ -1,10 +1,11 @@
-package apidrive.api.admin;
+package apidrive.api.admin.drive;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.util.List;
 import java.util.Map;
 
+import apidrive.api.admin.AuditedActions;
 import apidrive.common.fsck.Check;
 import apidrive.common.fsck.Finding;
 import apidrive.common.problem.ProblemException;

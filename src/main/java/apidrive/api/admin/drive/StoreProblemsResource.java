@@ -1,4 +1,4 @@
-package apidrive.api.admin;
+package apidrive.api.admin.drive;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;

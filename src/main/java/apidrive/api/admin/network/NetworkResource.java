@@ -1,4 +1,4 @@
-package apidrive.api.admin;
+package apidrive.api.admin.network;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
 
+import apidrive.api.admin.AuditedActions;
 import apidrive.cluster.membership.JoinResult;
 import apidrive.cluster.membership.Membership;
 import apidrive.cluster.membership.member.AnnouncedState;

@@ -1,4 +1,4 @@
-package apidrive.api.admin;
+package apidrive.api.admin.node;
 
 import static apidrive.common.problem.Problem.CHUNK_NOT_FOUND;
 import static apidrive.common.problem.Problem.MALFORMED;
@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
+import apidrive.api.admin.AuditedActions;
+import apidrive.api.admin.QueryParameters;
 import apidrive.chunk.ChunkProblems;
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.common.wire.ChunkId;

@@ -1,4 +1,4 @@
-package apidrive.api.admin;
+package apidrive.api.admin.network;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 
@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.api.admin.QueryParameters;
 import apidrive.cluster.status.ReplicationStatus;
 import apidrive.cluster.status.ReplicationStatusCollector;
 import apidrive.common.wire.ChunkId;
