@@ -13,6 +13,7 @@ public final class Digest {
     public static final int BYTES = 32;
     private static final int WARM_UP_BYTES = 65_536;
     private static final int WARM_UP_ROUNDS = 2_000;  // takes 0.1 s after JIT compilation, 0.5 s before
+    private static final String ONLY_QUICK_COMPILER = "emulated-client";  // HotSpot with -XX:TieredStopAtLevel=1
     private static final AtomicBoolean WARM = new AtomicBoolean();
 
     private final byte[] bytes;
@@ -24,10 +25,11 @@ public final class Digest {
     /**
      * Hashes dummy data for under a second, so that the JIT compiler switches to the processor's SHA instructions.
      * Otherwise SHA-256 is first used by database logins, whose inputs are too small to trigger the switch, and under
-     * load it may then take minutes. Until then, hashing a chunk is ten times slower. Runs only once per process.
+     * load it may then take minutes. Until then, hashing a chunk is ten times slower. Runs only once per process,
+     * and not in a JVM without the optimizing compiler, which never switches.
      */
     public static void warmUp() {
-        if (WARM.getAndSet(true)) {
+        if (WARM.getAndSet(true) || System.getProperty("java.vm.info", "").contains(ONLY_QUICK_COMPILER)) {
             return;
         }
         byte[] data = new byte[WARM_UP_BYTES];
