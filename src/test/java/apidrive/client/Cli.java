@@ -44,7 +44,8 @@ public final class Cli {
     public static Process process(Path log, Object... arguments) throws Exception {
         List<String> command =
                 new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx128m", "-cp", System.getProperty("java.class.path"), Cli.class.getName()));
+                "-Xmx128m", "@src/test/resources/jvm.options", "-cp",
+                System.getProperty("java.class.path"), Cli.class.getName()));
         Arrays.stream(arguments).map(Object::toString).forEach(command::add);
         return new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     }

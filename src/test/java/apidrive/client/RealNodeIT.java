@@ -71,7 +71,7 @@ class RealNodeIT {
 
     @Test
     void a_put_fails_on_a_full_node_and_resumes_elsewhere() throws Exception {
-        Path file = Files.write(folder.resolve("film.bin"), DATA);
+        Path file = Files.write(folder.resolve("film.bin"), Cli.bytes(250 * Chunk.MAX_BYTES, 4));
         try (TestNode node = TestNode.start(Map.of("slots", "100"))) {
             Cli.Run run = Cli.run("put", file, "--server", node.uri(""));
             assertThat(run.code()).isEqualTo(3);
@@ -79,7 +79,7 @@ class RealNodeIT {
             try (TestNode other = TestNode.start()) {
                 assertThat(Cli.run("put", file, "--copies", 1, "--server", node.uri(""), "--server", other.uri(""))
                         .code()).isZero();
-                assertThat(other.database().number("SELECT count(*) FROM apidrive.chunk")).isEqualTo(CHUNKS - 100);
+                assertThat(other.database().number("SELECT count(*) FROM apidrive.chunk")).isEqualTo(150);
             }
         }
     }

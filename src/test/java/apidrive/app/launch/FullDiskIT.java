@@ -123,8 +123,8 @@ class FullDiskIT {
     }
 
     private static void start() throws Exception {
-        node = WarProcess.start(folder.resolve("log"), "--port", "0", "--data", disk.resolve("data").toString(),
-                "--cache-bytes", "0", "--restore-window", "PT0S");
+        node = WarProcess.command(folder.resolve("log"), "serve", "--port", "0", "--data",
+                disk.resolve("data").toString(), "--cache-bytes", "0", "--restore-window", "PT0S");
         url = node.awaitUrl();
     }
 

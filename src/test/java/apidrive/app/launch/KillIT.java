@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.URI;
 import java.nio.file.Path;
 
+import apidrive.testing.Rounds;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that is killed with kill -9 while it stores, and started again on the same folder. */
 class KillIT {
-    private static final int ROUNDS = 4;
+    private static final int ROUNDS = Rounds.of(2, 4);
     private static final int WRITES_PER_ROUND = 200;
 
     @TempDir

@@ -61,25 +61,12 @@ class OperatorsIT {
     }
 
     @Test
-    void needs_no_external_program_even_for_metadata() throws Exception {
-        try (TestDatabase database = TestDatabase.withPartitions();
-             WarProcess node = WarProcess.start(List.of("/usr/bin/env", "PATH=/nonexistent"), folder.resolve("log"),
-                     Path.of(System.getProperty("apidrive-test.war")), options(database, List.of("--port", "0")))) {
-            URI url = node.awaitUrl();
-            byte[] data = "text that a program is to look at".getBytes();
-            assertThat(send("PUT", url, "/dtfc/text.txt", data).status()).isEqualTo(200);
-            assertThat(send("GET", url, "/" + hash("SHA-512", data), null).bytes()).isEqualTo(data);
-            Reply metadata = send("GET", url, "/" + hash("SHA-512", data) + "/ffmetadata", null);
-            assertThat(metadata.text()).contains("\"metadata\":{");
-            assertThat(metadata.status()).isEqualTo(200);
-        }
-    }
-
-    @Test
-    void logs_each_request_without_ids_or_secrets() throws Exception {
+    void logs_requests_without_ids_or_secrets_and_needs_no_external_program() throws Exception {
         Path log = folder.resolve("access.log");
         try (TestDatabase database = TestDatabase.withPartitions();
-             WarProcess node = begin(database, List.of("--port", "0", "--access-log", log.toString()))) {
+             WarProcess node = WarProcess.start(List.of("/usr/bin/env", "PATH=/nonexistent"), folder.resolve("log"),
+                     Path.of(System.getProperty("apidrive-test.war")),
+                     options(database, List.of("--port", "0", "--access-log", log.toString())))) {
             URI url = node.awaitUrl();
             byte[] data = "a note".getBytes();
             String sha512 = hash("SHA-512", data);
@@ -98,6 +85,7 @@ class OperatorsIT {
             assertThat(lines.get(2)).matches(prefix + "\"GET /sos/fetch/\\.\\.\\. HTTP/1\\.1\" 200 .*");
             assertThat(lines.get(3)).matches(prefix + "\"GET /blob/\\.\\.\\. HTTP/1\\.1\" 404 .*");
             assertThat(lines.get(4)).matches(prefix + "\"GET /api/drive/object/\\.\\.\\. HTTP/1\\.1\" 404 .*");
+            assertReturnsFileAndMetadata(url);
         }
     }
 
@@ -117,6 +105,15 @@ class OperatorsIT {
             assertThat(send("DELETE", url, "/" + hash("SHA-512", file), null).status()).isEqualTo(200);
             await().untilAsserted(() -> assertThat(slots(url)).isLessThanOrEqualTo(used + 1));
         }
+    }
+
+    private static void assertReturnsFileAndMetadata(URI url) throws Exception {
+        byte[] data = "text that a program is to look at".getBytes();
+        assertThat(send("PUT", url, "/dtfc/text.txt", data).status()).isEqualTo(200);
+        assertThat(send("GET", url, "/" + hash("SHA-512", data), null).bytes()).isEqualTo(data);
+        Reply metadata = send("GET", url, "/" + hash("SHA-512", data) + "/ffmetadata", null);
+        assertThat(metadata.text()).contains("\"metadata\":{");
+        assertThat(metadata.status()).isEqualTo(200);
     }
 
     private WarProcess begin(TestDatabase database, List<String> more) throws IOException {

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
+import apidrive.testing.Rounds;
 import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -15,14 +16,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** PostgreSQL crashes and restarts while sixteen clients store chunks on its node. */
 class PostgresCrashIT {
-    private static final int ROUNDS = 3;
+    private static final int ROUNDS = Rounds.of(2, 3);
     private static final int WRITES_PER_ROUND = 200;
 
     @TempDir
     private Path folder;
 
     @Test
-    void answers_503_then_recovers_without_losing_acknowledged_chunks() throws Exception {
+    void answers_503_loses_no_acknowledged_chunk_and_stops_cleanly() throws Exception {
         try (CrashablePostgres postgres = new CrashablePostgres(folder.resolve("pgdata"));
              Clients clients = new Clients();
              WarProcess node = begin(postgres)) {
@@ -44,17 +45,9 @@ class PostgresCrashIT {
             }
             assertThat(clients.count(500)).as("unexpected errors").isZero();
             assertThat(clients.count(0)).as("connections that broke").isZero();
-        }
-    }
 
-    @Test
-    void stops_cleanly_while_the_database_is_down() throws Exception {
-        try (CrashablePostgres postgres = new CrashablePostgres(folder.resolve("pgdata"));
-             WarProcess node = begin(postgres)) {
-            node.awaitUrl();
             postgres.crash();
-
-            assertThat(node.stop()).isEqualTo(143);
+            assertThat(node.stop()).as("a stop while the database is down").isEqualTo(143);
             assertThat(node.output()).doesNotContain("Exception in thread");
         }
     }

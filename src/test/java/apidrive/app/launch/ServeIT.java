@@ -35,8 +35,8 @@ class ServeIT {
     @Test
     void reports_all_invalid_settings_and_exits_with_2() throws Exception {
         Path file = Files.writeString(folder.resolve("apidrive.properties"), "slotz = 3\nlifetime = tomorrow\n");
-        try (WarProcess node = WarProcess.start(folder.resolve("log"), "--config", file.toString(), "--port", "99999",
-                "--slots", "many", "--data", folder.resolve("data").toString())) {
+        try (WarProcess node = WarProcess.command(folder.resolve("log"), "serve", "--config", file.toString(),
+                "--port", "99999", "--slots", "many", "--data", folder.resolve("data").toString())) {
             assertThat(node.awaitExit()).isEqualTo(2);
             assertThat(node.output())
                     .contains("4 errors", "slotz", "APIDRIVE_LIFETIME", "APIDRIVE_PORT", "APIDRIVE_SLOTS")
@@ -77,7 +77,7 @@ class ServeIT {
     }
 
     @Test
-    void an_extra_port_serves_only_its_own_protocols() throws Exception {
+    void serves_its_libraries_and_on_an_extra_port_only_that_protocol() throws Exception {
         int port = Ports.next();
         try (WarProcess node = WarProcess.start(folder.resolve("log"), "--port", "0", "--data",
                 folder.resolve("data").toString(),
@@ -88,21 +88,13 @@ class ServeIT {
             assertThat(get("http://127.0.0.1:" + port + "/alive")).isEqualTo("200 alive");
             assertThat(get("http://127.0.0.1:" + port + "/health/ready"))
                     .isEqualTo("404 404 - content is not hosted here.");
+            assertServesLibraries(url);
         }
     }
 
     @Test
-    void the_war_fits_the_documented_upload_limit_and_serves_its_libraries() throws Exception {
+    void the_war_fits_the_documented_upload_limit() throws Exception {
         assertThat(Files.size(Path.of(System.getProperty("apidrive-test.war")))).isLessThan(80 << 20);
-        try (WarProcess node = WarProcess.start(folder.resolve("log"), "--port", "0", "--data",
-                folder.resolve("data").toString())) {
-            URI url = node.awaitUrl();
-            for (String file : List.of("chart.js", "js-sha256.js", "pdfjs/pdf.mjs", "pdfjs/pdf.worker.mjs",
-                    "pdfjs/standard_fonts/FoxitSerif.pfb", "pdfjs/cmaps/H.bcmap",
-                    "pdfjs/wasm/openjpeg_nowasm_fallback.js")) {
-                assertThat(get(url + "/lib/" + file)).as(file).startsWith("200 ");
-            }
-        }
     }
 
     @Test
@@ -134,6 +126,14 @@ class ServeIT {
             assertThat(servers(home.toString())).isEmpty();
         } finally {
             delete(home);
+        }
+    }
+
+    private static void assertServesLibraries(URI url) {
+        for (String file : List.of("chart.js", "js-sha256.js", "pdfjs/pdf.mjs", "pdfjs/pdf.worker.mjs",
+                "pdfjs/standard_fonts/FoxitSerif.pfb", "pdfjs/cmaps/H.bcmap",
+                "pdfjs/wasm/openjpeg_nowasm_fallback.js")) {
+            assertThat(get(url + "/lib/" + file)).as(file).startsWith("200 ");
         }
     }
 

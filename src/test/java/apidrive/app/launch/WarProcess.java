@@ -11,6 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import apidrive.app.postgres.UnpackedPrograms;
+
 /** Runs the packaged WAR in a separate process: {@code java -jar apidrive.war serve}. */
 public final class WarProcess implements AutoCloseable {
     /** The argument of {@code java} for a process that hashes much data. */
@@ -21,6 +23,7 @@ public final class WarProcess implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(40);
     private static final long POLL_MILLIS = 20;
     private static final String QUICK = "-XX:TieredStopAtLevel=1";  // a short-lived process gains nothing from C2
+    private static final String FEW_COLLECTIONS = "-XX:MetaspaceSize=256m";  // loading classes causes none
 
     private final Process process;
     private final Path log;
@@ -30,24 +33,37 @@ public final class WarProcess implements AutoCloseable {
         this.log = log;
     }
 
-    /** Starts {@code serve} with these options. Its output goes to {@code log}, its temporary files next to it. */
+    /**
+     * Starts {@code serve} with these options. Its output goes to {@code log}, its temporary files next to it. A node
+     * with an embedded database gets a copy of the {@link UnpackedPrograms}.
+     */
     public static WarProcess start(Path log, String... options) throws IOException {
         return start(List.of(), log, Path.of(System.getProperty("apidrive-test.war")), options);
     }
 
     /** Starts {@code serve} for uploads of hundreds of MiB. Fast digests need the optimizing compiler. */
     public static WarProcess startOptimized(Path log, String... options) throws IOException {
+        copyPrograms(List.of(options));
         return start(List.of(), OPTIMIZED, log, Path.of(System.getProperty("apidrive-test.war")), serve(options));
     }
 
-    /** Starts any command; the first argument is its name. */
+    /** Starts any command, and prepares nothing for it; the first argument is its name. */
     public static WarProcess command(Path log, String... arguments) throws IOException {
         return start(List.of(), QUICK, log, Path.of(System.getProperty("apidrive-test.war")), List.of(arguments));
     }
 
     /** Starts {@code serve} through a wrapper program, for example one that changes the user. */
     public static WarProcess start(List<String> wrapper, Path log, Path war, String... options) throws IOException {
+        if (wrapper.isEmpty()) {  // after a change of the user, the copy would have the wrong owner
+            copyPrograms(List.of(options));
+        }
         return start(wrapper, QUICK, log, war, serve(options));
+    }
+
+    private static void copyPrograms(List<String> options) throws IOException {
+        if (options.contains("--data") && !options.contains("--jdbc-url")) {
+            UnpackedPrograms.copyInto(Path.of(options.get(options.indexOf("--data") + 1)));
+        }
     }
 
     private static List<String> serve(String... options) {
@@ -60,14 +76,14 @@ public final class WarProcess implements AutoCloseable {
             List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>(wrapper);
         command.addAll(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
-                "-XX:+UseSerialGC", "-XX:MetaspaceSize=256m", compilation,
+                "-XX:+UseSerialGC", FEW_COLLECTIONS, compilation,
                 "-Djava.io.tmpdir=" + log.toAbsolutePath().getParent(), "-jar", war.toString()));
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(Files.writeString(log, "").toFile()));
         builder.environment().keySet().removeIf(key -> key.startsWith("APIDRIVE_"));
         if (arguments.get(0).equals("demo")) {
-            builder.environment().put("JDK_JAVA_OPTIONS", QUICK);  // for its nodes
+            builder.environment().put("JDK_JAVA_OPTIONS", QUICK + " " + FEW_COLLECTIONS);  // for its nodes
         }
         return new WarProcess(builder.start(), log);
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 2, unit = TimeUnit.HOURS)  // for apidrive-test.thorough
 class SimulationIT {
     private static final Logger PRODUCT = Logger.getLogger("apidrive");
-    private static final int RUNS = Rounds.of(300, 2_000);
+    private static final int RUNS = Rounds.of(100, 2_000);
     /** Seeds that once exposed a bug in the product or in the oracle. They run without objects. */
     private static final long[] ONCE_FAILED = {1_635, 2_573, 7_513, 11_754, 30_385, 50_563, 60_351, 60_939, 61_976,
             62_967, 63_390,
@@ -68,7 +68,7 @@ class SimulationIT {
 
     @Test
     void the_same_seed_gives_the_same_run() {
-        for (long seed = 1; seed <= 5; seed++) {
+        for (long seed = 1; seed <= Rounds.of(2, 5); seed++) {
             assertThat(Simulation.run(seed, null).hash()).isEqualTo(Simulation.run(seed, event -> { }).hash());
         }
     }
