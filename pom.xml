@@ -657,6 +657,7 @@
             </goals>
             <configuration>
               <forkCount>3</forkCount>  <!-- each has ports and folders of its own, and waits for processes to start and end -->
+              <runOrder>alphabetical</runOrder>  <!-- the longest, in apidrive.app, do not run alone at the end -->
               <trimStackTrace>false</trimStackTrace>
               <systemPropertyVariables>
                 <apidrive-test.war>${project.build.directory}/${project.build.finalName}.war</apidrive-test.war>
