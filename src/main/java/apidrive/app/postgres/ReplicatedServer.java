@@ -26,10 +26,10 @@ public final class ReplicatedServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedServer.class);
     private static final Duration START_TIMEOUT = Duration.ofSeconds(5);  // a longer recovery goes on by itself
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(12);  // longer than wal_sender_timeout
-    /** Statements and details stay out of the log, because they contain names and passwords. */
+    /** The log gets only fatal errors. Statements, details and changed settings contain names and passwords. */
     private static final String SETTINGS = " -c restart_after_crash=off -c wal_retrieve_retry_interval=100ms"
             + " -c wal_sender_timeout=10s -c wal_receiver_timeout=10s -c wal_receiver_status_interval=1s"
-            + " -c log_min_error_statement=panic -c log_error_verbosity=terse -c log_checkpoints=off";
+            + " -c log_min_messages=fatal -c log_min_error_statement=panic -c log_error_verbosity=terse";
     private static final long MAX_KEPT_WAL_MIB = 256;  // for an absent standby: about 100,000 changes of files
     private static final int KEPT_WAL_DIVISOR = 32;  // of the free space
     private static final int CLONE_WAL_DIVISOR = 8;
@@ -91,8 +91,7 @@ public final class ReplicatedServer implements AutoCloseable {
     public void restart() throws IOException {
         process.stop(STOP_TIMEOUT);
         setup.writeAccess();
-        setup.writeIfChanged("postgresql.auto.conf", "synchronous_standby_names = '" + NO_STANDBY + "'\n"
-                + "max_connections = " + plan.connections() + "\n");  // or each reload logs that of initdb as an error
+        setup.writeIfChanged("postgresql.auto.conf", "synchronous_standby_names = '" + NO_STANDBY + "'\n");
         Files.write(data.resolve("standby.signal"), new byte[0]);
         port = setup.choosePort(port);
         long freeBytes = data.toFile().getUsableSpace();
