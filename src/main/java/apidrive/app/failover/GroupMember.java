@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 
 import apidrive.app.database.DirectoryLocation;
 import apidrive.app.postgres.EmbeddedDirectory;
+import apidrive.app.postgres.FolderLock;
 import apidrive.app.postgres.ReplicatedServer;
 import apidrive.app.postgres.ServerPlan;
 import apidrive.cluster.failover.DirectoryGroup;
@@ -44,7 +45,7 @@ final class GroupMember implements AutoCloseable {
     private final UUID group;
     private final Setup setup;
     private final Path raftFolder;
-    private final boolean canVote;
+    private final Optional<FolderLock> lock;  // empty if this node cannot be a voter
     /** Follows the record while a step takes long, such as a clone. */
     private final ExecutorService follower = Executors.newSingleThreadExecutor(Threads.named("apidrive-roster"));
     private final RaftRegister register;
@@ -63,8 +64,14 @@ final class GroupMember implements AutoCloseable {
             }
             files.assignTo(group);
         }
-        this.canVote = files.group().equals(Optional.of(group));
-        this.register = RaftRegister.open(raftFolder, group, setup.peers(), this::noticeChange);
+        this.lock = files.group().filter(group::equals)
+                .map(own -> FolderLock.acquire(EmbeddedDirectory.folder(setup.home())));
+        try {
+            this.register = RaftRegister.open(raftFolder, group, setup.peers(), this::noticeChange);
+        } catch (RuntimeException e) {
+            lock.ifPresent(FolderLock::close);
+            throw e;
+        }
         noticeChange();
     }
 
@@ -97,7 +104,7 @@ final class GroupMember implements AutoCloseable {
     /** Does one step; returns how long to wait for a change of the record before the next. */
     Duration step() throws SQLException, IOException {
         Optional<RaftRegister.Value> value = register.current().filter(current -> hasMajority());
-        if (!canVote || value.isEmpty()) {
+        if (lock.isEmpty() || value.isEmpty()) {
             keeper.ifPresent(ServerKeeper::pause);
             return IDLE;
         }
@@ -125,6 +132,7 @@ final class GroupMember implements AutoCloseable {
         register.close();
         follower.shutdown();
         closeKeeper();
+        lock.ifPresent(FolderLock::close);
         try {
             follower.awaitTermination(MAJORITY_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException e) {

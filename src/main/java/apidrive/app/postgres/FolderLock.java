@@ -18,7 +18,7 @@ public final class FolderLock implements AutoCloseable {
     }
 
     /** Creates the folder, and locks it. Throws {@link IllegalStateException} with a message for the operator. */
-    static FolderLock acquire(Path folder) {
+    public static FolderLock acquire(Path folder) {
         try {
             Folders.create(folder);
             FileChannel channel =

@@ -39,7 +39,6 @@ public final class ReplicatedServer implements AutoCloseable {
     private final ServerPlan plan;
     private final ServerSetup setup;
     private final ServerProcess process;
-    private final FolderLock lock;
     private final Path data;
     private final Path oldData;
     private final Path draft;
@@ -50,28 +49,19 @@ public final class ReplicatedServer implements AutoCloseable {
         this.plan = plan;
         this.setup = new ServerSetup(plan);
         this.process = new ServerProcess(plan);
-        this.lock = FolderLock.acquire(plan.folder());
         this.data = ServerSetup.data(plan.folder());
         this.oldData = data.resolveSibling(data.getFileName() + ".old");
         this.draft = plan.folder().resolve("draft");
         this.log = plan.folder().resolve("postgresql.log");
     }
 
-    /**
-     * Locks the directory's folder below the node's, and stops a server that a killed node has left there.
-     * Throws {@link IllegalStateException} if another process has the folder.
-     */
+    /** Stops a server that a killed node has left. The caller has the {@link FolderLock} of the directory's folder. */
     public static ReplicatedServer open(Path home, ServerPlan.Exposure exposure) throws IOException {
         ReplicatedServer server = new ReplicatedServer(new ServerPlan(home, EmbeddedDirectory.folder(home),
                 EmbeddedDirectory.CONNECTIONS, Optional.of(exposure)));
-        try {
-            server.process.stop(STOP_TIMEOUT);
-            server.port = server.setup.choosePort();
-            return server;
-        } catch (IOException | RuntimeException e) {
-            server.lock.close();
-            throw e;
-        }
+        server.process.stop(STOP_TIMEOUT);
+        server.port = server.setup.choosePort();
+        return server;
     }
 
     /** Returns the port. It changes at a restart only if another program has taken it. */
@@ -175,10 +165,10 @@ public final class ReplicatedServer implements AutoCloseable {
         }
     }
 
-    /** Stops the server, and unlocks the folder. */
+    /** Stops the server. */
     @Override
     public void close() {
-        try (lock) {
+        try {
             process.stop(STOP_TIMEOUT);
         } catch (IOException e) {
             LOG.warn("the directory's PostgreSQL has not stopped yet cause={}", e.getMessage());
