@@ -31,7 +31,8 @@
       <item name="Install" href="install.html"/>
       <item name="Run a network" href="network.html"/>
       <item name="Restore the directory" href="restoring.html"/>
-      <item name="High availability" href="high-availability.html"/>
+      <item name="Survive the loss of a machine" href="failover.html"/>
+      <item name="High availability with your own PostgreSQL" href="high-availability.html"/>
       <item name="Settings" href="settings.html"/>
       <item name="Accounts and groups" href="accounts.html"/>
       <item name="Security" href="security.html"/>
