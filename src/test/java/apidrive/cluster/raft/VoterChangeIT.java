@@ -9,9 +9,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
+import io.microraft.model.message.RaftMessage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,7 +63,7 @@ class VoterChangeIT {
     @Test
     void a_voter_with_a_damaged_state_returns_as_another_voter() throws IOException {
         group.setVoters(a, b, c);
-        UUID lost = c.register.id();
+        Voter lost = c.voter();
         c.kill();
         Path file = c.folder.resolve("state");
         Files.writeString(file, Files.readString(file).replaceFirst("\n.{4}", "\nAAAA"));
@@ -70,11 +72,23 @@ class VoterChangeIT {
         write(a, "second");
         awaitText("second", c);
 
-        assertThat(c.register.id()).isNotEqualTo(lost);
-        assertThat(RaftRegister.lastSaved(c.folder)).as("messages for the old id are dropped").isEmpty();
+        assertThat(c.register.id()).isNotEqualTo(lost.id());
         group.setVoters(a, b, c);
         b.kill();
         write(c, "third");
+    }
+
+    @Test
+    void a_message_for_an_earlier_voter_id_is_dropped() {
+        Voter earlier = c.voter();
+        c.register.retire();
+        c.register.prepareToVote();
+
+        requestVote(earlier, 9);
+        requestVote(c.voter(), 7);
+
+        until(() -> SavedState.read(c.folder).orElseThrow().term() > 0);
+        assertThat(SavedState.read(c.folder).orElseThrow().term()).isEqualTo(7);
     }
 
     @Test
@@ -136,5 +150,12 @@ class VoterChangeIT {
         }
 
         assertThat(a.register.current().orElseThrow().voters()).hasSize(3);
+    }
+
+    private void requestVote(Voter receiver, int term) {
+        Outbox outbox = new Outbox(new SealedCalls(group.id, b.id(), b.client, RegisterGroup.KEY), Map::of);
+        RaftMessage request = LogCodec.MODELS.createVoteRequestBuilder().setGroupId(group.id)
+                .setSender(new Endpoint(b.voter())).setTerm(term).build();
+        until(() -> outbox.sendNow(receiver, request).handle((answer, failure) -> failure == null).join());
     }
 }
