@@ -110,6 +110,25 @@ groups:
           summary: "The directory confirms changes before a standby has them"
           action: "A failover can lose confirmed changes. Set synchronous_standby_names, or synchronous_mode_strict in Patroni."
 
+      # Fires only for a drive that could lose a machine within the last week. A restart of a node takes less time.
+      - alert: ApiDriveNoMachineMayFail
+        expr: >-
+          max by (job) (apidrive_machines_may_fail{job="apidrive"}) == 0
+          and max by (job) (max_over_time(apidrive_machines_may_fail{job="apidrive"}[7d])) > 0
+        for: 30m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The loss of one more machine can stop the drive"
+          action: "The overview of the admin page, or 'apidrive status', says why and what to do."
+
+      # One failover needs no operator.
+      - alert: ApiDriveRepeatedFailovers
+        expr: max by (job) (apidrive_directory_failovers{job="apidrive"}) >= 3
+        labels: {severity: ticket}
+        annotations:
+          summary: "The primary of the directory has failed {{ $value }} times in 24 hours"
+          action: "The view Servers of the admin page lists the failovers. Check the logs, disks and network of those servers."
+
       - alert: ApiDriveInternalErrors
         expr: sum by (job, node, instance) (rate(apidrive_http_requests_seconds_count{job="apidrive", status="500"}[5m])) > 0
         for: 5m

@@ -140,6 +140,39 @@ tests:
               summary: The directory confirms changes before a standby has them
               action: "A failover can lose confirmed changes. Set synchronous_standby_names, or synchronous_mode_strict in Patroni."
 
+  - name: a single node, which may never fail
+    interval: 1m
+    input_series:
+      - series: apidrive_machines_may_fail{job="apidrive", instance="a", node="a"}
+        values: 0x60
+    alert_rule_test:
+      - {eval_time: 50m, alertname: ApiDriveNoMachineMayFail}
+
+  - name: the primary fails three times, and one of three machines stays away
+    interval: 1m
+    input_series:
+      - series: apidrive_machines_may_fail{job="apidrive", instance="a", node="a"}
+        values: 1x10 0x50
+      - series: apidrive_directory_failovers{job="apidrive", instance="a", node="a"}
+        values: 1x10 3x50
+    alert_rule_test:
+      - {eval_time: 5m, alertname: ApiDriveRepeatedFailovers}
+      - {eval_time: 30m, alertname: ApiDriveNoMachineMayFail}
+      - eval_time: 50m
+        alertname: ApiDriveNoMachineMayFail
+        exp_alerts:
+          - exp_labels: {job: apidrive, severity: ticket}
+            exp_annotations:
+              summary: The loss of one more machine can stop the drive
+              action: "The overview of the admin page, or 'apidrive status', says why and what to do."
+      - eval_time: 15m
+        alertname: ApiDriveRepeatedFailovers
+        exp_alerts:
+          - exp_labels: {job: apidrive, severity: ticket}
+            exp_annotations:
+              summary: The primary of the directory has failed 3 times in 24 hours
+              action: "The view Servers of the admin page lists the failovers. Check the logs, disks and network of those servers."
+
   - name: two WARs on one database that is nearly full
     interval: 1m
     input_series:

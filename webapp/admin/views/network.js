@@ -7,6 +7,7 @@ import { poll, pollStatus } from '../poll.js';
 import { plural } from '../format.js';
 import { copiesCard, copiesUnknown } from './network/copies.js';
 import { addServer, forget } from './network/dialogs.js';
+import { directoryCard } from './network/directory.js';
 import { countServers, fetchServers } from './network/members.js';
 import { joinForm, ownState } from './network/own.js';
 import { Servers } from './network/servers.js';
@@ -23,7 +24,8 @@ export const network = {
     const node = await api.get('node');
     const servers = new Servers(() => attempt(refresh));
     const { status, onEnd } = pollStatus(attempt);
-    const box = { copies: el('div'), silent: el('div'), count: el('h2'), servers: el('div'), state: el('div') };
+    const box = { copies: el('div'), silent: el('div'), count: el('h2'), servers: el('div'), directory: el('div'),
+      state: el('div') };
     let known = new Map(); // servers by their id
     let list = { servers: [], next: null };
     let risk = { Servers: [] };
@@ -42,6 +44,7 @@ export const network = {
       morphChildren(box.copies, [copiesCard(repair.Copies, here.Members)]);
       morphChildren(box.count, [countServers(list, here)]);
       morphChildren(box.servers, servers.draw(node.Id, risk.Servers, directory));
+      morphChildren(box.directory, [directoryCard(directory, tools)]);
       const used = known.get(node.Id)?.Slots.Used ?? repair.Drain.Left;
       morphChildren(box.state, ownState(here, node, repair.Drain, used));
     };
@@ -88,6 +91,7 @@ export const network = {
       card('', el('div', { class: 'head' }, box.count,
         el('button', { class: 'button', type: 'button', click: addServer }, 'Add a server')),
       servers.filter, box.servers),
+      box.directory,
       el('div', { class: 'grid wide' },
         card('This server', box.state),
         card('Join a network',

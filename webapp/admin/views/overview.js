@@ -2,11 +2,12 @@
 
 import { unreachable } from '../../shared/http.js';
 import * as api from '../api.js';
-import { isStorageServer, lacksDirectory } from '../directory.js';
+import { isStorageServer, lacksDirectory, withCommands } from '../directory.js';
 import { el } from '../dom.js';
 import { morphChildren } from '../morph.js';
 import { poll } from '../poll.js';
 import { bytes, plural } from '../format.js';
+import { recentFailover } from './network/directory.js';
 import { fetchServers } from './network/members.js';
 import { activityCard, serversCard, spacesCard } from './overview/cards.js';
 import { masterKeyCard } from './overview/master-key.js';
@@ -58,7 +59,7 @@ export const overview = {
       const isComplete = names.every((name) => name in known || failures.has(name));
       morphChildren(view, [
         stateLine(known, problems, isComplete),
-        namesLine(known.directory),
+        known.directory ? safetyLines(known.directory) : null,
         problems.length === 0 ? null
           : el('ul', { class: 'problems', 'data-key': 'problems', 'aria-label': 'Needs attention' },
             problems.map((problem) => problemItem(problem, tools))),
@@ -110,9 +111,11 @@ function stateLine({ storage, spaces, repair, directory }, problems, isComplete)
     el('span', { class: kind, 'data-key': 'state', 'aria-live': 'polite' }, state));
 }
 
-/** Where the names are, and what the loss of that place would cost. */
-function namesLine(directory) {
+/** How many machines may fail now, and a recent failover. During an outage, the first problem says more. */
+function safetyLines(directory) {
   const text = isStorageServer(directory) ? `${directory.Reason} A full server shows the state of the drive.`
-    : directory?.Safety?.Summary;
-  return text ? el('p', { class: 'names', 'data-key': 'names' }, text) : null;
+    : directory.State === 'up' && directory.Summary;
+  const failover = recentFailover(directory);
+  return text ? el('div', { class: 'names', 'data-key': 'names' }, el('p', {}, withCommands(text)),
+    failover && el('p', {}, failover, ' ', el('a', { href: '#network' }, 'All failovers'))) : null;
 }

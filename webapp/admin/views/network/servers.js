@@ -77,6 +77,7 @@ export class Servers {
       table('Servers', [
         { title: 'Server', cell: (server) => nameCell(server, own) },
         { title: 'Role', cell: (server) => role(server, directory) },
+        partColumn(directory),
         { title: 'Zone', cell: (server) => [server.Zone,
           server.Group === DEFAULT_GROUP ? null : el('p', { class: 'under' }, `group ${server.Group}`)] },
         { title: 'State', cell: (server) => state(server.State) },
@@ -107,11 +108,25 @@ export function state(name) {
   return el('span', { class: `pill ${STATE_CLASSES[name] ?? 'warm'}` }, name);
 }
 
-/** What a server does: its role, and below it what it does for the directory. */
+/** What a server does: its role, and below it whether it runs the jobs of the directory. */
 export function role({ Id, Role }, directory) {
-  const duties = [Id === directory?.Server && 'has the directory',
-    Id === directory?.JobServer && (Id === directory.Server ? 'runs its jobs' : 'runs the directory’s jobs')];
-  return el('div', {}, Role, duties.filter(Boolean).map((duty) => el('p', { class: 'under' }, duty)));
+  return el('div', {}, Role,
+    Id === directory?.JobServer && el('p', { class: 'under' }, 'runs the directory’s jobs'));
+}
+
+/** The column for the part of each server in the directory; hidden if no server has one. */
+export const partColumn = (directory) => ({
+  title: 'Directory', has: () => Boolean(directory?.Server), cell: (server) => part(server, directory),
+});
+
+function part({ Id }, { Server, Servers: voters }) {
+  const { Part, LagBytes, Leaving } = voters.find((voter) => voter.Id === Id)
+    ?? { Part: Id === Server ? 'primary' : 'none' };
+  const lag = LagBytes === 0 ? 'up to date' : `${bytes(LagBytes ?? 0)} behind`;
+  const notes = { standby: LagBytes === null ? 'not connected' : lag, joining: 'getting its copy' };
+  const note = Leaving ? 'leaving' : notes[Part];
+  return el('div', {}, el(Part === 'primary' ? 'b' : 'span', { class: Part === 'none' && 'soft' }, Part),
+    note && el('p', { class: 'under' }, note));
 }
 
 /** A URL without its scheme and trailing slash. */

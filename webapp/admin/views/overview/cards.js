@@ -3,7 +3,7 @@
 import { el, meter, svg, table } from '../../dom.js';
 import { bytes, plural } from '../../format.js';
 import { addServer } from '../network/dialogs.js';
-import { host, role, spaceUsed, state } from '../network/servers.js';
+import { host, partColumn, role, spaceUsed, state } from '../network/servers.js';
 
 const MAX_SERVERS = 8;
 const MAX_SPACES = 5;
@@ -18,6 +18,7 @@ export function serversCard(servers, directory) {
       { title: 'Name', cell: ({ Url, Zone }) => el('div', { class: 'named' }, el('div', {},
         el('a', { href: '#network' }, host(Url)), ' ', Zone !== 'default' && el('span', { class: 'soft' }, Zone))) },
       { title: 'Role', has: () => servers.length > 1, cell: (server) => role(server, directory) },
+      ...(servers.length > 1 ? [partColumn(directory)] : []),
       { title: 'State', cell: (server) => state(server.State) },
       { title: 'Space used', kind: 'half', cell: (server) => spaceUsed(server.Slots) },
     ], sorted.slice(0, MAX_SERVERS), '', (server) => server.Id),

@@ -1,5 +1,6 @@
 // The problems of the directory, in the form of problems.js. The server chooses their words.
 
+import { sentence } from '../../../shared/format.js';
 import { isStorageServer } from '../../directory.js';
 import { ago } from '../../format.js';
 import { runJob } from '../jobs.js';
@@ -14,14 +15,21 @@ export function directoryAway(directory) {
   if (directory.State === 'up' || isStorageServer(directory)) {
     return false;
   }
-  const { Reason, Advice, Hosts, DumpedAt } = directory;
+  const { Reason, Advice, Hosts, Servers, DumpedAt } = directory;
   return {
     key: 'directory', kind: 'bad', state: 'directory unavailable', title: 'Files and accounts are unavailable',
     text: [Reason, Advice].join(' '), actions: [GUIDE],
-    note: [Hosts.length > 0 && `Its database: ${list.format(Hosts)}.`,
+    note: [Hosts.length > 0 && `${Servers.length > 0 ? 'Its last primary' : 'Its database'}: ${list.format(Hosts)}.`,
       DumpedAt && `Last known dump: ${ago(DumpedAt)}.`].filter(Boolean).join(' '),
   };
 }
+
+/** A failure of this server's own PostgreSQL for the directory. */
+export const localProblem = ({ LocalProblem }) => LocalProblem && {
+  key: 'local', state: 'a copy of the names is missing',
+  title: 'The copy of the directory on this server does not work',
+  text: sentence(LocalProblem), note: 'The server keeps trying. Its log has the details.', actions: [ALERTS],
+};
 
 /** The warnings about a directory that is up. `others` are the settings that another problem already names. */
 export function directoryWarnings({ Safety }, jobs, others, tools) {

@@ -13,7 +13,7 @@ import { missingCopies } from '../network/copies.js';
 import { addServer, forget } from '../network/dialogs.js';
 import { host } from '../network/servers.js';
 import { edit } from '../people/dialogs.js';
-import { directoryAway, directoryWarnings } from './directory.js';
+import { directoryAway, directoryWarnings, localProblem } from './directory.js';
 
 const NEARLY_FULL = 0.9;
 const RECENT_SAMPLES = 60; // five minutes
@@ -38,6 +38,7 @@ export function problemsOf(
     ['low', 'full'].includes(storage?.Disk) && diskFull(storage.Disk === 'low' ? 'nearly full' : 'full', tools),
     ...away.map((server) => serverAway(server, away.length, tools)),
     here && repair && copies(repair, here),
+    directory && localProblem(directory),
     ...(directory ? directoryWarnings(directory, jobs, storage?.UnsafeSettings ?? [], tools) : []),
     stores?.DegradedStripes > 0 && degraded(stores.DegradedStripes),
     stores?.FailingStores > 0 && storesFailing(stores),

@@ -14,6 +14,8 @@ import apidrive.api.admin.DocumentReader;
 import apidrive.api.admin.HistoryResource;
 import apidrive.api.admin.JobResource;
 import apidrive.api.admin.MetricHistory;
+import apidrive.api.admin.SafetyMonitor;
+import apidrive.api.admin.SwitchResource;
 import apidrive.api.admin.auth.FirstLink;
 import apidrive.api.admin.auth.SessionResource;
 import apidrive.api.admin.auth.TokenResource;
@@ -81,6 +83,7 @@ final class AdminModule implements AutoCloseable {
     private final DirectoryModule directoryModule;
     private final DirectoryConnection connection;
     private final DirectoryStatusJob directoryStatus;
+    private final SafetyMonitor safety;
     private final JobLock lock;
     private final Audit audit;
     private final MetricHistory history;
@@ -101,6 +104,9 @@ final class AdminModule implements AutoCloseable {
         this.connection = context.directory().connection();
         this.directoryModule = context.directory();
         this.directoryStatus = new DirectoryStatusJob(connection);
+        this.safety = new SafetyMonitor(connection, directoryModule.group(), storage.network().view(),
+                storage.network().membership().table(), config.network(),
+                () -> storage.replication().statusCollector().mayLackCopies(leaseClock.instant()));
         this.lock = context.jobLock();
         this.audit = new Audit(connection, config.url());
         this.history = new MetricHistory(context.metrics());
@@ -114,6 +120,10 @@ final class AdminModule implements AutoCloseable {
 
     DirectoryStatusJob directoryStatus() {
         return directoryStatus;
+    }
+
+    SafetyMonitor safety() {
+        return safety;
     }
 
     void start() {
@@ -158,7 +168,8 @@ final class AdminModule implements AutoCloseable {
                 new HistoryResource(history),
                 new JobResource(jobs, connection, lock, this::url, audit),
                 new DirectoryResource(connection, directoryStatus, lock, () -> directoryModule.place(this::url),
-                        storage.network().membership().table()::reachable, !config.network().isOpen()),
+                        safety, !config.network().isOpen()),
+                new SwitchResource(directoryModule.group(), safety::group, audit),
                 new ClientResource(database, traffic.quota(), traffic.limits(), clock, audit),
                 new ChunkAdminResource(table, storage.replication().chunks(), audit),
                 new BlockResource(table, storage.replication().blocker(), audit),

@@ -315,6 +315,7 @@ public final class Node implements AutoCloseable {
         metrics.registerObjects(objects);
         metrics.registerStores(pieces.problems());
         metrics.registerDirectory(context.directory().connection(), admin.directoryStatus(), context.jobLock());
+        metrics.registerFailover(admin.safety(), context.clock());
         metrics.registerJobs(jobs);
     }
 

@@ -1,10 +1,14 @@
 package apidrive.app;
 
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
+import apidrive.api.admin.GroupStatus;
+import apidrive.api.admin.SafetyMonitor;
 import apidrive.api.node.DirectoryStatusJob;
 import apidrive.api.node.DirectoryStatusJob.Status;
 import apidrive.api.node.Readiness;
@@ -135,6 +139,16 @@ final class NodeMetrics implements AutoCloseable {
                 status -> status.dump().copies());
         statusGauge(job, "apidrive.directory.undumped.seconds", "Age of the oldest change that is in no dump",
                 status -> status.undumpedFor().toSeconds());
+    }
+
+    void registerFailover(SafetyMonitor safety, InstantSource clock) {
+        gauge("apidrive.machines.may.fail", "Machines that may fail now without a loss or an operator",
+                safety::mayFail);
+        gauge("apidrive.directory.failovers", "Unplanned changes of the embedded primary in the last 24 hours",
+                () -> safety.group().map(group -> group.failuresSince(clock.instant().minus(Duration.ofDays(1))))
+                        .orElse(0L));
+        gauge("apidrive.directory.lag.bytes", "Log that the slowest embedded standby has yet to replay",
+                () -> safety.group().flatMap(GroupStatus::maxLag).map(Long::doubleValue).orElse(Double.NaN));
     }
 
     /** Registers counters for the jobs that have been started so far. */

@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 
 /** {@code status}: reports the directory in the words of the admin page. */
 @Command(name = "status", mixinStandardHelpOptions = true, description = {
-    "Says whether a server can use the directory, how many copies the names have, and what needs attention.",
+    "Says whether a server can use the directory, how many machines may fail, and what needs attention.",
     "Exits with 1 if it cannot tell, and with 4 if there is a warning."})
 final class StatusCommand extends Subcommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -27,6 +27,9 @@ final class StatusCommand extends Subcommand {
         Document directory = admin.directory(TIMEOUT);
         out().println(Table.value(directory, "Reason"));
         directory.text("Advice").map(Table::printable).ifPresent(out()::println);
+        out().println(Table.value(directory, "Summary"));
+        directory.text("LocalProblem").map(Table::printable)
+                .ifPresent(problem -> out().println("This server's copy of the directory does not work: " + problem));
         Optional<Document> safety = directory.get("Safety", Document.class);
         int code = safety.map(this::print).orElse(ExitCode.FAILED);
         out().flush();
@@ -34,7 +37,6 @@ final class StatusCommand extends Subcommand {
     }
 
     private int print(Document safety) {
-        out().println(Table.value(safety, "Summary"));
         List<?> listed = safety.get("Warnings", List.class).orElseGet(List::of);
         List<Document> warnings =
                 listed.stream().filter(Document.class::isInstance).map(Document.class::cast).toList();

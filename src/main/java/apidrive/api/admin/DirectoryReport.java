@@ -6,16 +6,15 @@ import java.util.List;
 import java.util.Optional;
 
 import apidrive.api.node.DirectoryStatusJob.Status;
+import apidrive.cluster.failover.Server;
 import apidrive.directory.connection.DirectoryCopies;
 
 /**
  * Says in words how safe the names are, so that the admin page and the command line say the same. Pure.
  *
- * @param hosts      the server that has the directory, or the hosts in the URL of a DBA's database
- * @param servers    the nodes of the network that answer; at least 1
  * @param makesDumps false in an open network
  */
-record DirectoryReport(Status status, List<String> hosts, int servers, boolean makesDumps) {
+record DirectoryReport(Status status, FaultTolerance tolerance, boolean makesDumps) {
     /** Dumps follow changes within an hour. */
     private static final Duration DUMP_OVERDUE = Duration.ofHours(2);
     private static final int DUMP_COPIES = 2;  // so that one outlives the server that has the directory
@@ -38,20 +37,12 @@ record DirectoryReport(Status status, List<String> hosts, int servers, boolean m
 
     /** Whether one machine, or one machine and its database, is all there is. */
     boolean isAlone() {
-        return servers == 1 && status.copies().total() == 1;
+        return tolerance.network().servers() == 1 && status.copies().total() == 1;
     }
 
-    /** One or two sentences: where the names are, and what the loss of that place costs. */
+    /** Says how many machines may fail now, and when the last dump was made. */
     String summary() {
-        DirectoryCopies copies = status.copies();
-        if (isAlone()) {
-            return "Files, names and accounts have one copy. They are only as safe as your backups.";
-        }
-        if (copies.total() == 1) {
-            return "Names and accounts have one copy, on " + String.join(" or ", hosts) + ". " + lastDump();
-        }
-        return "Names and accounts have " + copies.total() + " copies, and each change is on "
-                + copies.confirmed() + " of them before it is confirmed. " + lastDump();
+        return tolerance.sentence() + (isAlone() ? "" : " " + lastDump());
     }
 
     /** Returns the warnings, the gravest first. */
@@ -63,7 +54,7 @@ record DirectoryReport(Status status, List<String> hosts, int servers, boolean m
                     "No server that answers has them. Start the servers that are away; 'apidrive fsck' names the "
                     + "files."));
         }
-        replication().ifPresent(all::add);
+        tolerance.group().map(DirectoryReport::standbys).orElseGet(this::replication).ifPresent(all::add);
         if (!status.copies().unsafeSettings().isEmpty()) {
             all.add(new Warning("unsafe", "unsafe database", "A power cut can lose names and accounts", "Turn on "
                     + String.join(" and ", status.copies().unsafeSettings()) + " in the database of the directory."));
@@ -79,7 +70,19 @@ record DirectoryReport(Status status, List<String> hosts, int servers, boolean m
         return all;
     }
 
+    private static Optional<Warning> standbys(GroupStatus group) {
+        List<Server> staying = group.staying();
+        long atWork = staying.stream().filter(group::isAtWork).count();
+        if (atWork == staying.size()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Warning("standby", "a copy of the names is missing",
+                "Names and accounts are up to date on " + atWork + " of " + staying.size() + " servers",
+                "A server that joins or comes back gets its copy by itself."));
+    }
+
     private Optional<Warning> replication() {
+        List<String> hosts = tolerance.hosts();
         DirectoryCopies copies = status.copies();
         boolean isCluster = hosts.size() > 1 || copies.standbys().orElse(1) > 0;
         if (isCluster && !copies.isSynchronous()) {
@@ -106,7 +109,8 @@ record DirectoryReport(Status status, List<String> hosts, int servers, boolean m
             return dumpWarning("dump overdue", "Changes of the last " + span(status.undumpedFor()) + " are in no dump",
                     "If the directory is lost now, so are these changes. The job directory-dump says why it is late.");
         }
-        if (hasDump && status.hasFiles() && status.dump().copies() < Math.min(DUMP_COPIES, servers)) {
+        int possible = Math.min(DUMP_COPIES, tolerance.network().servers());
+        if (hasDump && status.hasFiles() && status.dump().copies() < possible) {
             return dumpWarning("dump has one copy", "The last dump is on one server only",
                     "It would be lost with that server. Check that the other servers answer and have room.");
         }
@@ -119,7 +123,7 @@ record DirectoryReport(Status status, List<String> hosts, int servers, boolean m
 
     private String lastDump() {
         if (!makesDumps) {
-            return "An open network makes no dumps of them, so keep backups.";
+            return "An open network makes no dumps of the names, so keep backups.";
         }
         return status.dump().dumpedAt().map(at -> "The last dump was made " + span(Duration.between(at, status.at()))
                 + " ago" + (status.dump().changedAt().isEmpty() ? ", and has all changes." : "."))

@@ -2,13 +2,14 @@ package apidrive.api.admin;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 import apidrive.api.node.DirectoryStatusJob;
 import apidrive.api.node.DirectoryStatusJob.Status;
 import apidrive.api.node.HealthResource;
+import apidrive.cluster.failover.Server;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.common.wire.NodeId;
@@ -35,38 +36,64 @@ public final class DirectoryResource {
     private final DirectoryStatusJob job;
     private final JobLock lock;
     private final Supplier<Place> place;
-    private final IntSupplier servers;
+    private final SafetyMonitor monitor;
     private final boolean makesDumps;
 
-    /** {@code servers} counts the nodes that answer, including this one. */
     public DirectoryResource(DirectoryConnection directory, DirectoryStatusJob job, JobLock lock,
-            Supplier<Place> place, IntSupplier servers, boolean makesDumps) {
+            Supplier<Place> place, SafetyMonitor monitor, boolean makesDumps) {
         this.directory = directory;
         this.job = job;
         this.lock = lock;
         this.place = place;
-        this.servers = servers;
+        this.monitor = monitor;
         this.makesDumps = makesDumps;
     }
 
     /** {@code Safety} is null unless the directory is up, and for the first seconds after that. */
     @GET
     public Document get() {
-        Place where = place.get();
+        Optional<GroupStatus> group = monitor.group();
+        Place where = group.map(status -> status.roster().primary()).map(DirectoryResource::place).orElseGet(place);
+        FaultTolerance tolerance = monitor.tolerance(group, where.hosts());
+        Optional<DirectoryReport> report =
+                job.current().map(status -> new DirectoryReport(status, tolerance, makesDumps));
         Optional<Instant> dumpedAt = job.lastKnown().flatMap(status -> status.dump().dumpedAt());
         return HealthResource.describe(directory.state())
                 .with("Server", where.server().map(NodeId::toString).orElse(null)).with("Hosts", where.hosts())
                 .with("JobServer", lock.holder().map(NodeId::toString).orElse(null))
-                .with("DumpedAt", dumpedAt.orElse(null))
-                .with("Safety", job.current().map(status -> describe(status, where)).orElse(null));
+                .with("DumpedAt", dumpedAt.orElse(null)).with("MayFail", tolerance.mayFail())
+                .with("Summary", report.map(DirectoryReport::summary).orElseGet(tolerance::sentence))
+                .with("Servers", group.map(DirectoryResource::servers).orElse(List.of()))
+                .with("Failovers", group.map(DirectoryResource::failovers).orElse(List.of()))
+                .with("LocalProblem", monitor.localProblem().orElse(null))
+                .with("Safety", report.map(DirectoryResource::describe).orElse(null));
     }
 
-    private Document describe(Status status, Place where) {
-        DirectoryReport report = new DirectoryReport(status, where.hosts(), servers.getAsInt(), makesDumps);
+    private static Place place(Server primary) {
+        return new Place(Optional.of(primary.address().node()), List.of(GroupStatus.name(primary)));
+    }
+
+    private static List<Document> servers(GroupStatus group) {
+        return group.roster().servers().stream().map(server -> new Document()
+                .with("Id", server.address().node().toString()).with("Url", server.address().url().toString())
+                .with("Part", group.part(server).name().toLowerCase(Locale.ROOT))
+                .with("LagBytes", group.lag(server).orElse(null)).with("Leaving", server.isLeaving())
+                .with("CanTakeOver", group.roster().successors().contains(server) && group.answers(server))).toList();
+    }
+
+    private static List<Document> failovers(GroupStatus group) {
+        return group.roster().failovers().stream().map(failover -> new Document()
+                .with("At", failover.at()).with("Epoch", failover.epoch())
+                .with("From", failover.from().toString()).with("To", failover.to().toString())
+                .with("Reason", failover.cause().name().toLowerCase(Locale.ROOT))).toList();
+    }
+
+    private static Document describe(DirectoryReport report) {
+        Status status = report.status();
         return new Document().with("Epoch", status.epoch()).with("Copies", status.copies().total())
                 .with("Synchronous", status.copies().isSynchronous()).with("Alone", report.isAlone())
                 .with("UndumpedSeconds", status.undumpedFor().toSeconds())
-                .with("Headline", report.copies()).with("Summary", report.summary())
+                .with("Headline", report.copies())
                 .with("Warnings", report.warnings().stream().map(warning -> new Document()
                         .with("Kind", warning.kind()).with("State", warning.state()).with("Title", warning.title())
                         .with("Text", warning.text())).toList());

@@ -86,6 +86,12 @@ public final class ReplicationStatusCollector {
         return lacking;
     }
 
+    /** Whether some chunks lack copies, or the nodes have changed and are yet to be compared and counted. */
+    public boolean mayLackCopies(Instant now) {
+        UnderReplicated count = lacking(now);
+        return count.chunks() > 0 || !count.isCounted() || !sync.isCurrent();
+    }
+
     private ReplicationStatus count(Instant now) {
         Placement placement = network.placement();
         ReplicationCounts counts = chunkCounts.scan(placement.bits(), now,

@@ -103,6 +103,7 @@ class AdminAnswersTest {
         done(done, admin.get("tokens"));
         done(done, admin.delete("tokens/" + admin.get("tokens").documents().get(0).text("Id").orElseThrow()));
         done(done, admin.post("jobs/expiry/run"));
+        done.add(OpenApi.operation(admin.post("directory/switch").is(409)));  // a lone node has no standby
         done(done, admin.post("network/sync"));
         done(done, admin.post("network/scrub"));
         done(done, admin.post("network/release"));

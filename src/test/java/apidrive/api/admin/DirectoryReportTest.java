@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -24,8 +25,7 @@ class DirectoryReportTest {
 
     @Test
     void one_node_has_one_copy_of_everything() {
-        DirectoryReport report =
-                new DirectoryReport(status(UNREPLICATED, dump(Duration.ZERO, 1)), ONE_HOST, 1, true);
+        DirectoryReport report = report(status(UNREPLICATED, dump(Duration.ZERO, 1)), ONE_HOST, 1, true);
 
         assertThat(report.copies()).isEqualTo("everything has one copy");
         assertThat(report.warnings()).isEmpty();
@@ -33,8 +33,7 @@ class DirectoryReportTest {
 
     @Test
     void a_network_names_the_server_that_has_the_only_copy() {
-        DirectoryReport report =
-                new DirectoryReport(status(UNREPLICATED, FRESH), ONE_HOST, 3, true);
+        DirectoryReport report = report(status(UNREPLICATED, FRESH), ONE_HOST, 3, true);
 
         assertThat(report.copies()).isEqualTo("names have 1 copy");
         assertThat(report.summary()).contains("one copy, on berlin", "5 minutes ago");
@@ -43,8 +42,7 @@ class DirectoryReportTest {
 
     @Test
     void a_synchronous_cluster_has_three_copies_of_the_names() {
-        DirectoryReport report =
-                new DirectoryReport(status(copies(2, OptionalInt.of(2)), FRESH), THREE_HOSTS, 3, true);
+        DirectoryReport report = report(status(copies(2, OptionalInt.of(2)), FRESH), THREE_HOSTS, 3, true);
 
         assertThat(report.copies()).isEqualTo("names have 3 copies");
         assertThat(report.warnings()).isEmpty();
@@ -72,7 +70,7 @@ class DirectoryReportTest {
 
     @Test
     void an_open_network_says_that_it_makes_no_dumps() {
-        DirectoryReport report = new DirectoryReport(status(UNREPLICATED, NO_DUMP), ONE_HOST, 3, false);
+        DirectoryReport report = report(status(UNREPLICATED, NO_DUMP), ONE_HOST, 3, false);
 
         assertThat(report.summary()).contains("makes no dumps");
         assertThat(report.warnings()).isEmpty();
@@ -99,8 +97,13 @@ class DirectoryReportTest {
     }
 
     private static List<String> warnings(Status status, List<String> hosts) {
-        return new DirectoryReport(status, hosts, 3, true).warnings().stream()
+        return report(status, hosts, 3, true).warnings().stream()
                 .map(DirectoryReport.Warning::kind).toList();
+    }
+
+    private static DirectoryReport report(Status status, List<String> hosts, int servers, boolean makesDumps) {
+        return new DirectoryReport(status, new FaultTolerance(Optional.of(status.copies()), Optional.empty(), hosts,
+                new FaultTolerance.Network(!makesDumps, servers, servers, servers, 2, false)), makesDumps);
     }
 
     private static Status status(DirectoryCopies copies, DumpStatus dump) {
@@ -108,7 +111,7 @@ class DirectoryReportTest {
     }
 
     private static DirectoryCopies copies(int confirmed, OptionalInt standbys) {
-        return new DirectoryCopies(confirmed, standbys, List.of());
+        return new DirectoryCopies(confirmed, standbys, List.of(), Map.of());
     }
 
     private static DumpStatus dump(Duration age, int copies) {
