@@ -1,5 +1,6 @@
 /**
- * Fault injection on a network of real processes: briefly in {@code FailuresIT}, longer in {@code ops/test/chunk-failures}.
+ * Fault injection on a network of real processes: briefly in {@code FailuresIT}, longer in
+ * {@code ops/test/chunk-failures}.
  *
  * <p>Each {@link apidrive.failures.ClusterNode} of a {@link apidrive.failures.Cluster} runs the packaged WAR with its
  * own folder and PostgreSQL. Peer calls pass through a {@link apidrive.failures.PeerProxy}, which disturbs them

@@ -130,7 +130,8 @@ final class ServerKeeper implements AutoCloseable {
     }
 
     private PrimaryProbe probe(GroupRecord record) {
-        List<Object> target = List.of(record.roster().epoch(), record.roster().primary().address(), record.passwords());
+        List<Object> target =
+                List.of(record.roster().epoch(), record.roster().primary().address(), record.passwords());
         if (probe.isEmpty() || !probed.equals(target)) {
             pause();
             probe = Optional.of(PrimaryProbe.start(record));

@@ -11,11 +11,11 @@ import apidrive.common.wire.NodeId;
 
 /** One run of a node's Java process: the loop around the real {@link Supervisor}, and the heartbeat. */
 final class Driver {
-    private static final long MAJORITY_TIMEOUT = 5_000;
+    private static final long MAJORITY_TIMEOUT = 7_000;
     private static final long HEAL_DELAY = 20_000;
     private static final long HEARTBEAT = 1_000;
     private static final long LEASE = 4_000;
-    private static final long SUPERVISED_TIME = 1_500;
+    private static final long SUPERVISED_TIME = 2_000;
 
     private final World world;
     private final Machine machine;
@@ -24,7 +24,8 @@ final class Driver {
     private Supervisor supervisor;
     /** Of the roster; -1 before the first read. */
     private int version = -1;
-    private boolean wasInRoster;
+    /** The primary of the last open epoch that it has read, or null. */
+    private Machine directory;
     private long majorityAt;
     private long contactEpoch;
     private long answeredNanos;
@@ -54,21 +55,31 @@ final class Driver {
             register.adjustVoters(machine);
         }
         if (version < 0 || world.now() - majorityAt > MAJORITY_TIMEOUT) {
+            contactEpoch = 0;
             rest();
             return;
         }
         Roster roster = register.at(version);
-        boolean isInRoster = roster.server(machine.id).isPresent();
-        wasInRoster |= isInRoster;
-        if (wasInRoster && !isInRoster && !register.voters.contains(machine.id)) {
-            machine.id = world.newId();
-            supervisor = new Supervisor(machine.id);
-            wasInRoster = false;
+        directory = roster.phase() == Roster.Phase.OPEN ? world.machineOf(roster.primary()) : directory;
+        if (machine.hasRaftState && roster.server(machine.id).isEmpty()) {
+            retire();
+            rest();
+            return;
         }
+        machine.hasRaftState = roster.server(machine.id).isPresent();
         maybeLater(() -> {
             Observation seen = observe(roster);
             maybeLater(() -> decide(roster, seen));
         });
+    }
+
+    private void retire() {
+        if (!register.voters.contains(machine.id)) {
+            machine.server.stop();
+            machine.hasRaftState = false;
+            machine.id = world.newId();
+            supervisor = new Supervisor(machine.id);
+        }
     }
 
     private void decide(Roster roster, Observation seen) {
@@ -120,16 +131,14 @@ final class Driver {
         boolean isNew = contactEpoch != roster.epoch();
         contactEpoch = roster.epoch();
         answeredNanos = answers || isNew ? nanos : answeredNanos;
-        supervisedNanos = isSupervised || isNew ? nanos : supervisedNanos;
+        supervisedNanos = isSupervised ? nanos : isNew ? nanos - SUPERVISED_TIME * 1_000_000 : supervisedNanos;
         return new Contact(Duration.ofNanos(nanos - answeredNanos), Duration.ofNanos(nanos - supervisedNanos));
     }
 
     private void beat() {
-        if (version >= 0) {
-            Machine other = world.machineOf(register.at(version).primary());
-            if (other.server.primary != null && other.server.answers() && world.connects(machine, other)) {
-                other.server.primary.commit(world.now() + (long) (LEASE / machine.clockRate));
-            }
+        if (directory != null && directory.server.primary != null && directory.server.answers()
+                && world.connects(machine, directory)) {
+            directory.server.primary.commit(world.now() + (long) (LEASE / machine.clockRate));
         }
         machine.later(HEARTBEAT, this::beat);
     }

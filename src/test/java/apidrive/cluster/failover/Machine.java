@@ -14,6 +14,8 @@ final class Machine {
     final double clockRate;
     ServerAddress address;
     UUID id;
+    /** Without it, the node has another id at each start. */
+    boolean hasRaftState;
     /** The latest version of the roster in its Raft state. */
     int storedVersion;
     Intent intent = Intent.STAY;
@@ -36,13 +38,16 @@ final class Machine {
                 "node" + index, index, "");
     }
 
-    /** Starts the Java process, which first restarts a server that the last process has left running. */
+    /** Starts the Java process, which first stops a server that the last process has left running. */
     void start() {
         if (driver == null && !isGone) {
             world.log(this, "starts");
             intent = intent == Intent.STOP ? Intent.STAY : intent;
             server.stop();
-            server.start(world.lacks(Rule.START_AS_A_STANDBY) && world.now() > 0);
+            if (world.lacks(Rule.START_AS_A_STANDBY) && world.now() > 0) {
+                server.start(true);
+            }
+            id = hasRaftState ? id : world.newId();
             driver = new Driver(world, this);
             driver.start();
         }
@@ -61,7 +66,8 @@ final class Machine {
     void loseRaftState() {
         cutPower();
         storedVersion = 0;
-        id = world.lacks(Rule.NEW_IDENTITY_AFTER_LOST_STATE) ? id : world.newId();
+        hasRaftState &= world.lacks(Rule.NEW_IDENTITY_AFTER_LOST_STATE);
+        id = hasRaftState ? id : world.newId();
     }
 
     void loseDisk() {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 
+import apidrive.cluster.failover.Observation.Intent;
 import apidrive.cluster.failover.Server.Duty;
 
 /** Raft's record: a compare-and-set register that works while a leader is connected to a majority of the voters. */
@@ -24,6 +25,7 @@ final class Register {
     void found(Machine first) {
         versions.add(Roster.found(first.id, first.address));
         voters.add(first.id);
+        first.hasRaftState = true;
     }
 
     int version() {
@@ -68,7 +70,7 @@ final class Register {
 
     /**
      * Removes one voter that is not in the roster, if the others have a working majority. Or else adds one server that
-     * has a duty.
+     * has a duty, and stays.
      */
     void adjustVoters(Machine node) {
         Roster roster = current();
@@ -83,9 +85,9 @@ final class Register {
         }
         for (Server server : roster.servers()) {
             Machine machine = world.machineOf(server);
-            if (voters.size() < MAX_VOTERS && (server.duty() == Duty.PRIMARY || server.duty() == Duty.STANDBY)
+            if (voters.size() < MAX_VOTERS && server.duty() != Duty.NONE && !server.isLeaving()
                     && !voters.contains(server.id()) && machine.id.equals(server.id()) && machine.isResponsive()
-                    && world.connects(node, machine)) {
+                    && machine.hasRaftState && world.connects(node, machine)) {
                 machine.storedVersion = version();
                 voters.add(server.id());
                 world.log(machine, "votes");
@@ -95,7 +97,7 @@ final class Register {
     }
 
     private boolean votes(Machine machine) {
-        return machine.isResponsive() && voters.contains(machine.id);
+        return machine.isResponsive() && machine.intent != Intent.STOP && voters.contains(machine.id);
     }
 
     private boolean hasMajority(Machine leader) {

@@ -15,7 +15,7 @@ import apidrive.cluster.replication.Timeline;
 /** One history of one to five nodes: a time of faults, and then one of recovery. Its seed decides all that happens. */
 final class Simulation {
     private static final long FAULT_TIME = 60_000;
-    private static final long RECOVERY_TIME = 120_000;
+    private static final long RECOVERY_TIME = 90_000;
     private static final long STABLE_TIME = 3_000;
     private static final int[] SIZES = {1, 2, 3, 3, 3, 3, 3, 4, 4, 4, 5, 5};
 
@@ -84,7 +84,7 @@ final class Simulation {
         while (world.now() - wellSince < STABLE_TIME) {
             time.run(world.now() + 500);
             wellSince = isWell() ? wellSince : world.now();
-            if (world.oracle.isBeyondRepair && world.now() > FAULT_TIME + RECOVERY_TIME / 4) {
+            if (world.oracle.isBeyondRepair && world.now() > FAULT_TIME + RECOVERY_TIME / 6) {
                 return 0;
             }
             if (wellSince > FAULT_TIME + RECOVERY_TIME) {
