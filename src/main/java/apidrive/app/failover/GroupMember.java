@@ -119,7 +119,8 @@ final class GroupMember implements AutoCloseable {
             }
             return IDLE;
         }
-        if (keeper.isEmpty()) {
+        if (keeper.filter(running -> running.id().equals(register.id())).isEmpty()) {
+            closeKeeper();  // the Raft state can be lost while the node runs
             ServerPlan.Exposure exposure = setup.location().port().exposure();
             keeper = Optional.of(
                     new ServerKeeper(ReplicatedServer.open(setup.home(), exposure), register, setup.node()));

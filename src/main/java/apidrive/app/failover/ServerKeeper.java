@@ -65,6 +65,10 @@ final class ServerKeeper implements AutoCloseable {
         this.local = new LocalPostgres(server, id);
     }
 
+    UUID id() {
+        return id;
+    }
+
     /** Does one step; returns how long to wait for a change of the record before the next. */
     Duration step(long version, GroupRecord record) throws SQLException, IOException {
         Roster roster = record.roster();
