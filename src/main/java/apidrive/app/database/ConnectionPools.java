@@ -101,14 +101,15 @@ public final class ConnectionPools implements AutoCloseable {
         return asOwner(source -> schema.migrate(source, heartbeat));
     }
 
-    /** Waits up to two seconds until no connection is in use. */
-    void awaitIdle() {
+    /** Waits up to two seconds until no connection is in use; returns whether that happened. */
+    boolean awaitIdle() {
         long deadline = System.nanoTime() + MAX_IDLE_WAIT.toNanos();
         while (pools().anyMatch(pool -> pool.getHikariPoolMXBean().getActiveConnections() > 0)) {
             if (System.nanoTime() - deadline > 0 || !Threads.sleep(IDLE_POLL)) {
-                return;
+                return false;
             }
         }
+        return true;
     }
 
     @Override

@@ -126,8 +126,8 @@ public final class DirectoryFinder implements DirectorySource {
     }
 
     @Override
-    public void awaitIdle() {
-        location.awaitIdle();
+    public boolean awaitIdle() {
+        return location.awaitIdle();
     }
 
     @Override

@@ -227,9 +227,9 @@ public final class DirectoryLocation implements AutoCloseable {
         };
     }
 
-    /** Waits up to two seconds until no connection is in use. */
-    void awaitIdle() {
-        place.ifPresent(known -> known.pools().awaitIdle());
+    /** Waits up to two seconds until no connection is in use; returns whether that happened. */
+    boolean awaitIdle() {
+        return place.map(known -> known.pools().awaitIdle()).orElse(true);
     }
 
     /** Returns the embedded directory if it is the one in use. */

@@ -12,11 +12,15 @@ import java.util.concurrent.CompletableFuture;
 import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.problem.Problem;
+import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.secret.MasterKey;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The two calls with which a node prepares the stop of its server. Only full nodes can make them. Thread-safe. */
 final class SwitchRoutes {
+    private static final Logger LOG = LoggerFactory.getLogger(SwitchRoutes.class);
     private static final String HOLD = "/api/peer/directory-hold";
     private static final String RUNNING = "/api/peer/directory-running";
     private static final Duration TIMEOUT = Duration.ofMillis(2_500);  // a node waits two seconds for a transaction
@@ -40,7 +44,11 @@ final class SwitchRoutes {
     /** Holds the requests of this node and of the others. A node that does not answer may have some fail. */
     void holdRequests(Map<NodeId, URI> others) {
         List<CompletableFuture<Boolean>> calls = callAll(HOLD, others);
-        holdRequests.run();
+        try {
+            holdRequests.run();
+        } catch (SqlFailure e) {
+            LOG.debug("some requests of this node may fail during the switch", e);
+        }
         calls.forEach(CompletableFuture::join);
     }
 

@@ -8,12 +8,14 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 
 import apidrive.common.job.Threads;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.directory.connection.DirectoryCheck.Passed;
 import apidrive.directory.connection.DirectorySource.Failover;
+import apidrive.directory.connection.UnconfirmedReads.Period;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +36,6 @@ public final class DirectoryConnection implements AutoCloseable {
     private static final Duration FAILOVER_WAIT = Duration.ofSeconds(20);  // clients give up after 30 s
     private static final Duration FAILOVER_POLL = Duration.ofMillis(50);
     private static final Duration MAX_HOLD = Duration.ofSeconds(5);  // in case the announced switch does not happen
-    private static final Duration LAST_CONFIRMATION = Duration.ofMillis(20);  // for a request to confirm its last read
     private static final Duration LONG_OUTAGE = Duration.ofMinutes(1);  // longer than a failover: waiting is no use
     private static final Duration MIGRATION_RETRY = Duration.ofSeconds(10);
 
@@ -57,6 +58,7 @@ public final class DirectoryConnection implements AutoCloseable {
     private volatile long passedNanos = System.nanoTime();  // start of the last check that passed
     private volatile Optional<ServingNodes> others = Optional.empty();  // present on a storage node
     private volatile Optional<Hold> hold = Optional.empty();
+    private final AtomicReference<Period> period = new AtomicReference<>(new Period(Instant.MIN));
     private DirectoryState logged = DirectoryState.UP;
 
     public DirectoryConnection(DirectorySource source, DirectoryCheck check) {
@@ -89,13 +91,19 @@ public final class DirectoryConnection implements AutoCloseable {
 
     /**
      * Prepares for the stop of the present server: new transactions wait for the next one. Returns when the running
-     * transactions have ended, or after two seconds.
+     * transactions have ended, or after two seconds. Throws {@link apidrive.common.sql.SqlFailure} if the server fails.
      */
     public void holdRequests() {
-        hold = verdict.passed().map(passed -> new Hold(passed.server(), System.nanoTime() + MAX_HOLD.toNanos()));
-        source.awaitIdle();
-        Threads.sleep(LAST_CONFIRMATION);
-        source.awaitIdle();
+        Optional<Passed> passed = verdict.passed();
+        Hold begun = new Hold(passed.map(Passed::server).orElse(Instant.MIN), System.nanoTime() + MAX_HOLD.toNanos());
+        hold = Optional.of(begun);
+        if (source.awaitIdle() && passed.filter(last -> last.copies().isSynchronous()).isPresent()) {
+            // The next server could not confirm what the waiting requests have read from this one.
+            Period ended = period.getAndSet(new Period(begun.server()));
+            if (isHeld(passed.get())) {
+                ended.confirm(Database.of(() -> connections.open(begun.server())));
+            }
+        }
     }
 
     /** Returns the state as of the last check, at once. */
@@ -141,7 +149,8 @@ public final class DirectoryConnection implements AutoCloseable {
                 Connection connection = isLeased(passed) ? connections.open(passed.server()) : source.open();
                 if (!isHeld(passed)) {
                     if (passed.copies().isSynchronous()) {
-                        UnconfirmedReads.recordRead(passed.server());
+                        UnconfirmedReads.recordRead(period.updateAndGet(
+                                last -> last.server().equals(passed.server()) ? last : new Period(passed.server())));
                     }
                     return connection;
                 }
@@ -171,7 +180,7 @@ public final class DirectoryConnection implements AutoCloseable {
 
     private boolean isHeld(Passed passed) {
         return hold.filter(held -> held.server().equals(passed.server()) && held.endNanos() - System.nanoTime() > 0)
-                .isPresent() && !UnconfirmedReads.isConfirming();
+                .isPresent();
     }
 
     private synchronized Passed awaitNextVerdict(long deadline) {

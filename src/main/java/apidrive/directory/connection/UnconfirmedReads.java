@@ -21,10 +21,29 @@ public final class UnconfirmedReads implements AutoCloseable {
             "SELECT pg_postmaster_start_time(), pg_logical_emit_message(true, 'apidrive', ''::text)";
     private static final ThreadLocal<UnconfirmedReads> CURRENT = new ThreadLocal<>();
 
+    /** A time in which this node reads from one server. It ends early when one write confirms all its reads. */
+    static final class Period {
+        private final Instant server;
+        private volatile boolean isConfirmed;
+
+        /** {@code server} is when that server started. */
+        Period(Instant server) {
+            this.server = server;
+        }
+
+        Instant server() {
+            return server;
+        }
+
+        /** Confirms the reads of all threads, which must have ended. Throws SqlFailure. */
+        void confirm(Database database) {
+            isConfirmed = isWrittenOn(database, server);
+        }
+    }
+
     private final Database directory;
     private final UnconfirmedReads outer = CURRENT.get();  // a request may run a step of a job
-    private Optional<Instant> server = Optional.empty();  // of the oldest unconfirmed read
-    private boolean isConfirming;
+    private Optional<Period> oldest = Optional.empty();  // of an unconfirmed read
 
     private UnconfirmedReads(Database directory) {
         this.directory = directory;
@@ -42,15 +61,11 @@ public final class UnconfirmedReads implements AutoCloseable {
      * Throws DIRECTORY_UNAVAILABLE or {@link apidrive.common.sql.SqlFailure} otherwise.
      */
     public void confirm() {
-        isConfirming = true;
-        try {
-            if (server.isPresent() && !server.equals(directory.first(WRITE, row -> Instants.instant(row, 1)))) {
-                throw DirectoryState.UNREACHABLE.refusal();
-            }
-        } finally {
-            isConfirming = false;
+        if (unconfirmed().isPresent() && !isWrittenOn(directory, oldest.orElseThrow().server)
+                && unconfirmed().isPresent()) {  // a planned switch may have confirmed them meanwhile
+            throw DirectoryState.UNREACHABLE.refusal();
         }
-        server = Optional.empty();
+        oldest = Optional.empty();
     }
 
     @Override
@@ -63,16 +78,11 @@ public final class UnconfirmedReads implements AutoCloseable {
         return Optional.ofNullable(CURRENT.get());
     }
 
-    /** Whether this thread is in {@link #confirm}, which only the server of its reads can do. */
-    static boolean isConfirming() {
-        return current().filter(reads -> reads.isConfirming).isPresent();
-    }
-
-    /** This thread begins to use the server that started at {@code server}. */
-    static void recordRead(Instant server) {
+    /** This thread begins to use the server. */
+    static void recordRead(Period period) {
         UnconfirmedReads reads = CURRENT.get();
-        if (reads != null && reads.server.isEmpty()) {
-            reads.server = Optional.of(server);
+        if (reads != null && reads.unconfirmed().isEmpty()) {
+            reads.oldest = Optional.of(period);
         }
     }
 
@@ -80,7 +90,15 @@ public final class UnconfirmedReads implements AutoCloseable {
     static void recordWrite() {
         UnconfirmedReads reads = CURRENT.get();
         if (reads != null) {
-            reads.server = Optional.empty();
+            reads.oldest = Optional.empty();
         }
+    }
+
+    private Optional<Period> unconfirmed() {
+        return oldest.filter(period -> !period.isConfirmed);
+    }
+
+    private static boolean isWrittenOn(Database database, Instant server) {
+        return database.first(WRITE, row -> Instants.instant(row, 1)).orElseThrow().equals(server);
     }
 }

@@ -97,7 +97,8 @@ class JobLockTest {
 
     private final class SameDatabase implements DirectorySource {
         @Override
-        public void awaitIdle() {
+        public boolean awaitIdle() {
+            return true;
         }
 
         @Override
