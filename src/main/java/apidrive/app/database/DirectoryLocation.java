@@ -50,6 +50,7 @@ public final class DirectoryLocation implements AutoCloseable {
     private final Optional<EmbeddedDirectory> embedded;
     private final boolean isCommand;
     private volatile Optional<Place> place = Optional.empty();
+    private volatile NodeKey nodeKey;
     private boolean isClosed;
 
     /**
@@ -144,7 +145,7 @@ public final class DirectoryLocation implements AutoCloseable {
         Optional<DirectoryAddress> saved = savedAddress();
         if (config.directory().jdbc().isEmpty() && saved.isPresent()) {
             embedded.ifPresent(EmbeddedDirectory::close);
-            return !isInGroupOf(saved.get()) && use(Kind.FROM_PEER, saved.get().jdbc(), saved);
+            return !isInGroupOf(saved.get()) && use(Kind.FROM_PEER, nearest(saved.get()), saved);
         }
         return (config.directory().jdbc().isPresent() || existsHere()) && createHere();
     }
@@ -192,7 +193,7 @@ public final class DirectoryLocation implements AutoCloseable {
             return;
         }
         Optional<ConnectionPools> old = place.map(Place::pools);
-        place = Optional.of(new Place(Kind.FROM_PEER, newPools(address.jdbc()), Optional.of(address)));
+        place = Optional.of(new Place(Kind.FROM_PEER, newPools(nearest(address)), Optional.of(address)));
         old.ifPresent(pools -> Threads.start("apidrive-directory-close", () -> {  // a dead server takes seconds
             pools.awaitIdle();
             pools.close();
@@ -208,7 +209,7 @@ public final class DirectoryLocation implements AutoCloseable {
         embedded().ifPresent(server -> {
             pools().awaitIdle();
             DirectoryAddress address = founder.apply(server);
-            use(Kind.FROM_PEER, address.jdbc(), Optional.of(address));
+            use(Kind.FROM_PEER, nearest(address), Optional.of(address));
             save(address);
         });
     }
@@ -265,6 +266,13 @@ public final class DirectoryLocation implements AutoCloseable {
     /** Within its group, a node takes the address only from Raft's record: a peer's or a saved one may be older. */
     private boolean isInGroupOf(DirectoryAddress address) {
         return group().isPresent() && group().equals(address.groupId());
+    }
+
+    /** A node reaches its own server on loopback, because its public name may lead to a proxy without that port. */
+    private NodeConfig.Jdbc nearest(DirectoryAddress address) {
+        NodeConfig.Jdbc jdbc = address.jdbc();
+        return address.group().isEmpty() || !address.host().equals(self()) ? jdbc
+                : new NodeConfig.Jdbc(port.forThisMachine(jdbc.url()), jdbc.runner(), jdbc.owner());
     }
 
     private void save(DirectoryAddress address) {
@@ -340,7 +348,11 @@ public final class DirectoryLocation implements AutoCloseable {
         return Optional.of(nodeKey().id().uuid());
     }
 
+    /** Read once, so that a failover does not depend on the node's own database. */
     private NodeKey nodeKey() {
-        return new PeerTable(new Database(own.runner())).own().key();
+        if (nodeKey == null) {
+            nodeKey = new PeerTable(new Database(own.runner())).own().key();
+        }
+        return nodeKey;
     }
 }

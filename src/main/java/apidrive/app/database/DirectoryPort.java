@@ -49,6 +49,11 @@ public final class DirectoryPort {
                 : LOOPBACK_IN_URL.matcher(url).replaceAll(Matcher.quoteReplacement(host()));
     }
 
+    /** Returns a {@link #jdbcUrl} of this node's own server with the loopback address in place of its name. */
+    String forThisMachine(String url) {
+        return url.replace("//" + host() + ":", "//127.0.0.1:");
+    }
+
     /** Returns the URL of a database of an embedded directory, which accepts only that server's certificate. */
     public static String jdbcUrl(ServerAddress server, String database) {
         return "jdbc:postgresql://" + server.host() + ":" + server.port() + "/" + database
