@@ -30,9 +30,11 @@ final class BaseBackup {
             + "|standby\\.signal|backup_label.*|postgresql\\.auto\\.conf.*|.*\\.(crt|key|tmp)");
     private static final Set<String> LEFT_EMPTY = Set.of("pg_wal", "pg_replslot", "pg_dynshmem", "pg_notify",
             "pg_serial", "pg_snapshots", "pg_stat", "pg_stat_tmp", "pg_subtrans");
-    /** The slot keeps the WAL until the session ends. A standby refuses {@code pg_walfile_name}. */
+    /** The slot keeps the WAL until the session ends. */
     private static final String KEEP_WAL = """
             SELECT pg_create_physical_replication_slot('clone_' || pg_backend_pid(), true, true)""";
+    private static final String SIZE = "SELECT sum(pg_database_size(oid)) FROM pg_database";
+    /** Fails on a server that is not promoted, as it should. */
     private static final String START = "SELECT pg_walfile_name(pg_backup_start('clone', true))";
     private static final String STOP = "SELECT pg_walfile_name(lsn), labelfile FROM pg_backup_stop(false)";
     private static final String HAS_KEPT_WAL = """
@@ -56,6 +58,11 @@ final class BaseBackup {
     BaseBackup(Connection primary, Path target) {
         this.primary = primary;
         this.target = target;
+    }
+
+    /** Returns the bytes of all databases of the primary. */
+    static long size(Connection primary) throws SQLException {
+        return Sql.first(primary, SIZE, row -> row.getLong(1)).orElseThrow();
     }
 
     /** Returns the bytes that were copied. They may not be on disk yet. */

@@ -105,7 +105,9 @@ final class GroupMember implements AutoCloseable {
     Duration step() throws SQLException, IOException {
         Optional<RaftRegister.Value> value = register.current().filter(current -> hasMajority());
         if (lock.isEmpty() || value.isEmpty()) {
-            keeper.ifPresent(ServerKeeper::pause);
+            if (keeper.isPresent()) {
+                keeper.get().pause();
+            }
             return IDLE;
         }
         GroupRecord record = GroupRecord.parse(value.get().bytes());

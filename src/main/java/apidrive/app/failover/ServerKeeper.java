@@ -2,6 +2,8 @@ package apidrive.app.failover;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,6 +55,7 @@ final class ServerKeeper implements AutoCloseable {
     private Optional<PrimaryProbe> probe = Optional.empty();
     private List<Object> probed = List.of();
     private volatile Optional<Session> cloning = Optional.empty();
+    private volatile boolean isCancelled;  // since the step began
     private volatile boolean isWorking;
 
     /** Takes over {@code server}, and closes it in the end. */
@@ -72,6 +75,7 @@ final class ServerKeeper implements AutoCloseable {
     /** Does one step; returns how long to wait for a change of the record before the next. */
     Duration step(long version, GroupRecord record) throws SQLException, IOException {
         Roster roster = record.roster();
+        isCancelled = false;
         server.limitLog();
         Observation seen = observe(record);
         Action action = supervisor.next(roster, seen, System.nanoTime());
@@ -90,9 +94,9 @@ final class ServerKeeper implements AutoCloseable {
     }
 
     /** Call this in place of a step while the record may be out of date. The server goes on as it is. */
-    void pause() {
-        probe.ifPresent(PrimaryProbe::close);
-        probe = Optional.empty();
+    void pause() throws IOException {
+        stopProbe();
+        server.limitLog();
     }
 
     /** Whether the server was the primary, a streaming standby or not needed at the last step. Thread-safe. */
@@ -107,12 +111,13 @@ final class ServerKeeper implements AutoCloseable {
 
     /** Makes a running clone fail at once. Thread-safe. */
     void cancelClone() {
+        isCancelled = true;
         cloning.ifPresent(Session::close);
     }
 
     @Override
     public void close() {
-        pause();
+        stopProbe();
         local.close();
         server.close();
     }
@@ -125,7 +130,7 @@ final class ServerKeeper implements AutoCloseable {
                 || state instanceof LocalServer.Standby standby && standby.isStreaming();
         Contact contact = OWN_SERVER;
         if (isIdle || roster.primary().id().equals(id)) {
-            pause();
+            stopProbe();
         } else {
             contact = probe(record).contact();
         }
@@ -137,11 +142,16 @@ final class ServerKeeper implements AutoCloseable {
         List<Object> target =
                 List.of(record.roster().epoch(), record.roster().primary().address(), record.passwords());
         if (probe.isEmpty() || !probed.equals(target)) {
-            pause();
+            stopProbe();
             probe = Optional.of(PrimaryProbe.start(record));
             probed = target;
         }
         return probe.get();
+    }
+
+    private void stopProbe() {
+        probe.ifPresent(PrimaryProbe::close);
+        probe = Optional.empty();
     }
 
     private void act(Plain action, GroupRecord record) throws SQLException, IOException {
@@ -178,11 +188,16 @@ final class ServerKeeper implements AutoCloseable {
     private void copyPrimary(GroupRecord record) throws SQLException, IOException {
         long begin = System.nanoTime();
         URI from = record.roster().primary().address().url();
-        LOG.info("cloning the directory from={}", from);
         DataSource source = record.primaryForStandbys(CLONE_TIMEOUT);
         try (Session session = new Session(() -> source)) {
             cloning = Optional.of(session);
-            long bytes = new BaseBackup(session.connection(), server.newDraft()).copy();
+            Connection primary = session.connection();
+            if (isCancelled) {
+                return;
+            }
+            Path draft = server.newDraft(BaseBackup.size(primary));
+            LOG.info("cloning the directory from={}", from);
+            long bytes = new BaseBackup(primary, draft).copy();
             server.useDraft();
             supervisor.recordClone();
             LOG.info("directory cloned from={} bytes={} took_ms={}", from, bytes,

@@ -33,6 +33,7 @@ public final class ReplicatedServer implements AutoCloseable {
     private static final long MAX_KEPT_WAL_MIB = 256;  // for an absent standby: about 100,000 changes of files
     private static final int KEPT_WAL_DIVISOR = 32;  // of the free space
     private static final int CLONE_WAL_DIVISOR = 8;
+    private static final long MIN_FREE_MIB = 512;  // assumed, so that a start on a full disk still keeps some WAL
     private static final long MAX_LOG_BYTES = 1 << 20;
     private static final Pattern ERROR = Pattern.compile("(?:FATAL|PANIC): ++(?!the database system|terminating)(.+)");
 
@@ -80,12 +81,13 @@ public final class ReplicatedServer implements AutoCloseable {
     /** Stops the server if it runs, and starts it. It may still be recovering when this returns. */
     public void restart() throws IOException {
         process.stop(STOP_TIMEOUT);
+        new DiskReserve(plan.home()).releaseForStart();
         setup.writeAccess();
         setup.writeIfChanged("postgresql.auto.conf", "synchronous_standby_names = '" + NO_STANDBY + "'\n");
         Files.write(data.resolve("standby.signal"), new byte[0]);
         port = setup.choosePort(port);
         long freeBytes = data.toFile().getUsableSpace();
-        long freeMib = freeBytes / DiskReserve.MIB;
+        long freeMib = Math.max(MIN_FREE_MIB, freeBytes / DiskReserve.MIB);
         try {
             process.start(START_TIMEOUT, "--log=" + log, "--options=" + setup.options(port, freeBytes) + SETTINGS
                     + " -c wal_keep_size=" + Math.min(MAX_KEPT_WAL_MIB, freeMib / KEPT_WAL_DIVISOR)
@@ -112,9 +114,12 @@ public final class ReplicatedServer implements AutoCloseable {
         setup.writeIfChanged(PRIMARY_CERTIFICATE, certificate);
     }
 
-    /** Returns an empty folder for a clone. */
-    public Path newDraft() throws IOException {
+    /** Returns an empty folder for a clone of about this size. Throws if the clone would fill the disk. */
+    public Path newDraft(long bytes) throws IOException {
         deleteDraft();
+        if (new DiskReserve(plan.home()).spareBytes() < bytes) {
+            throw new IOException("the disk of " + plan.home() + " has no room for a copy of the directory");
+        }
         Folders.create(draft);
         return draft;
     }

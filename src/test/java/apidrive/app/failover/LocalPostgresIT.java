@@ -162,7 +162,7 @@ class LocalPostgresIT {
 
         void cloneAndFollow(GroupRecord record) throws Exception {
             try (Connection primary = record.primaryForStandbys(Duration.ofMinutes(1)).getConnection()) {
-                new BaseBackup(primary, server.newDraft()).copy();
+                new BaseBackup(primary, server.newDraft(BaseBackup.size(primary))).copy();
             }
             server.useDraft();
             restart(record);
