@@ -44,10 +44,10 @@ final class GroupNetwork {
         return urls;
     }
 
-    /** Returns the voters' nodes that have been dead for longer than the heal delay, or are forgotten. */
+    /** Returns the voters' nodes that have been dead for longer than the heal delay. */
     Set<NodeId> lost(Roster roster) {
-        return nodes(roster, member -> member.isEmpty()
-                || member.get().observed() == ObservedState.DEAD && !member.get().placed());
+        return nodes(roster, member ->
+                member.filter(known -> known.observed() == ObservedState.DEAD && !known.placed()).isPresent());
     }
 
     Set<NodeId> forgotten(Roster roster) {

@@ -10,7 +10,7 @@ import apidrive.common.wire.NodeId;
  * What a node sees, after it has read the {@link Roster}.
  *
  * @param address   its own
- * @param lost      the voters' nodes that have been dead for longer than the heal delay, or are forgotten
+ * @param lost      the voters' nodes that have been dead for longer than the heal delay
  * @param forgotten the voters' nodes that are no members of the network
  * @param time      for the list of failovers only; no decision depends on it
  */
