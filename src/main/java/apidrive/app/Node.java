@@ -95,7 +95,7 @@ public final class Node implements AutoCloseable {
         try {
             database.migrate(Schema.NODE);
             Node node = new Node(config, database);
-            node.startBackgroundWork();
+            node.startOrClose();
             return node;
         } catch (RuntimeException e) {
             database.close();
@@ -190,6 +190,15 @@ public final class Node implements AutoCloseable {
         }
     }
 
+    private void startOrClose() {
+        try {
+            startBackgroundWork();
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
     private void startBackgroundWork() {
         NodeConfig config = context.config();
         boolean isFullNode = context.directory().isFullNode();
@@ -216,7 +225,7 @@ public final class Node implements AutoCloseable {
         registerMetrics(config);
         network.membership().start();
         if (isFullNode) {
-            openMemberPorts();
+            stores.openMemberPorts();
         }
         Threads.start("apidrive-warm-up", Digest::warmUp);
         if (config.settings().hasHifadhiDefaults()) {
@@ -224,15 +233,6 @@ public final class Node implements AutoCloseable {
         }
         LOG.info("node started version={} url={} role={} slots={} lifetime={}", version, config.url(),
                 isFullNode ? "full" : "storage", config.chunks().slots(), config.chunks().lifetime());
-    }
-
-    private void openMemberPorts() {
-        try {
-            stores.openMemberPorts();
-        } catch (IllegalStateException e) {
-            close();
-            throw e;
-        }
     }
 
     private Readiness createReadiness() {
