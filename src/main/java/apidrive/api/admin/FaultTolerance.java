@@ -73,6 +73,12 @@ record FaultTolerance(Optional<DirectoryCopies> names, Optional<GroupStatus> gro
             return Optional.of("the copy of the directory on " + GroupStatus.name(behind.get())
                     + " is not up to date. If this lasts, open the admin page of that server.");
         }
+        Optional<Server> closed =
+                staying.stream().filter(server -> status.view().unreachable().contains(server.id())).findFirst();
+        if (closed.isPresent()) {
+            return Optional.of(GroupStatus.name(closed.get()) + " could not take over, because this server cannot "
+                    + "reach its port " + closed.get().address().port() + ". Open that port in the firewall.");
+        }
         boolean isSettled = roster.phase() == Phase.OPEN && roster.protection() == Protection.FULL
                 && roster.ending().isEmpty() && roster.servers().size() == VOTERS
                 && status.view().voters().size() == VOTERS;
@@ -105,7 +111,7 @@ record FaultTolerance(Optional<DirectoryCopies> names, Optional<GroupStatus> gro
 
     private Optional<String> ofChunks() {
         if (network.confirmed() < 2) {
-            return Optional.of("a new file can have a single copy. Set APIDRIVE_COPIES and APIDRIVE_ACK to 2 or more.");
+            return Optional.of("a new file can have one copy. Set APIDRIVE_COPIES and APIDRIVE_ACK to 2 or more.");
         }
         if (network.withRoom() <= network.confirmed()) {
             return Optional.of("an upload needs " + network.confirmed() + " servers, and none is to spare. "

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -49,6 +50,7 @@ final class GroupMember implements AutoCloseable {
     /** Follows the record while a step takes long, such as a clone. */
     private final ExecutorService follower = Executors.newSingleThreadExecutor(Threads.named("apidrive-roster"));
     private final RaftRegister register;
+    private final PortCheck ports;
     private volatile Optional<ServerKeeper> keeper = Optional.empty();
     private Optional<Roster> followed = Optional.empty();
 
@@ -72,6 +74,7 @@ final class GroupMember implements AutoCloseable {
             lock.ifPresent(FolderLock::close);
             throw e;
         }
+        this.ports = PortCheck.start(this::otherStandbys);
         noticeChange();
     }
 
@@ -97,8 +100,8 @@ final class GroupMember implements AutoCloseable {
     }
 
     Optional<DirectoryGroup.View> view() {
-        return register.current().map(value ->
-                new DirectoryGroup.View(GroupRecord.parse(value.bytes()).roster(), ids(value), hasMajority()));
+        return register.current().map(value -> new DirectoryGroup.View(GroupRecord.parse(value.bytes()).roster(),
+                ids(value), hasMajority(), ports.unreachable()));
     }
 
     /** Does one step; returns how long to wait for a change of the record before the next. */
@@ -132,6 +135,7 @@ final class GroupMember implements AutoCloseable {
 
     @Override
     public void close() {
+        ports.close();
         register.close();
         follower.shutdown();
         closeKeeper();
@@ -149,6 +153,12 @@ final class GroupMember implements AutoCloseable {
                 roster.servers().stream().filter(server -> server.duty() != Server.Duty.NONE && !server.isLeaving())
                         .map(server -> new Voter(server.id(), server.address().node(), server.address().url()))
                         .toList());
+    }
+
+    private List<Server> otherStandbys() {
+        return register.current().map(value -> GroupRecord.parse(value.bytes()).roster()).stream()
+                .flatMap(roster -> roster.servers().stream().filter(roster::confirms))
+                .filter(server -> !server.id().equals(register.id())).toList();
     }
 
     private void noticeChange() {

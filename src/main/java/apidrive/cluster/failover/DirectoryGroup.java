@@ -11,8 +11,9 @@ public interface DirectoryGroup {
      *
      * @param voters      the ids of the servers that vote in Raft; a new one does so once it has caught up
      * @param hasMajority false if the roster may be out of date, and no failover can happen
+     * @param unreachable the standbys at work whose port this node cannot connect to, as it must after a failover
      */
-    record View(Roster roster, Set<UUID> voters, boolean hasMajority) {
+    record View(Roster roster, Set<UUID> voters, boolean hasMajority, Set<UUID> unreachable) {
     }
 
     /** Never waits. Empty if the directory is not embedded, has had only one full node, or is yet to be read. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
@@ -43,6 +44,6 @@ final class TestRoster {
         Map<String, Long> lags = roster.recordedStandbys().stream()
                 .collect(Collectors.toMap(server -> server.standbyName(roster.epoch()), server -> 0L));
         return new GroupStatus(new View(roster, roster.servers().stream().map(Server::id).collect(Collectors.toSet()),
-                true), lags, node -> true);
+                true, Set.of()), lags, node -> true);
     }
 }
