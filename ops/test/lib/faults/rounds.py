@@ -138,6 +138,7 @@ class Round:
             kind(self)
             self.heal()
             ended = time.time()
+            self.cluster.note("all has healed")
             self.faults += self.clients.finish() + self.wrong_answers()
             if self.has_destroyed:
                 self.cluster.await_copies()
