@@ -11,6 +11,8 @@ from faults.wires import DIRECTIONS
 
 FAILOVER_SECONDS = (3, 11)  # after the loss of the primary: from the first suspicion until after the promotion
 QUIET_SECONDS = 60
+SKIPPED_SEGMENTS = 20  # of 16 MiB each; a primary keeps at most 256 MiB for a standby
+SENDER_SECONDS = 11  # by then a primary has given up on a silent standby
 
 
 def victim(round):
@@ -19,6 +21,10 @@ def victim(round):
 
 def any_fault(round, machine, part):
     round.random.choice([round.kill, round.freeze] + [round.cut] * round.cluster.wires.can_cut)(machine, part)
+
+
+def await_clone(machine):
+    wait_for("a clone", lambda: not machine.is_cloning() and "none began", HEAL_SECONDS, poll_seconds=0.02)
 
 
 def kill_primary(round):
@@ -86,7 +92,7 @@ def during_clone(round):
     """Harms any machine while an old primary is cloned again. That machine may lose its disk."""
     freeze_primary(round)
     round.repair()
-    wait_for("a clone", lambda: not round.primary.is_cloning() and "none began", HEAL_SECONDS, poll_seconds=0.01)
+    await_clone(round.primary)
     machine = round.random.choice([round.primary, round.standby, round.other_standby])
     round.tell("during its clone")
     if round.random.random() < 0.25:
@@ -114,6 +120,17 @@ def damage(round):
     """Overwrites files of a standby with noise."""
     round.damage(round.standby, round.random.choice(list(DAMAGES)))
     round.survive()
+
+
+def far_behind(round):
+    """Freezes a standby until the primary has deleted WAL that it needs. It must be cloned again."""
+    round.freeze(round.standby, "PostgreSQL")
+    round.tell("skip WAL")
+    round.primary.sql(["SELECT pg_create_restore_point('skip'), pg_switch_wal()"] * SKIPPED_SEGMENTS)
+    time.sleep(SENDER_SECONDS)
+    round.primary.sql(["CHECKPOINT"] * 2)
+    round.repair()
+    await_clone(round.standby)
 
 
 def fill_disk(round):
@@ -146,6 +163,24 @@ def switch(round):
         HEAL_SECONDS,
         1,
     )
+
+
+def drain(round):
+    """Drains the primary's node until it may be switched off, and then takes that back. No request may fail."""
+    cluster, machine = round.cluster, round.primary
+    round.allows_503 = False
+    round.tell(f"drain {round.name(machine)}")
+
+    def unfinished():
+        repair = cluster.ask(machine, "GET", "/api/admin/network/repair")
+        return not (repair and repair["Drain"]["Done"]) and f"it reports {repair and repair['Drain']}"
+
+    cluster.ask(machine, "PUT", "/api/admin/network/state", {"State": "draining"})
+    wait_for("the end of the drain", unfinished, HEAL_SECONDS, poll_seconds=1)
+    if machine in cluster.with_part("primary", cluster.directory(round.standby)):
+        round.faults.append("the drained node still has the primary")
+    round.has_lost_copies = True
+    cluster.ask(machine, "PUT", "/api/admin/network/state", {"State": "active"})
 
 
 def restart_all(round):
@@ -204,7 +239,9 @@ SHARES = {
     destroy: 1,
     destroy_raft: 1,
     damage: 2,
+    far_behind: 1,
     fill_disk: 1,
+    drain: 1,
     kill_all: 1,
     switch: 2,
     restart_all: 1,

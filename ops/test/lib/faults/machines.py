@@ -8,8 +8,8 @@ import signal
 import subprocess
 import time
 
-from faults.waiting import wait_for
-from faults.wires import run
+from faults.waiting import Failed, wait_for
+from faults.wires import DIRECTORY_PORT_OFFSET, run
 
 JAVA = [
     "java",
@@ -19,6 +19,8 @@ JAVA = [
     "-XX:MetaspaceSize=128m",
     "-XX:-UsePerfData",
 ]
+# Without the optimizing compiler, AES-GCM is so slow that a clone would take 15 seconds.
+JAVA += ["-Djdk.tls.client.cipherSuites=TLS_CHACHA20_POLY1305_SHA256"]
 DISK_SIZE = "2g"
 PARTS = ["JVM", "PostgreSQL", "machine"]  # "PostgreSQL" is the directory's server
 # Files of the directory's server that can be overwritten with noise.
@@ -110,6 +112,16 @@ class Machine:
         jvm.terminate()
         wait_for(f"a clean stop of {self.name}", lambda: jvm.poll() is None and "it still runs", seconds=120)
         self.jvm = None
+
+    def sql(self, statements):
+        """Runs statements on the directory's server, as its superuser."""
+        lines = (self.data / "directory/database.passwords").read_text().splitlines()
+        password = next(line.split("=")[1] for line in lines if line.startswith("postgres="))
+        address = f"host=127.0.0.1 port={self.port + DIRECTORY_PORT_OFFSET} user=postgres"
+        command = [*self.prefix, "psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-o", os.devnull, address]
+        environment = os.environ | {"PGPASSWORD": password}
+        if subprocess.run(command, input=";\n".join(statements), text=True, env=environment).returncode:
+            raise Failed(f"psql has failed on {self.name}")
 
     def is_cloning(self):
         return (self.data / "directory/draft").exists()

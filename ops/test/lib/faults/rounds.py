@@ -30,7 +30,7 @@ class Round:
         self.outages = []  # [machine, from, until]: when requests to a machine may fail in any way
         self.allows_503 = True
         self.allows_full_disk = False
-        self.has_destroyed = False
+        self.has_lost_copies = False
         self.harmed_at = time.time()
 
     def tell(self, event):
@@ -71,7 +71,7 @@ class Round:
 
     def destroy(self, machine):
         self.harm(machine, f"destroy {self.name(machine)}")
-        self.has_destroyed = True
+        self.has_lost_copies = True
         machine.destroy()
 
     def damage(self, machine, what):
@@ -140,7 +140,7 @@ class Round:
             ended = time.time()
             self.cluster.note("all has healed")
             self.faults += self.clients.finish() + self.wrong_answers()
-            if self.has_destroyed:
+            if self.has_lost_copies:
                 self.cluster.await_copies()
             self.cluster.await_healed()
             is_healed = True
