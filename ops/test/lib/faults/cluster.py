@@ -97,6 +97,9 @@ class Cluster:
     def directory(self, machine):
         return self.ask(machine, "GET", "/api/admin/directory")
 
+    def servers(self, machine):
+        return self.ask(machine, "GET", "/api/drive/servers") or []
+
     def with_part(self, part, view):
         urls = [server["Url"] for server in view["Servers"] if server["Part"] == part] if view else []
         return [machine for machine in self.machines if machine.url in urls]
@@ -111,19 +114,19 @@ class Cluster:
 
     def unhealed(self):
         """Says what is still wrong. If nothing is, remembers the parts of the machines, and the past failovers."""
-        parts = set()
-        for machine in self.running():
+        parts, running = set(), self.running()
+        for machine in running:
             if obstacle := self.unready(machine):
                 return obstacle
             view = self.directory(machine)
             primaries, standbys = self.with_part("primary", view), self.with_part("standby", view)
-            if (
-                len(primaries) != 1
-                or len(standbys) != VOTERS - 1
-                or view["MayFail"] < 1
-                or not all(m.jvm for m in primaries + standbys)
-            ):
-                return f"{machine.name} sees {view and (view['MayFail'], view['Servers'])}"
+            if len(primaries) != 1 or len(standbys) != VOTERS - 1 or not set(primaries + standbys) <= set(running):
+                return f"{machine.name} sees {view and view['Servers']}"
+            if any(server["Part"] == "standby" and server["LagBytes"] is None for server in view["Servers"]):
+                return f"{machine.name} sees a standby that does not stream: {view['Servers']}"
+            active = {server["Url"] for server in self.servers(machine) if server["State"] == "active"}
+            if absent := [peer.name for peer in running if peer.url not in active]:
+                return f"{machine.name} misses {absent}"
             parts.add((*primaries, *standbys))
         if len(parts) > 1:
             return "the nodes disagree about their parts"
@@ -135,23 +138,23 @@ class Cluster:
         wait_for("a healed directory", self.unhealed, HEAL_SECONDS, poll_seconds=1)
 
     def await_copies(self):
-        """Waits until all chunks have three copies, so that the loss of the next disk is the only loss.
+        """Waits until all nodes say that a machine may fail, which also needs a new count of the chunks' copies.
 
         Forgets the destroyed servers first. The nodes would otherwise expect their chunks back until the heal delay.
         """
 
         def lacking():
             for machine in self.running():
-                servers = self.ask(machine, "GET", "/api/drive/servers") or []
+                servers = self.servers(machine)
                 for server in servers:
                     if server["State"] == "dead" and [other["Url"] for other in servers].count(server["Url"]) > 1:
                         self.call(machine, "DELETE", "/api/admin/network/servers/" + server["Id"])
-                repair = self.ask(machine, "GET", "/api/admin/network/repair")
-                if not repair or not repair["Copies"]["IsCounted"] or repair["Copies"]["UnderReplicated"]:
-                    return f"{machine.name} reports {repair and repair['Copies']}"
+                view = self.directory(machine)
+                if not view or view["MayFail"] < 1:
+                    return f"{machine.name} says: {view and view['Summary']}"
             return None
 
-        wait_for("three copies of all chunks", lacking, HEAL_SECONDS, poll_seconds=1)
+        wait_for("all copies", lacking, HEAL_SECONDS, poll_seconds=1)
 
     def describe(self):
         """Adds what the nodes say now to the events, and their threads to their logs."""
