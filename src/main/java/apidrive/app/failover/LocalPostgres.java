@@ -112,7 +112,7 @@ final class LocalPostgres implements AutoCloseable {
         set(SOURCE, sourceOf(record));
     }
 
-    /** A standby that has received half a record cannot tell that it has replayed all the others, until it restarts. */
+    /** A standby that has received half a record cannot tell that it has replayed the others, until it restarts. */
     void detach() throws SQLException, IOException {
         if (!state().source().isEmpty()) {
             set(SOURCE, "");

@@ -82,7 +82,7 @@ final class PrimaryRules {
     }
 
     private Optional<Roster> change(Server server, Observation seen) {
-        if (server.isLeaving() && server.duty() == Duty.NONE && hasStayingMajority()) {
+        if (server.isLeaving() && server.duty() == Duty.NONE && areStayingCurrent()) {
             return Optional.of(roster.withServers(roster.where(other -> !other.equals(server))));
         }
         if (!server.isLeaving() && seen.forgotten().contains(server.address().node())
@@ -118,11 +118,10 @@ final class PrimaryRules {
                 .isEmpty();
     }
 
-    /** Otherwise a leaving voter may be needed for Raft's majority, and as the only standby. */
-    private boolean hasStayingMajority() {
-        List<Server> staying = Voters.staying(roster);
-        return 2 * staying.stream().filter(server -> server.duty() == Duty.PRIMARY
-                || roster.confirms(server) && isCurrent(server)).count() > staying.size();
+    /** Otherwise a leaving voter may be needed for a majority, as the only standby, or in place of a lost one. */
+    private boolean areStayingCurrent() {
+        return Voters.staying(roster).stream()
+                .allMatch(server -> server.duty() == Duty.PRIMARY || roster.confirms(server) && isCurrent(server));
     }
 
     private boolean hasOtherConfirmer(Server server) {

@@ -112,7 +112,7 @@ final class Driver {
             if (!lastAlive.containsKey(node)
                     || other.address.node().equals(node) && other.isResponsive() && world.connects(machine, other)) {
                 lastAlive.put(node, world.now());
-            } else if (world.now() - lastAlive.get(node) > HEAL_DELAY || world.forgotten.contains(node)) {
+            } else if (world.now() - lastAlive.get(node) > HEAL_DELAY && !world.forgotten.contains(node)) {
                 lost.add(node);
             }
         }
