@@ -52,8 +52,11 @@ CREATE TABLE apidrive.peer (
     weight       bigint      NOT NULL,
     preferred    boolean     NOT NULL,
     version      text        NOT NULL,
-    directory    uuid
+    directory    uuid,
+    is_lost      boolean     NOT NULL DEFAULT false
 );
+
+CREATE INDEX peer_lost ON apidrive.peer (id) WHERE is_lost;
 
 COMMENT ON TABLE apidrive.peer IS 'One row per node of the network, this node included';
 COMMENT ON COLUMN apidrive.peer.id IS 'Id of the node';
@@ -72,6 +75,8 @@ COMMENT ON COLUMN apidrive.peer.weight IS 'Share of the network''s chunks, relat
 COMMENT ON COLUMN apidrive.peer.preferred IS 'Whether clients should ask this node first';
 COMMENT ON COLUMN apidrive.peer.version IS 'Version of API Drive that the node runs';
 COMMENT ON COLUMN apidrive.peer.directory IS 'Id of the directory that the node serves; null for a storage node';
+COMMENT ON COLUMN apidrive.peer.is_lost IS
+    'Whether an operator has given the node up: it is forgotten once it is dead, unless it announces itself again';
 
 -- A node compares the directory with this row before it uses it, and so notices an empty, foreign or restored database.
 CREATE TABLE apidrive.known_directory (

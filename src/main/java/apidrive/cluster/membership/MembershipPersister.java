@@ -14,7 +14,7 @@ import apidrive.cluster.membership.member.MemberTable;
 import apidrive.common.job.Job;
 import apidrive.common.wire.NodeId;
 
-/** Saves changes to the member list, and picks up this node's state if another WAR on the database changed it. */
+/** Saves changes to the member list, and picks up what a command or another WAR has changed in the database. */
 final class MembershipPersister implements Job {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final int BATCH = 500;
@@ -58,6 +58,7 @@ final class MembershipPersister implements Job {
     @Override
     public Duration step(Instant now) {
         refresh.run();
+        store.lost().forEach(table::forget);
         long newest = sequence.getAsLong();
         if (newest > savedSequence) {
             store.saveSequence(newest);

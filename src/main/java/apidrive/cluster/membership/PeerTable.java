@@ -51,8 +51,12 @@ public final class PeerTable {
                SET announcement = excluded.announcement, sequence = excluded.sequence, observed = excluded.observed,
                    since = excluded.since, url = excluded.url, zone = excluded.zone, group_name = excluded.group_name,
                    declared = excluded.declared, slots = excluded.slots, weight = excluded.weight,
-                   preferred = excluded.preferred, version = excluded.version, directory = excluded.directory
+                   preferred = excluded.preferred, version = excluded.version, directory = excluded.directory,
+                   is_lost = old.is_lost AND excluded.sequence = old.sequence
              WHERE excluded.sequence >= old.sequence""";
+    private static final String MARK_LOST =
+            "UPDATE apidrive.peer SET is_lost = true WHERE url = ANY (?) AND id <> (SELECT node.id FROM apidrive.node)";
+    private static final String LOST = "SELECT id FROM apidrive.peer WHERE is_lost";
     private static final String FORGET = "DELETE FROM apidrive.peer WHERE id = ANY (?)";
 
     /** This node's row. */
@@ -132,6 +136,16 @@ public final class PeerTable {
     /** The URLs of at most {@code limit} random peers of this network, dead ones last. */
     public List<URI> randomUrls(String network, int limit) {
         return database.rows(SOME_URLS, row -> URI.create(row.getString(1)), network, limit);
+    }
+
+    /** Makes the node forget the peers at these URLs as soon as it finds them dead. It may be running or not. */
+    public void markLost(Collection<URI> urls) {
+        database.update(MARK_LOST, (Object) urls.stream().map(URI::toString).toArray(String[]::new));
+    }
+
+    /** The peers of {@link #markLost} that are not yet forgotten, and have not announced themselves since. */
+    List<NodeId> lost() {
+        return database.rows(LOST, row -> new NodeId(row.getObject(1, UUID.class)));
     }
 
     /**

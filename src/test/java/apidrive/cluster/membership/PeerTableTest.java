@@ -60,6 +60,21 @@ class PeerTableTest {
     }
 
     @Test
+    void a_peer_stays_lost_until_it_announces_itself_again() {
+        Member dead = member(1, ObservedState.DEAD, AnnouncedState.ACTIVE);
+        store.own();
+        store.save("net", List.of(dead), List.of());
+
+        store.markLost(List.of(dead.profile().url()));
+        store.save("net", List.of(dead), List.of());
+        assertThat(store.lost()).containsExactly(dead.id());
+
+        database.execute("UPDATE apidrive.peer SET sequence = sequence - 1");
+        store.save("net", List.of(dead), List.of());
+        assertThat(store.lost()).isEmpty();
+    }
+
+    @Test
     void restored_members_have_aged_by_the_downtime() {
         Member alive = member(1, ObservedState.ALIVE, AnnouncedState.ACTIVE);
         Member dead = member(2, ObservedState.DEAD, AnnouncedState.DRAINING);
