@@ -3,6 +3,7 @@ package apidrive.app.backup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -15,6 +16,7 @@ import java.util.concurrent.Executors;
 import javax.sql.DataSource;
 
 import apidrive.app.database.NodeDatabase;
+import apidrive.app.postgres.DirectoryCopy;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Table;
@@ -83,7 +85,7 @@ public final class Export {
         try (NodeDatabase node = NodeDatabase.join(config)) {
             List<Database> nodes = new ArrayList<>(List.of(new Database(node.runner())));
             others.forEach(other -> nodes.add(new Database(open(other, cleanups))));
-            Database directory = node.directory().database();
+            Database directory = directory(node, cleanups);
             SpaceTree tree = tree(directory);
             NodeDatabases stored = new NodeDatabases(nodes, tree.directory());
             PieceTables tables = PieceTables.of(directory, config.directory().restoreWindow());
@@ -95,6 +97,24 @@ public final class Export {
             threads.shutdownNow();
             cleanups.forEach(Runnable::run);
         }
+    }
+
+    /** The servers of a replicated directory run only with their nodes, so a stopped node's own copy is read. */
+    private Database directory(NodeDatabase node, Deque<Runnable> cleanups) throws IOException {
+        if (!DirectoryCopy.isIdle(config.data())) {
+            return node.directory().database();
+        }
+        DirectoryCopy copy = new DirectoryCopy(config.data());
+        cleanups.push(copy::close);
+        try {
+            copy.start();
+        } catch (IOException e) {
+            throw new CommandFailure(ExitCode.FAILED, "This node's copy of the directory cannot be used: "
+                    + e.getMessage() + ". Name the folder of another full node with --data.");
+        }
+        console.warn("The names are those of this node's copy of the directory, from "
+                + copy.lastCommit().truncatedTo(ChronoUnit.SECONDS) + ".");
+        return copy.database();
     }
 
     private SpaceTree tree(Database directory) {

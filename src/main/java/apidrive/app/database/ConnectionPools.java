@@ -7,7 +7,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 
-import apidrive.app.postgres.EmbeddedDirectory;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.job.Threads;
 import apidrive.common.sql.Schema;
@@ -21,6 +20,7 @@ public final class ConnectionPools implements AutoCloseable {
     private static final String SEND_BUFFER_BYTES = "262144";
     private static final String DRIVER = "org.postgresql.Driver";
     private static final String OWNER_POOL = "apidrive-owner";
+    private static final String HEARTBEAT_POOL = "apidrive-heartbeat";
     private static final int OWNER_CONNECTIONS = 2;  // Flyway needs two
     private static final long CONNECTION_TIMEOUT_MILLIS = 5_000;  // then the request fails with 503
     private static final long HEARTBEAT_WAIT_MILLIS = 250;  // the pool's minimum; the primary may move meanwhile
@@ -62,8 +62,8 @@ public final class ConnectionPools implements AutoCloseable {
 
     static ConnectionPools ofDirectory(NodeConfig.Jdbc jdbc, int connections) {
         HikariConfig requests = directory("apidrive-directory", jdbc, connections, SOCKET_TIMEOUT);
-        HikariConfig heartbeats = directory(EmbeddedDirectory.HEARTBEAT_CLIENT, jdbc, 1, DirectoryConnection.LEASE);
-        heartbeats.addDataSourceProperty("ApplicationName", EmbeddedDirectory.HEARTBEAT_CLIENT);
+        HikariConfig heartbeats = directory(HEARTBEAT_POOL, jdbc, 1, DirectoryConnection.LEASE);
+        heartbeats.addDataSourceProperty("ApplicationName", HEARTBEAT_POOL);
         heartbeats.setConnectionTimeout(HEARTBEAT_WAIT_MILLIS);
         return new ConnectionPools(Optional.of(jdbc), new HikariDataSource(requests), new HikariDataSource(heartbeats),
                 () -> new HikariDataSource(toPrimary(owners(jdbc))));

@@ -238,11 +238,11 @@ public final class DirectoryLocation implements AutoCloseable {
         return embedded.filter(server -> isKnown() && kind().orElseThrow() == Kind.EMBEDDED);
     }
 
-    /** Renames an embedded directory that this machine has kept from before the directory moved to another. */
+    /** Renames this machine's folder of a group, or one that it has kept from before the directory moved away. */
     public synchronized void setReplacedAside() {
-        if (kind().equals(Optional.of(Kind.FROM_PEER))) {
-            embedded.filter(EmbeddedDirectory::exists).ifPresent(EmbeddedDirectory::setAside);
-        }
+        boolean isElsewhere = kind().equals(Optional.of(Kind.FROM_PEER));
+        embedded.filter(files -> files.group().isPresent() || isElsewhere && files.exists())
+                .ifPresent(EmbeddedDirectory::setAside);
     }
 
     /** Deletes the directory on this machine. */

@@ -28,9 +28,15 @@ import org.postgresql.ds.PGSimpleDataSource;
 /**
  * The value that Raft keeps for an embedded directory.
  *
- * @param passwords of the database roles, by role. A clone copies the roles, so all servers have the same
+ * @param passwords     of the database roles, by role. A clone copies the roles, so all servers have the same
+ * @param nextPasswords those that the primary is asked to set
  */
-public record GroupRecord(Roster roster, Map<String, String> passwords) {
+public record GroupRecord(Roster roster, Map<String, String> passwords, Optional<Map<String, String>> nextPasswords) {
+    /** A record without next passwords. */
+    public GroupRecord(Roster roster, Map<String, String> passwords) {
+        this(roster, passwords, Optional.empty());
+    }
+
     /** Reads the output of {@link #bytes}, and ignores members that a later version adds. */
     public static GroupRecord parse(byte[] bytes) {
         Document all = Format.BSON.readDocument(bytes);
@@ -39,22 +45,23 @@ public record GroupRecord(Roster roster, Map<String, String> passwords) {
         Roster roster = new Roster(number(all, "Epoch"), Roster.Phase.valueOf(text(all, "Phase")),
                 Roster.Protection.valueOf(text(all, "Protection")), list(all, "Servers", GroupRecord::server),
                 flag(all, "WaitsForLeases"), ending, list(all, "Failovers", GroupRecord::failover));
-        Document passwords = all.get("Passwords", Document.class).orElseThrow();
-        return new GroupRecord(roster, passwords.members().keySet().stream()
-                .collect(Collectors.toUnmodifiableMap(role -> role, role -> text(passwords, role))));
+        return new GroupRecord(roster, passwords(all, "Passwords").orElseThrow(), passwords(all, "NextPasswords"));
     }
 
     /** Returns the record as BSON. */
     public byte[] bytes() {
-        Document byRole = new Document();
-        passwords.forEach(byRole::with);
         return Format.BSON.write(new Document().with("Epoch", roster.epoch()).with("Phase", roster.phase().name())
                 .with("Protection", roster.protection().name()).with("WaitsForLeases", roster.waitsForLeases())
                 .with("Cause", roster.ending().map(ending -> ending.cause().name()).orElse(null))
                 .with("Successor", roster.ending().flatMap(Roster.Ending::successor).map(UUID::toString).orElse(null))
                 .with("Servers", roster.servers().stream().map(GroupRecord::document).toList())
                 .with("Failovers", roster.failovers().stream().map(GroupRecord::document).toList())
-                .with("Passwords", byRole));
+                .with("Passwords", document(passwords))
+                .with("NextPasswords", nextPasswords.map(GroupRecord::document).orElse(null)));
+    }
+
+    GroupRecord withRoster(Roster next) {
+        return new GroupRecord(next, passwords, nextPasswords);
     }
 
     /** Returns how a node of the group with this id reaches the primary. */
@@ -85,6 +92,17 @@ public record GroupRecord(Roster roster, Map<String, String> passwords) {
 
     private NodeConfig.Role role(String name) {
         return new NodeConfig.Role(name, passwords.get(name));
+    }
+
+    private static Document document(Map<String, String> passwords) {
+        Document byRole = new Document();
+        passwords.forEach(byRole::with);
+        return byRole;
+    }
+
+    private static Optional<Map<String, String>> passwords(Document from, String name) {
+        return from.get(name, Document.class).map(byRole -> byRole.members().keySet().stream()
+                .collect(Collectors.toUnmodifiableMap(role -> role, role -> text(byRole, role))));
     }
 
     private static Document document(Server server) {

@@ -11,14 +11,15 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import apidrive.app.database.DirectoryAddress;
 import apidrive.app.database.DirectoryLocation;
 import apidrive.app.postgres.EmbeddedDirectory;
-import apidrive.app.postgres.FolderLock;
 import apidrive.app.postgres.Folders;
+import apidrive.app.postgres.Maintenance;
 import apidrive.app.postgres.ServerPlan;
 import apidrive.cluster.failover.DirectoryGroup;
 import apidrive.cluster.failover.Observation.Intent;
@@ -43,8 +44,6 @@ import org.slf4j.LoggerFactory;
  * directory's address names, and is idle if there is none. Thread-safe.
  */
 public final class ReplicatedDirectory implements DirectoryGroup, AutoCloseable {
-    /** While another process has locked this file in the node's folder, the node keeps out of the directory's. */
-    public static final String MAINTENANCE_FILE = "directory.maintenance";
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedDirectory.class);
     private static final Duration IDLE = Duration.ofMillis(500);
     private static final Duration MAX_RETRY_PAUSE = Duration.ofSeconds(4);  // the supervisor's timers need steps
@@ -77,8 +76,9 @@ public final class ReplicatedDirectory implements DirectoryGroup, AutoCloseable 
     }
 
     public List<PeerRoute> routes() {
-        return Stream.concat(switches.routes().stream(),
-                RaftRegister.routes(() -> member.map(GroupMember::register)).stream()).toList();
+        Supplier<Optional<RaftRegister>> register = () -> member.map(GroupMember::register);
+        return Stream.of(switches.routes(), RaftRegister.routes(register),
+                List.of(PasswordRoute.of(node.masterKey(), register))).flatMap(List::stream).toList();
     }
 
     public void start() {
@@ -132,7 +132,7 @@ public final class ReplicatedDirectory implements DirectoryGroup, AutoCloseable 
         return member.map(GroupMember::register).flatMap(register -> register.current().map(value -> {
             GroupRecord record = GroupRecord.parse(value.bytes());
             return record.roster().equals(expected)
-                    && register.compareAndSet(value.version(), new GroupRecord(next, record.passwords()).bytes());
+                    && register.compareAndSet(value.version(), record.withRoster(next).bytes());
         })).orElse(false);
     }
 
@@ -243,7 +243,7 @@ public final class ReplicatedDirectory implements DirectoryGroup, AutoCloseable 
     }
 
     private void joinGroup() {
-        if (FolderLock.isLocked(config.data().resolve(MAINTENANCE_FILE))) {
+        if (Maintenance.isActive(config.data())) {
             wasInMaintenance = true;
             leave();
             return;

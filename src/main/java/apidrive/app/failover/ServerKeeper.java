@@ -52,6 +52,7 @@ final class ServerKeeper implements AutoCloseable {
     private final UUID id;
     private final Supervisor supervisor;
     private final LocalPostgres local;
+    private final PasswordChange passwords;
     private Optional<PrimaryProbe> probe = Optional.empty();
     private List<Object> probed = List.of();
     private volatile Optional<Session> cloning = Optional.empty();
@@ -66,6 +67,7 @@ final class ServerKeeper implements AutoCloseable {
         this.id = register.id();
         this.supervisor = new Supervisor(id);
         this.local = new LocalPostgres(server, id);
+        this.passwords = new PasswordChange(server);
     }
 
     UUID id() {
@@ -80,12 +82,16 @@ final class ServerKeeper implements AutoCloseable {
         Observation seen = observe(record);
         Action action = supervisor.next(roster, seen, System.nanoTime());
         if (action instanceof Action.Propose propose) {
-            GroupRecord next = new GroupRecord(propose.next(), record.passwords());
+            GroupRecord next = record.withRoster(propose.next());
             return register.compareAndSet(version, next.bytes()) ? Duration.ZERO : URGENT;
         }
         act((Plain) action, record);
         if (action != Plain.WAIT && action != Plain.DELETE_OLD_DATA) {
             return action == Plain.SET_CONFIRMERS || action == Plain.DETACH ? URGENT : Duration.ZERO;
+        }
+        if (!(seen.local() instanceof LocalServer.Unavailable)) {
+            passwords.step(record, seen.local() instanceof LocalServer.Primary)
+                    .ifPresent(next -> register.compareAndSet(version, next.bytes()));
         }
         boolean isUrgent = roster.phase() != Roster.Phase.OPEN || roster.ending().isPresent()
                 || seen.local() instanceof LocalServer.Primary primary && !primary.standbys().isEmpty()
@@ -161,8 +167,8 @@ final class ServerKeeper implements AutoCloseable {
         switch (action) {
             case WAIT -> { }
             case RESTART -> {
+                local.restart();  // first: a full disk must not keep a deposed primary running
                 server.savePasswords(record.passwords());
-                local.restart();
             }
             case HAND_OVER -> {
                 local.checkpoint();  // so that the shutdown has little to write while requests wait

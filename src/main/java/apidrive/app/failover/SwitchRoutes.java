@@ -38,7 +38,7 @@ final class SwitchRoutes {
     }
 
     List<PeerRoute> routes() {
-        return List.of(route(HOLD, holdRequests), route(RUNNING, () -> { }));
+        return List.of(route(HOLD, masterKey, holdRequests), route(RUNNING, masterKey, () -> { }));
     }
 
     /** Holds the requests of this node and of the others. A node that does not answer may have some fail. */
@@ -58,13 +58,19 @@ final class SwitchRoutes {
     }
 
     private List<CompletableFuture<Boolean>> callAll(String path, Map<NodeId, URI> nodes) {
-        byte[] proof = masterKey.encrypt(path + client.signer().id()).getBytes(StandardCharsets.US_ASCII);
+        byte[] proof = proof(path, client, masterKey);
         return nodes.entrySet().stream().map(node -> client
                 .send(node.getKey(), node.getValue(), path, List.of(ByteBuffer.wrap(proof)), TIMEOUT, MAX_BYTES)
                 .handle((answer, failure) -> failure == null)).toList();
     }
 
-    private PeerRoute route(String path, Runnable action) {
+    /** Returns the body of a call to a {@link #route}. */
+    static byte[] proof(String path, PeerClient client, MasterKey masterKey) {
+        return masterKey.encrypt(path + client.signer().id()).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Returns a route that runs {@code action} for callers with the master key. */
+    static PeerRoute route(String path, MasterKey masterKey, Runnable action) {
         return new PeerRoute.Of(path, MAX_BYTES, false, (sender, body) -> {
             if (!masterKey.decrypt(new String(body, StandardCharsets.US_ASCII)).equals(Optional.of(path + sender))) {
                 throw Problem.FORBIDDEN.because("this call needs the master key");

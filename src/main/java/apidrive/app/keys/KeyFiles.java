@@ -40,8 +40,7 @@ final class KeyFiles {
         if (keys.size() == KeyFile.MAX_KEYS) {
             throw new IOException(file + " has " + keys.size() + " keys; run 'apidrive keys retire' first");
         }
-        String next = "v" + (generation(keys.get(0)) + 1) + ":" + Secret.random();
-        write(file, Stream.concat(keys.stream(), Stream.of(next)).toList());
+        write(file, Stream.concat(keys.stream(), Stream.of(successor(keys.get(0)))).toList());
     }
 
     /** Moves the newest key to the first line. */
@@ -53,6 +52,11 @@ final class KeyFiles {
     /** Removes all keys but the newest. */
     static void retireOlder(Path file) throws IOException {
         write(file, List.of(newest(KeyFile.read(file))));
+    }
+
+    /** Replaces all keys by a new one, in one step. */
+    static void replace(Path file) throws IOException {
+        write(file, List.of(successor(newest(KeyFile.read(file)))));
     }
 
     /** Makes these keys the content of the file; without keys, removes the file. */
@@ -74,6 +78,10 @@ final class KeyFiles {
     /** Of keys with the same generation, the first counts as the newest. */
     private static String newest(List<String> keys) {
         return keys.stream().max(Comparator.comparingInt(KeyFiles::generation)).orElseThrow();
+    }
+
+    private static String successor(String key) {
+        return "v" + (generation(key) + 1) + ":" + Secret.random();
     }
 
     private static int generation(String key) {

@@ -80,6 +80,15 @@ public final class KeyReplacement {
                 + "the old master key. " + copyAdvice() + " 'apidrive keys status' says when all have them.";
     }
 
+    /** Replaces the network key at once. Every other node is locked out until it gets the file. */
+    public void replaceNetworkKey() {
+        try {
+            KeyFiles.replace(networkFile);
+        } catch (IOException e) {
+            throw new IllegalStateException("A key file cannot be changed: " + e + ". Run the command again.", e);
+        }
+    }
+
     private String nextStep(Map<String, Optional<KeyStatus>> servers) {
         Optional<String> unknown = lacking(servers, List::contains);
         if (unknown.isPresent()) {

@@ -7,6 +7,8 @@ import java.util.Scanner;
 
 import apidrive.app.recovery.DirectoryRestore;
 import apidrive.app.recovery.DirectoryTool;
+import apidrive.app.recovery.NewPasswords;
+import apidrive.app.recovery.TakeOver;
 import apidrive.common.config.ConfigException;
 import apidrive.common.config.ConfigReader;
 import picocli.CommandLine;
@@ -14,11 +16,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-/** {@code directory} with {@code dumps}, {@code restore}, {@code adopt} and {@code new-passwords}. */
+/** {@code directory} and its subcommands, such as {@code restore} and {@code take-over}. */
 final class DirectoryCommand {
     static final String NAME = "directory";
     private static final String DUMPS = "dumps";
     private static final String RESTORE = "restore";
+    private static final String TAKE_OVER = "take-over";
     private static final String ADOPT = "adopt";
     private static final String NEW_PASSWORDS = "new-passwords";
     private static final String DUMP = "--dump";
@@ -35,6 +38,11 @@ final class DirectoryCommand {
         restore.addOption(OptionSpec.builder(DUMP).paramLabel("ID").type(String.class)
                 .description("The dump, as 'directory dumps' lists it. Default: the newest.").build());
         restore.addOption(OptionSpec.builder(YES).description("Does not ask.").build());
+        CommandSpec takeOver = subcommand(TAKE_OVER,
+                "Makes this server's copy the directory, after the other servers of an embedded one are lost.",
+                "Says first what can be lost, and asks. Replaces the network key and the database passwords, and "
+                + "forgets the servers that do not answer.");
+        takeOver.addOption(OptionSpec.builder(YES).description("Confirms that the others are off for good.").build());
         CommandSpec directory = CommandSpec.create();  // not runnable, so picocli requires a subcommand
         directory.name(NAME).mixinStandardHelpOptions(true);
         directory.usageMessage().description("Restores or secures the accounts, folders and files of a drive.",
@@ -42,8 +50,9 @@ final class DirectoryCommand {
                 + "may be running.");
         directory.addSubcommand(DUMPS, subcommand(DUMPS, "Lists the dumps of the directory on all servers."));
         directory.addSubcommand(RESTORE, restore);
+        directory.addSubcommand(TAKE_OVER, takeOver);
         directory.addSubcommand(NEW_PASSWORDS, subcommand(NEW_PASSWORDS,
-                "Replaces the database passwords of the embedded directory, on its machine.",
+                "Replaces the database passwords of the embedded directory.",
                 "Servers with the current keys fetch the new passwords by themselves. All others are locked out."));
         directory.addSubcommand(ADOPT, subcommand(ADOPT,
                 "Lets the servers use a directory that was restored from a backup of its database."));
@@ -59,10 +68,11 @@ final class DirectoryCommand {
             DirectoryTool.run(ConfigReader.ofProcess(), command.getOut(), switch (parsed.commandSpec().name()) {
                 case DUMPS -> DirectoryTool::listDumps;
                 case ADOPT -> DirectoryTool::adopt;
-                case NEW_PASSWORDS -> DirectoryTool::replacePasswords;
+                case NEW_PASSWORDS -> tool -> new NewPasswords(tool).run();
+                case TAKE_OVER -> tool -> new TakeOver(tool).run(() -> confirms(parsed, "Are they off for good?"));
                 default -> tool -> new DirectoryRestore(tool).run(
                         Optional.ofNullable(parsed.matchedOptionValue(DUMP, null)),
-                        () -> parsed.hasMatchedOption(YES) || ask(command.getOut()));
+                        () -> confirms(parsed, "Restore it?"));
             });
             return CommandLine.ExitCode.OK;
         } catch (ConfigException e) {
@@ -82,8 +92,12 @@ final class DirectoryCommand {
         return spec;
     }
 
-    private static boolean ask(PrintWriter out) {
-        out.print("Restore it? Type yes: ");
+    private static boolean confirms(ParseResult parsed, String question) {
+        if (parsed.hasMatchedOption(YES)) {
+            return true;
+        }
+        PrintWriter out = parsed.commandSpec().commandLine().getOut();
+        out.print(question + " Type yes: ");
         out.flush();
         Scanner in = new Scanner(System.in);
         return in.hasNextLine() && in.nextLine().strip().equalsIgnoreCase("yes");

@@ -5,8 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,9 +12,7 @@ import java.util.UUID;
 
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.SecretFile;
-import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,14 +24,8 @@ import org.slf4j.LoggerFactory;
  * {@link IllegalStateException} with a message for the operator. For one thread at a time.
  */
 public final class EmbeddedDirectory implements AutoCloseable {
-    /** The application name of the connections that commit heartbeats. */
-    public static final String HEARTBEAT_CLIENT = "apidrive-heartbeat";
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedDirectory.class);
     static final int CONNECTIONS = 300;  // for about 25 full nodes with the default pool
-    private static final List<String> ROLES = List.of(Passwords.OWNER, Passwords.RUNNER);
-    private static final String END_SESSIONS = """
-            SELECT pg_terminate_backend(pid) FROM pg_stat_activity
-             WHERE usename = ANY (?) AND backend_start <= ? AND application_name LIKE ?""";
     private static final String HAS_ROLE = "SELECT FROM pg_roles WHERE rolname = ?";
     /** Without {@code pg_read_server_files}, these functions reach only the server's data folder. */
     private static final String GRANT_CLONING = """
@@ -44,7 +34,6 @@ public final class EmbeddedDirectory implements AutoCloseable {
                   pg_read_binary_file(text, bigint, bigint, boolean) TO apidrive_replication;
             GRANT pg_read_all_stats TO apidrive_replication, apidrive""";
     private static final String GROUP_FILE = "group";
-    private static final Duration SWITCH_TIME = Duration.ofSeconds(8);  // for all nodes to fetch the new passwords
 
     private final Path home;
     private final Path folder;
@@ -73,7 +62,7 @@ public final class EmbeddedDirectory implements AutoCloseable {
         }
     }
 
-    /** Stops the server, and gives the folder to a group for good. */
+    /** Stops the server, and gives the folder to a group. */
     public void assignTo(UUID group) {
         close();
         try {
@@ -88,6 +77,12 @@ public final class EmbeddedDirectory implements AutoCloseable {
         return new ServerSetup(new ServerPlan(home, folder, CONNECTIONS, Optional.of(exposure))).choosePort();
     }
 
+    /** Makes the folder that of a lone node again. Its server must have been promoted, and be stopped. */
+    public void leaveGroup() throws IOException {
+        Files.delete(folder.resolve(GROUP_FILE));
+        Folders.flush(folder);
+    }
+
     /** Creates the role of the standbys, and returns the passwords of all roles. Can be repeated. */
     public Map<String, String> allowStandbys() {
         Passwords passwords = Passwords.load(folder);
@@ -96,8 +91,7 @@ public final class EmbeddedDirectory implements AutoCloseable {
             if (Sql.first(connection, HAS_ROLE, row -> true, Passwords.REPLICATION).isEmpty()) {
                 Sql.run(connection, "CREATE ROLE " + Passwords.REPLICATION + " LOGIN REPLICATION");
             }
-            Sql.run(connection,
-                    "ALTER ROLE " + Passwords.REPLICATION + " PASSWORD '" + passwords.of(Passwords.REPLICATION) + "'");
+            Passwords.apply(connection, List.of(Passwords.REPLICATION), passwords.all());
             Sql.run(connection, GRANT_CLONING);
         });
         passwords.save();
@@ -125,31 +119,11 @@ public final class EmbeddedDirectory implements AutoCloseable {
         return localAddress();
     }
 
-    /**
-     * Gives both roles new passwords, and ends all sessions that used the old ones. Heartbeats go first: their nodes
-     * then fetch the new passwords while their requests still run. Can be repeated after a crash.
-     */
-    public void replacePasswords() {
-        Passwords passwords = Passwords.load(folder);
-        Database database = superuser(passwords);
-        passwords.generate(ROLES);
-        database.run(connection -> {
-            for (String role : ROLES) {
-                Sql.run(connection, "ALTER ROLE " + role + " PASSWORD '" + passwords.of(role) + "'");
-            }
-            passwords.save();
-        });
-        Instant changedAt = database.first("SELECT clock_timestamp()", row -> Instants.instant(row, 1)).orElseThrow();
-        if (endSessions(database, changedAt, HEARTBEAT_CLIENT)) {
-            Threads.sleep(SWITCH_TIME);
-        }
-        endSessions(database, changedAt, "%");
-    }
-
-    /** Stops the server and renames its folder; returns the new path. */
+    /** Stops the server, also one that a killed node has left, and renames its folder; returns the new path. */
     public Path setAside() {
         close();
-        try {
+        try (FolderLock lock = FolderLock.acquire(folder)) {
+            new ServerProcess(new ServerPlan(home, folder, CONNECTIONS, Optional.empty())).stop();
             return Files.move(folder, home.resolve("directory-replaced-" + System.currentTimeMillis()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -193,9 +167,5 @@ public final class EmbeddedDirectory implements AutoCloseable {
                 + EmbeddedDatabase.NAME + "?sslmode=disable",
                 new NodeConfig.Role(Passwords.RUNNER, passwords.of(Passwords.RUNNER)),
                 new NodeConfig.Role(Passwords.OWNER, passwords.of(Passwords.OWNER)));
-    }
-
-    private static boolean endSessions(Database database, Instant openedUntil, String clients) {
-        return !database.rows(END_SESSIONS, row -> true, ROLES.toArray(String[]::new), openedUntil, clients).isEmpty();
     }
 }

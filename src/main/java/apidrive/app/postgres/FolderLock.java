@@ -39,7 +39,7 @@ public final class FolderLock implements AutoCloseable {
     }
 
     /** Whether the file exists, and a process has locked it. */
-    public static boolean isLocked(Path file) {
+    static boolean isLocked(Path file) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             return !tryLock(channel);
         } catch (IOException e) {

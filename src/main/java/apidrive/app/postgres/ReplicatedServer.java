@@ -58,8 +58,13 @@ public final class ReplicatedServer implements AutoCloseable {
 
     /** Stops a server that a killed node has left. The caller has the {@link FolderLock} of the directory's folder. */
     public static ReplicatedServer open(Path home, ServerPlan.Exposure exposure) throws IOException {
+        return open(home, Optional.of(exposure));
+    }
+
+    /** Without {@code exposure}, only this machine can connect. */
+    static ReplicatedServer open(Path home, Optional<ServerPlan.Exposure> exposure) throws IOException {
         ReplicatedServer server = new ReplicatedServer(new ServerPlan(home, EmbeddedDirectory.folder(home),
-                EmbeddedDirectory.CONNECTIONS, Optional.of(exposure)));
+                EmbeddedDirectory.CONNECTIONS, exposure));
         server.process.stop(STOP_TIMEOUT);
         server.port = server.setup.choosePort();
         return server;
@@ -137,6 +142,20 @@ public final class ReplicatedServer implements AutoCloseable {
             Files.move(data, oldData);
         }
         Files.move(draft, data);
+        Folders.flush(plan.folder());
+    }
+
+    boolean hasOldData() {
+        return Files.exists(oldData);
+    }
+
+    /** Stops the server, and gives it back the data from before the last clone. Keeps its present data. */
+    void useOldData() throws IOException {
+        process.stop(STOP_TIMEOUT);
+        if (hasData()) {
+            Files.move(data, plan.folder().resolve("damaged-" + System.currentTimeMillis()));
+        }
+        Files.move(oldData, data);
         Folders.flush(plan.folder());
     }
 

@@ -13,6 +13,8 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 
 import apidrive.app.database.DirectoryLocation;
+import apidrive.app.postgres.EmbeddedDirectory;
+import apidrive.app.postgres.Maintenance;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Schema;
@@ -26,7 +28,7 @@ import apidrive.directory.dump.SignedDump;
 
 /**
  * Restores a dump over the present directory, wherever that is. If none answers, the dump goes into the configured
- * database, or else onto this machine.
+ * database, or else onto this machine, as the directory of a lone node.
  */
 public final class DirectoryRestore {
     private final DirectoryTool tool;
@@ -44,6 +46,7 @@ public final class DirectoryRestore {
      * {@code isConfirmed}. Throws {@link IllegalStateException} with a message for the operator.
      */
     public void run(Optional<String> id, BooleanSupplier isConfirmed) {
+        Optional<FormerDirectory> former = dumpFormer();
         NetworkDumps network = tool.askNodes();
         SignedDump dump = id.map(text -> find(network, text)).orElseGet(() -> newest(network));
         tool.requireOwn(dump.directory());
@@ -55,21 +58,47 @@ public final class DirectoryRestore {
                             + dump.id() + ". Start the other servers, or choose another from "
                             + "'apidrive directory dumps'.");
                 }
-                boolean isPresent = isPresent(dump);
+                boolean isStalled = tool.isStalledGroup();
+                boolean isPresent = !isStalled && isPresent(dump);
                 if (!isPresent) {
-                    tool.requireNoPeerUsesDirectory(network);
+                    requireUnused(network);
                 }
                 describeLoss(dump, isPresent);
+                if (isStalled && new EmbeddedDirectory(tool.config().data()).exists()) {
+                    out.println("This machine has a copy of the directory, which will be set aside. It is probably "
+                            + "later than the dump: 'apidrive directory take-over' uses it instead.");
+                }
                 if (!isConfirmed.getAsBoolean()) {
                     throw new IllegalStateException("Nothing was restored. Answer yes, or add --yes.");
                 }
-                restore(dump, new Dump(file, tool.masterKey()), isPresent, network);
+                former.ifPresent(FormerDirectory::retire);
+                try (Maintenance maintenance = isStalled ? Maintenance.begin(tool.config().data()) : null) {
+                    restore(dump, new Dump(file, tool.masterKey()), isPresent, network);
+                }
             } finally {
                 Files.delete(file);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Makes the present state of a directory that is to move into the embedded PostgreSQL the newest dump. */
+    private Optional<FormerDirectory> dumpFormer() {
+        Optional<FormerDirectory> former = tool.config().directory().isEmbedded() ? FormerDirectory.in(tool.database())
+                : Optional.empty();
+        former.ifPresent(directory -> out.println("The directory in this node's own database is in the dump "
+                + new DumpWriter(directory.database(), tool.masterKey(), tool.localDumps()).dumpIfChanged().id()
+                + "."));
+        return former;
+    }
+
+    /** A restore here would replace a working directory without a dump of it. */
+    private void requireUnused(NetworkDumps network) {
+        tool.nodes().usingDirectory(network).ifPresent(url -> {
+            throw new IllegalStateException("The directory still works for " + url + ". Run this command there. To "
+                    + "move the directory to this machine, stop the nodes that use it first.");
+        });
     }
 
     private static SignedDump find(NetworkDumps network, String id) {

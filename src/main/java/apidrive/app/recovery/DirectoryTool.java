@@ -1,28 +1,26 @@
 package apidrive.app.recovery;
 
 import java.io.PrintWriter;
-import java.net.URI;
+import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-import apidrive.app.database.DirectoryAddressRoute;
 import apidrive.app.database.DirectoryLocation;
 import apidrive.app.database.NodeDatabase;
 import apidrive.app.keys.CommandPeers;
 import apidrive.app.keys.NodeKeys;
+import apidrive.app.postgres.EmbeddedDirectory;
 import apidrive.cluster.membership.KnownDirectory;
 import apidrive.cluster.membership.PeerTable;
 import apidrive.cluster.transport.PeerClient;
-import apidrive.cluster.transport.PeerFailure;
 import apidrive.common.config.NodeConfig;
-import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Schema;
+import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
+import apidrive.directory.connection.UnconfirmedReads;
 import apidrive.directory.dump.Adoption;
 import apidrive.directory.dump.LocalDumps;
 import apidrive.directory.dump.NetworkDumps;
@@ -34,7 +32,7 @@ import apidrive.directory.secret.MasterKey;
  * peers may be running or not. Methods throw {@link IllegalStateException} with a message for the operator.
  */
 public final class DirectoryTool {
-    private static final int MAX_PEERS = 10_000;
+    private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(5);  // then no standby is there to confirm
     private static final String IDENTITY = "SELECT id, encrypted_key FROM directory.identity";
     private static final String EPOCH = "SELECT epoch FROM directory.identity";
     private static final String ROW = "%-12s  %-20s  %5s  %9s  %13s  %s";
@@ -84,17 +82,13 @@ public final class DirectoryTool {
         }
     }
 
-    /** Gives the embedded directory new passwords, and ends all sessions that used the old ones. */
-    public void replacePasswords() {
-        location().embedded().orElseThrow(() -> new IllegalStateException("This machine has no embedded directory. "
-                + "Run the command where it is; the admin page names that server. The passwords of an external "
-                + "database are changed by its administrator.")).replacePasswords();
-        out.println("The directory has new passwords, and all connections with the old ones have ended.");
-    }
-
     /** Makes the directory in the database the current one, for example after a DBA has restored a backup. */
     public void adopt() {
         NetworkDumps network = askNodes();
+        if (isStalledGroup()) {
+            throw new IllegalStateException("The servers of the directory cannot confirm a change. Start them. If they "
+                    + "are lost, run 'apidrive directory take-over'.");
+        }
         if (!Schema.DIRECTORY.existsIn(location().database())) {
             throw new IllegalStateException("The database has no directory. Restore a backup into it first.");
         }
@@ -109,16 +103,10 @@ public final class DirectoryTool {
 
     /** Collects what the nodes remember, and names those that do not answer. */
     NetworkDumps askNodes() {
-        Database database = new Database(node.runner());
-        if (!Schema.NODE.existsIn(database)) {
+        if (!Schema.NODE.existsIn(database())) {
             node.migrate(Schema.NODE);
         }
-        Set<URI> urls = new HashSet<>();
-        if (!config.network().isOpen()) {  // there each node has a directory of its own
-            urls.addAll(config.network().join());
-            urls.addAll(new PeerTable(database).randomUrls(config.network().name(), MAX_PEERS));
-        }
-        NetworkDumps network = new NetworkDumps(localDumps(), client, urls, masterKey);
+        NetworkDumps network = new NetworkDumps(localDumps(), client, nodes().urls(), masterKey);
         network.silent().stream().filter(url -> !url.equals(config.url())).forEach(url ->
                 out.println(url + " does not answer. It may know of a later dump or epoch."));
         return network;
@@ -143,18 +131,21 @@ public final class DirectoryTool {
         return found.map(Identity::id);
     }
 
-    /** Throws if the directory works for another node. A restore here would replace it without a dump of it. */
-    void requireNoPeerUsesDirectory(NetworkDumps network) {
-        for (URI url : network.answering()) {
-            try {
-                if (DirectoryAddressRoute.ask(client, url, masterKey).address().isPresent()) {
-                    throw new IllegalStateException("The directory still works for " + url + ". Run this command "
-                            + "there. To move the directory to this machine, stop its PostgreSQL first.");
-                }
-            } catch (ProblemException | PeerFailure e) {
-                out.println(url + " did not say whether it can use the directory.");
-            }
+    /** Whether the directory is an embedded one with several servers, which cannot confirm a commit now. */
+    boolean isStalledGroup() {
+        try {
+            return isInGroup() && location().database().autocommit(connection -> {
+                connection.setNetworkTimeout(Runnable::run, (int) COMMIT_TIMEOUT.toMillis());
+                return Sql.first(connection, UnconfirmedReads.WRITE, row -> true).isEmpty();
+            });
+        } catch (SqlFailure failure) {
+            return true;
         }
+    }
+
+    boolean isInGroup() {
+        return location().canEmbed() && new EmbeddedDirectory(config.data()).group().isPresent()
+                || location().isKnown() && location().group().isPresent();
     }
 
     /** Returns the epoch of the {@linkplain #present present} directory. */
@@ -164,7 +155,7 @@ public final class DirectoryTool {
 
     /** Throws if this node belongs to another drive. */
     void requireOwn(UUID directory) {
-        new KnownDirectory(new Database(node.runner())).id().filter(own -> !own.uuid().equals(directory))
+        new KnownDirectory(database()).id().filter(own -> !own.uuid().equals(directory))
                 .ifPresent(own -> {
                     throw new IllegalStateException("This server belongs to the directory " + own.uuid() + ", not to "
                             + directory + ". Use another server, or an empty database with the two key files.");
@@ -175,8 +166,17 @@ public final class DirectoryTool {
         return node.directory();
     }
 
+    /** The node's own database. */
+    Database database() {
+        return new Database(node.runner());
+    }
+
     LocalDumps localDumps() {
-        return new LocalDumps(new Database(node.runner()));
+        return new LocalDumps(database());
+    }
+
+    Nodes nodes() {
+        return new Nodes(config, new PeerTable(database()), client, masterKey);
     }
 
     MasterKey masterKey() {

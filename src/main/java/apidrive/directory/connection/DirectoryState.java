@@ -22,7 +22,8 @@ public enum DirectoryState {
             + "If the directory is lost for good, 'apidrive directory restore' brings back its last dump."),
     EMPTY("The database has no directory, and this server does not start a new drive in place of an existing one.",
             "Check APIDRIVE_DIRECTORY_JDBC_URL and that the disk of the directory is mounted. If the directory is "
-            + "lost for good, restore a backup, or run 'apidrive directory restore'."),
+            + "lost for good, restore a backup, or run 'apidrive directory restore'. That command also moves it after "
+            + "APIDRIVE_DIRECTORY_EMBEDDED was set."),
     FOREIGN("The database has the directory of another drive.",
             "Check APIDRIVE_DIRECTORY_JDBC_URL. To move this server to that drive, start it with an empty database "
             + "and join again."),

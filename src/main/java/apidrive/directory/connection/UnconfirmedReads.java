@@ -17,7 +17,7 @@ public final class UnconfirmedReads implements AutoCloseable {
      * A commit waits for a standby only if its transaction has an id and wrote to the write-ahead log. This message
      * does both, and needs no table, lock or privilege.
      */
-    private static final String WRITE =
+    public static final String WRITE =
             "SELECT pg_postmaster_start_time(), pg_logical_emit_message(true, 'apidrive', ''::text)";
     private static final ThreadLocal<UnconfirmedReads> CURRENT = new ThreadLocal<>();
 

@@ -115,7 +115,7 @@ public final class SignedDump {
     }
 
     /** Orders the dumps of one epoch. */
-    long number() {
+    public long number() {
         return number;
     }
 

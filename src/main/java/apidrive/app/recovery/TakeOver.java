@@ -1,0 +1,164 @@
+package apidrive.app.recovery;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+import apidrive.app.database.DirectoryAddressRoute.Answer;
+import apidrive.app.failover.SavedGroup;
+import apidrive.app.keys.KeyReplacement;
+import apidrive.app.postgres.DirectoryCopy;
+import apidrive.app.postgres.EmbeddedDirectory;
+import apidrive.app.postgres.Maintenance;
+import apidrive.cluster.failover.Server;
+import apidrive.cluster.failover.ServerAddress;
+import apidrive.common.wire.NodeId;
+import apidrive.directory.dump.Adoption;
+import apidrive.directory.dump.NetworkDumps;
+import apidrive.directory.dump.SignedDump;
+
+/**
+ * Makes this machine's copy of a replicated directory that of a lone node, after the other servers are lost.
+ * The first change locks the others out, and the last one releases the copy from its group. In between the node
+ * answers 503, and the command can be repeated.
+ */
+public final class TakeOver {
+    private static final String STATE = """
+            SELECT id, epoch, COALESCE((SELECT number FROM directory.dump_status), 0) FROM directory.identity""";
+
+    /** The directory in the copy, and the number of the last dump that it knows of. */
+    private record State(UUID id, long epoch, long lastDump) {
+        boolean lacks(SignedDump dump) {
+            return dump.directory().equals(id)
+                    && (dump.epoch() > epoch || dump.epoch() == epoch && dump.number() > lastDump);
+        }
+    }
+
+    private final DirectoryTool tool;
+    private final PrintWriter out;
+    private final Path home;
+    private final EmbeddedDirectory files;
+    private final SavedGroup group;
+
+    public TakeOver(DirectoryTool tool) {
+        this.tool = tool;
+        this.out = tool.out();
+        this.home = tool.config().data();
+        this.files = new EmbeddedDirectory(home);
+        this.group = new SavedGroup(home);
+    }
+
+    /**
+     * Says what can be lost, and goes on only if {@code isConfirmed}. Throws {@link IllegalStateException} with a
+     * message for the operator.
+     */
+    public void run(BooleanSupplier isConfirmed) {
+        if (files.group().isEmpty() || !tool.location().canEmbed()) {
+            throw new IllegalStateException("This machine has no copy of a directory that several servers share, so "
+                    + "there is nothing to take over. Check --data and --directory-embedded. If no server with a copy "
+                    + "is left, run 'apidrive directory restore'.");
+        }
+        NetworkDumps network = tool.askNodes();
+        requireAlone(network);
+        try (Maintenance maintenance = Maintenance.begin(home)) {
+            long epoch = promote(network, isConfirmed);
+            tool.location().keepHere();
+            group.delete();
+            files.leaveGroup();
+            describeResult(epoch);
+        } catch (IOException e) {
+            throw new UncheckedIOException("The take-over has not ended: " + e.getMessage() + ". Check the disk of "
+                    + home + ", and run the command again.", e);
+        }
+    }
+
+    private void requireAlone(NetworkDumps network) {
+        NodeId self = tool.nodes().self();
+        List<URI> voters = group.roster().stream().flatMap(roster -> roster.servers().stream()).map(Server::address)
+                .filter(address -> !address.node().equals(self)).map(ServerAddress::url).distinct()
+                .filter(url -> tool.nodes().ask(url).flatMap(Answer::drive).isPresent()).toList();
+        if (!voters.isEmpty()) {
+            throw new IllegalStateException("Nothing was changed, because another server of the directory answers: "
+                    + list(voters) + ". Two servers go on by themselves; the admin page says what they wait for. If "
+                    + "that server is to go, stop it first.");
+        }
+        tool.nodes().usingDirectory(network).ifPresent(url -> {
+            throw new IllegalStateException("Nothing was changed, because the directory still works for " + url + ".");
+        });
+    }
+
+    private long promote(NetworkDumps network, BooleanSupplier isConfirmed) throws IOException {
+        try (DirectoryCopy copy = new DirectoryCopy(home)) {
+            boolean isUsable = start(copy);
+            if (isUsable) {
+                describeCopy(copy, network);
+            }
+            out.println("Chunks whose copies were all on lost servers are lost too. The network key will be replaced, "
+                    + "and all sessions will end. The other servers of the directory must be off for good.");
+            if (!isConfirmed.getAsBoolean()) {
+                throw new IllegalStateException("Nothing was changed. Answer yes, or add --yes.");
+            }
+            requireAlone(network);  // the question may have been open for long
+            new KeyReplacement(tool.config(), List.of()).replaceNetworkKey();
+            tool.nodes().table().markLost(network.silent());
+            if (!isUsable) {
+                copy.useOldData();
+            }
+            copy.promote();
+            long atLeast = network.nextEpoch(state(copy).id());
+            return copy.database().inTransaction(connection -> Adoption.adopt(connection, atLeast,
+                    tool.config().directory().restoreWindow(), "the copy on " + tool.config().url()));
+        }
+    }
+
+    /** Returns false if only the data from before the last clone can serve. */
+    private boolean start(DirectoryCopy copy) {
+        try {
+            copy.start();
+            return true;
+        } catch (IOException e) {
+            String problem = "This server's copy of the directory cannot be used: " + e.getMessage() + ".";
+            if (!copy.hasOldData()) {
+                throw new IllegalStateException(problem + " Run 'apidrive directory restore'.", e);
+            }
+            out.println(problem + " The copy from before its last clone will be used. It may lack confirmed changes, "
+                    + "so compare with 'apidrive directory dumps' first.");
+            return false;
+        }
+    }
+
+    private void describeCopy(DirectoryCopy copy, NetworkDumps network) {
+        NodeId self = tool.nodes().self();
+        State state = state(copy);
+        tool.requireOwn(state.id());
+        out.println(group.roster().map(roster -> PossibleLoss.of(roster, self)).orElse(PossibleLoss.BEHIND).text()
+                + " Its last commit is from " + copy.lastCommit().truncatedTo(ChronoUnit.SECONDS) + ".");
+        network.dumps().stream().filter(state::lacks).filter(network::isAvailable).findFirst().ifPresent(dump ->
+                out.println("The dump " + dump.id() + " of " + DirectoryTool.time(dump) + " is later than this copy. "
+                        + "'apidrive directory restore' would lose less."));
+    }
+
+    private void describeResult(long epoch) {
+        out.println("This server now has the directory, as epoch " + epoch + ". Start it if it is not running. "
+                + "Everything has one copy until another node joins.");
+        out.println("Copy " + tool.config().network().keyFile().orElseThrow() + " to every node that is left.");
+        out.println("A lost machine must get an empty data folder and database before it starts again, and join with "
+                + "a token from 'apidrive join-token'.");
+    }
+
+    private static State state(DirectoryCopy copy) {
+        return copy.database().first(STATE, row -> new State(row.getObject(1, UUID.class), row.getLong(2),
+                row.getLong(3))).orElseThrow();
+    }
+
+    private static String list(List<URI> urls) {
+        return urls.stream().map(URI::toString).collect(Collectors.joining(", "));
+    }
+}
