@@ -30,6 +30,7 @@ class Cluster:
             self.options += ["--heal-delay", SHORT_HEAL_DELAY]
         self.token = None
         self.is_removed = False
+        self.may_lack_copies = False
         self.primary, self.standbys, self.epoch = None, [], 0  # as of the last time that all was healed
 
     def note(self, event):
@@ -136,30 +137,34 @@ class Cluster:
 
     def await_healed(self):
         wait_for("a healed directory", self.unhealed, HEAL_SECONDS, poll_seconds=1)
+        self.forget_destroyed()
+
+    def forget_destroyed(self):
+        """Each node that is not told would expect the chunks of a replaced server back until the heal delay."""
+        for machine in self.running():
+            servers = self.servers(machine)
+            for server in servers:
+                if server["State"] == "dead" and [other["Url"] for other in servers].count(server["Url"]) > 1:
+                    self.call(machine, "DELETE", "/api/admin/network/servers/" + server["Id"])
 
     def await_copies(self):
-        """Waits until all nodes say that a machine may fail, which also needs a new count of the chunks' copies.
-
-        Forgets the destroyed servers first. The nodes would otherwise expect their chunks back until the heal delay.
-        """
+        """Waits until all nodes say that a machine may fail, which also needs a new count of the chunks' copies."""
 
         def lacking():
+            self.forget_destroyed()
             for machine in self.running():
-                servers = self.servers(machine)
-                for server in servers:
-                    if server["State"] == "dead" and [other["Url"] for other in servers].count(server["Url"]) > 1:
-                        self.call(machine, "DELETE", "/api/admin/network/servers/" + server["Id"])
                 view = self.directory(machine)
                 if not view or view["MayFail"] < 1:
                     return f"{machine.name} says: {view and view['Summary']}"
             return None
 
         wait_for("all copies", lacking, HEAL_SECONDS, poll_seconds=1)
+        self.may_lack_copies = False
 
     def describe(self):
         """Adds what the nodes say now to the events, and their threads to their logs."""
         for machine in self.machines:
-            for path in ("/health/ready", "/api/admin/directory", "/api/drive/servers"):
+            for path in ("/health/ready", "/api/admin/directory", "/api/admin/network/repair", "/api/drive/servers"):
                 self.note(f"{machine.name} {path}: {self.call(machine, 'GET', path, seconds=3)}")
             machine.dump_threads()
             machine.save_postgresql_log()

@@ -11,7 +11,8 @@ from faults.wires import DIRECTIONS
 
 FAILOVER_SECONDS = (3, 11)  # after the loss of the primary: from the first suspicion until after the promotion
 QUIET_SECONDS = 60
-SKIPPED_SEGMENTS = 20  # of 16 MiB each; a primary keeps at most 256 MiB for a standby
+# Segments of 1 MiB; a primary keeps at most 256 MiB for a standby.
+SKIP_WAL = "SELECT pg_create_restore_point('skip'), pg_switch_wal() FROM generate_series(1, 300)"
 SENDER_SECONDS = 11  # by then a primary has given up on a silent standby
 
 
@@ -126,7 +127,7 @@ def far_behind(round):
     """Freezes a standby until the primary has deleted WAL that it needs. It must be cloned again."""
     round.freeze(round.standby, "PostgreSQL")
     round.tell("skip WAL")
-    round.primary.sql(["SELECT pg_create_restore_point('skip'), pg_switch_wal()"] * SKIPPED_SEGMENTS)
+    round.primary.sql([SKIP_WAL])
     time.sleep(SENDER_SECONDS)
     round.primary.sql(["CHECKPOINT"] * 2)
     round.repair()
@@ -179,7 +180,7 @@ def drain(round):
     wait_for("the end of the drain", unfinished, HEAL_SECONDS, poll_seconds=1)
     if machine in cluster.with_part("primary", cluster.directory(round.standby)):
         round.faults.append("the drained node still has the primary")
-    round.has_lost_copies = True
+    cluster.may_lack_copies = True
     cluster.ask(machine, "PUT", "/api/admin/network/state", {"State": "active"})
 
 
@@ -250,6 +251,8 @@ SHARES = {
     rclone_primary: 0,
     quiet: 0,
 }
+# These destroy a disk or allow no failed request, so the chunks of an earlier loss must be repaired first.
+NEED_ALL_COPIES = [during_failover, during_clone, destroy, drain, restart_all, rclone, rclone_primary, replace_voter]
 NEED_NAMESPACES = [cut, cut_one_way, cut_one_link, fill_disk]
 QUICK = [switch, freeze_primary, rclone_primary]
 

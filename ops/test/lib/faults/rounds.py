@@ -30,7 +30,6 @@ class Round:
         self.outages = []  # [machine, from, until]: when requests to a machine may fail in any way
         self.allows_503 = True
         self.allows_full_disk = False
-        self.has_lost_copies = False
         self.harmed_at = time.time()
 
     def tell(self, event):
@@ -71,7 +70,7 @@ class Round:
 
     def destroy(self, machine):
         self.harm(machine, f"destroy {self.name(machine)}")
-        self.has_lost_copies = True
+        self.cluster.may_lack_copies = True
         machine.destroy()
 
     def damage(self, machine, what):
@@ -128,20 +127,20 @@ class Round:
         self.clients.avoided.clear()
         self.await_writes()
 
-    def play(self, kind):
+    def play(self, kind, needs_all_copies):
         self.cluster.note(f"round {self.number}: {kind.__name__}")
         epoch = self.cluster.epoch
         self.clients.start(self.number)
         ended = None
         try:
+            if needs_all_copies and self.cluster.may_lack_copies:
+                self.cluster.await_copies()
             self.await_writes()
             kind(self)
             self.heal()
             ended = time.time()
             self.cluster.note("all has healed")
             self.faults += self.clients.finish() + self.wrong_answers()
-            if self.has_lost_copies:
-                self.cluster.await_copies()
             self.cluster.await_healed()
             is_healed = True
         except (Failed, TimeoutError) as error:
