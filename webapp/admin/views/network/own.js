@@ -44,7 +44,7 @@ function drainProgress(drain, used) {
   }
   const status = [drain.Left > 0 && `${plural(drain.Left, 'chunk', 'chunks')} left to copy`,
     drain.PiecesLeft > 0 && `${plural(drain.PiecesLeft, 'piece', 'pieces')} left to move`].filter(Boolean).join(', ')
-    || 'Looking for chunks that other servers lack';
+    || 'Looking for chunks that other servers lack, and handing over any part in the directory';
   // The slots of pieces are part of `used`, but their number is unknown, so the bar has no value until they are gone.
   const done = drain.PiecesLeft > 0 ? {} : { value: Math.max(0, used - drain.Left) };
   return el('div', {},

@@ -110,8 +110,7 @@ export function state(name) {
 
 /** What a server does: its role, and below it whether it runs the jobs of the directory. */
 export function role({ Id, Role }, directory) {
-  return el('div', {}, Role,
-    Id === directory?.JobServer && el('p', { class: 'under' }, 'runs the directory’s jobs'));
+  return el('div', {}, Role, Id === directory?.JobServer && el('p', { class: 'under' }, 'runs jobs'));
 }
 
 /** The column for the part of each server in the directory; hidden if no server has one. */

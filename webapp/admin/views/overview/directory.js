@@ -24,8 +24,8 @@ export function directoryAway(directory) {
   };
 }
 
-/** A failure of this server's own PostgreSQL for the directory. */
-export const localProblem = ({ LocalProblem }) => LocalProblem && {
+/** A failure of this server's own PostgreSQL for the directory. Without a majority, it only lacks a primary. */
+export const localProblem = ({ State, LocalProblem }) => State !== 'no-majority' && LocalProblem && {
   key: 'local', state: 'a copy of the names is missing',
   title: 'The copy of the directory on this server does not work',
   text: sentence(LocalProblem), note: 'The server keeps trying. Its log has the details.', actions: [ALERTS],
