@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -14,11 +15,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 import apidrive.app.postgres.EmbeddedDatabase;
-import apidrive.app.postgres.Tenant;
+import apidrive.common.job.Threads;
 
 /**
  * The nodes of a demo and their PostgreSQL. They all stop when this process exits or is killed, PostgreSQL last. The
- * nodes are full nodes of one drive. Its directory has a database of its own, so that any node may be killed.
+ * nodes are full nodes of one drive. They share one server for their chunks, but each has its own for the directory,
+ * which ends with the node as it would with a machine.
  */
 final class Demo implements AutoCloseable {
     private static final int OWN_CONNECTIONS = 10;
@@ -33,6 +35,8 @@ final class Demo implements AutoCloseable {
     private record Exit(DemoNode node, int exitCode) {
     }
 
+    private final DemoPlan plan;
+    private final HttpClient http = HttpClient.newHttpClient();
     private final EmbeddedDatabase database;
     private final PostgresGuard guard;
     private final List<DemoNode> nodes = new CopyOnWriteArrayList<>();
@@ -40,7 +44,8 @@ final class Demo implements AutoCloseable {
     private final Thread atExit = new Thread(this::stop, "apidrive-demo-exit");
     private boolean isStopped;
 
-    private Demo(EmbeddedDatabase database, PostgresGuard guard) {
+    private Demo(DemoPlan plan, EmbeddedDatabase database, PostgresGuard guard) {
+        this.plan = plan;
         this.database = database;
         this.guard = guard;
     }
@@ -53,12 +58,12 @@ final class Demo implements AutoCloseable {
     static Demo start(DemoPlan plan, PrintWriter out) throws InterruptedException {
         DemoMessages.printProgress(out, "starting PostgreSQL");
         EmbeddedDatabase database = EmbeddedDatabase.start(plan.data(),
-                plan.nodes() * (DemoPlan.POOL + DemoPlan.DIRECTORY_POOL + EXTRA_CONNECTIONS) + OWN_CONNECTIONS);
-        Demo demo = new Demo(database, PostgresGuard.start(database.pid(), plan.data()));
+                plan.nodes() * (DemoPlan.POOL + EXTRA_CONNECTIONS) + OWN_CONNECTIONS);
+        Demo demo = new Demo(plan, database, PostgresGuard.start(database.pid(), plan.data()));
         Runtime.getRuntime().addShutdownHook(demo.atExit);
         try {
             DemoMessages.printProgress(out, "starting the nodes");
-            demo.launch(plan);
+            demo.launchAll();
             demo.awaitReady(out);
             return demo;
         } catch (RuntimeException | InterruptedException e) {
@@ -75,9 +80,13 @@ final class Demo implements AutoCloseable {
     void watch(boolean restart, PrintWriter out) throws InterruptedException {
         while (true) {
             Exit exit = exits.take();
+            Path folder = plan.folder(exit.node().number());
+            PostgresGuard.crashDirectory(folder);
             DemoMessages.printExit(out, exit.node(), exit.exitCode(), restart);
             if (restart) {
                 RESTART.execute(() -> DemoMessages.printRestart(out, launch(exit.node())));
+            } else {
+                Threads.start("apidrive-demo-node", () -> PostgresGuard.watchStartsByHand(folder));
             }
         }
     }
@@ -92,12 +101,10 @@ final class Demo implements AutoCloseable {
         stop();
     }
 
-    private void launch(DemoPlan plan) {
+    private void launchAll() {
         try {
-            Tenant tenant = DemoNode.tenant("directory");
-            DemoNode.Directory directory = new DemoNode.Directory(database.provision(tenant), tenant);
             for (int number = 1; number <= plan.nodes(); number++) {
-                nodes.add(DemoNode.prepare(number, plan, database, directory));
+                nodes.add(DemoNode.prepare(number, plan, database));
             }
         } catch (IOException e) {
             throw new UncheckedIOException("the folder of a node cannot be written: " + e.getMessage(), e);
@@ -118,7 +125,6 @@ final class Demo implements AutoCloseable {
 
     /** Waits until all nodes are ready; fails as soon as one exits. */
     private void awaitReady(PrintWriter out) throws InterruptedException {
-        HttpClient http = HttpClient.newHttpClient();
         long begin = System.nanoTime();
         long printedAt = begin;
         for (DemoNode node : nodes) {

@@ -2,6 +2,7 @@ package apidrive.app.launch;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -18,8 +19,8 @@ import picocli.CommandLine.ParameterException;
 /** {@code demo}: runs a network of several nodes on this machine, until the process ends. */
 @Command(name = "demo", description = {
         "Starts a network of several nodes on this machine. Ctrl-C or SIGTERM stops them.",
-        "Each node has its own process, address, port and database; they share one embedded PostgreSQL. A later "
-                + "demo in the same folder reuses the data."},
+        "Each node has its own process, address, port and database. With three or more, the drive goes on "
+                + "whichever one you kill. A later demo in the same folder reuses the data."},
         mixinStandardHelpOptions = true)
 final class DemoCommand extends Subcommand {
     private static final int MAX_NODES = 20;
@@ -30,7 +31,7 @@ final class DemoCommand extends Subcommand {
 
     private final Path war;
 
-    @Option(names = "--nodes", paramLabel = "N", defaultValue = "5",
+    @Option(names = "--nodes", paramLabel = "N", defaultValue = "3",
             description = "The number of nodes, 1 to 20. Default: ${DEFAULT-VALUE}.")
     private int nodes;
 
@@ -72,11 +73,13 @@ final class DemoCommand extends Subcommand {
         Path folder = data != null ? data.toAbsolutePath().normalize()
                 : Path.of(System.getProperty("user.home"), ".apidrive", "demo");
         DemoPlan plan = new DemoPlan(war, folder, nodes, port, zones, slots, healDelay);
+        require(Files.notExists(plan.folder(nodes + 1)), "the demo in " + folder + " has more than " + nodes
+                + " nodes, and may need them: raise --nodes, or name another folder with --data");
         plan.requireFreePorts();
         out.println("Starting " + nodes + (nodes == 1 ? " node" : " nodes") + ", data and logs in " + folder + " ...");
         out.flush();
         try (Demo demo = Demo.start(plan, out)) {
-            DemoMessages.greet(out, plan, demo.nodes());
+            DemoMessages.greet(out, plan, demo.nodes(), new DemoDrive(plan, demo.nodes()).prepare(out));
             IdleMemory.release();
             demo.watch(restart, out);
             return CommandLine.ExitCode.OK;

@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -17,8 +18,8 @@ final class DemoMessages {
     private DemoMessages() {
     }
 
-    /** Prints the table of nodes and some commands to try. */
-    static void greet(PrintWriter out, DemoPlan plan, List<DemoNode> nodes) {
+    /** Prints the table of nodes, and invites the user to kill {@code victim}. */
+    static void greet(PrintWriter out, DemoPlan plan, List<DemoNode> nodes, Optional<DemoNode> victim) {
         List<String> links = nodes.stream().map(DemoNode::adminLink).toList();
         out.println();
         out.printf(ROW, "NODE", "PID", "ZONE", "PAGE", "ADMINISTRATION (opens once, within 24 hours)");
@@ -26,18 +27,14 @@ final class DemoMessages {
             DemoNode node = nodes.get(i);
             out.printf(ROW, node.number(), node.pid(), node.zone(), node.url() + "/", links.get(i));
         }
-        DemoNode last = nodes.get(nodes.size() - 1);
-        String program = "java -jar " + quote(plan.war().toString());
-        out.printf("%nTry this in another terminal:%n  %s put FILE --server %s%n", program, nodes.get(0).url());
-        if (nodes.size() > 1) {
-            out.printf("  kill -9 %d%n", last.pid());
-        }
-        out.printf("  %s get FILE.apidrive --out back%n", program);
-        if (nodes.size() > 1) {
-            out.printf("%nThe admin pages of the other nodes show missing copies within seconds. "
-                    + "Repair starts %d seconds after a node died.%n",
-                    plan.healDelay().toSeconds());
-        }
+        out.printf("%nThe drive has some public files. To add one, in another terminal:%n"
+                + "  java -jar %s put FILE --server %s%n", quote(plan.war().toString()), nodes.get(0).url());
+        victim.ifPresentOrElse(node -> out.printf("%nNow kill any one node, as if its machine were lost. "
+                + "Node %d has the primary of the directory:%n  kill -9 %d%n"
+                + "After some seconds the others serve all files again, and their admin pages say what happened.%n",
+                node.number(), node.pid()),
+                () -> out.printf("%nThis drive cannot lose a node %s.%n",
+                        plan.survivesLoss() ? "yet; the admin page says why" : "and go on; that takes --nodes 3"));
         out.println("Ctrl-C stops everything; the same command starts it again with the same data.");
         out.flush();
     }

@@ -8,6 +8,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
@@ -39,13 +40,10 @@ final class DemoNode {
     private static final List<String> JAVA_OPTIONS = List.of("-XX:+UseSerialGC", "-Xmx256m", "-Xmn128m",
             "-XX:SurvivorRatio=3");
     private static final String SETTINGS = "apidrive.properties";
+    private static final String PROGRAMS = "postgresql";
     private static final String OWNER_ONLY_FILE = "rw-------";
     private static final int PASSWORD_BYTES = 24;
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(5);
-
-    /** The database of the directory, which all nodes share. */
-    record Directory(String jdbcUrl, Tenant tenant) {
-    }
 
     private final int number;
     private final DemoPlan plan;
@@ -62,11 +60,14 @@ final class DemoNode {
      * Creates the database, the settings and missing keys. Throws {@link apidrive.common.config.ConfigException}
      * for invalid settings.
      */
-    static DemoNode prepare(int number, DemoPlan plan, EmbeddedDatabase server, Directory directory)
-            throws IOException {
+    static DemoNode prepare(int number, DemoPlan plan, EmbeddedDatabase server) throws IOException {
         DemoNode node = new DemoNode(number, plan);
         Files.createDirectories(node.folder);
-        Tenant tenant = tenant("node_" + number);
+        Path programs = node.folder.resolve(PROGRAMS);
+        if (Files.notExists(programs, LinkOption.NOFOLLOW_LINKS)) {  // unpacking them again takes seconds
+            Files.createSymbolicLink(programs, Path.of("..", PROGRAMS));
+        }
+        Tenant tenant = new Tenant("node_" + number, password(), password());
         Map<Setting, String> settings = plan.settings(number);
         settings.put(Setting.JDBC_URL, server.provision(tenant));
         settings.put(Setting.JDBC_USER, tenant.runner());
@@ -75,13 +76,6 @@ final class DemoNode {
         settings.put(Setting.JDBC_OWNER, tenant.owner());
         settings.put(Setting.JDBC_OWNER_PASSWORD_FILE,
                 node.writeSecret("owner.password", tenant.ownerPassword()).toString());
-        settings.put(Setting.DIRECTORY_JDBC_URL, directory.jdbcUrl());
-        settings.put(Setting.DIRECTORY_JDBC_USER, directory.tenant().runner());
-        settings.put(Setting.DIRECTORY_JDBC_PASSWORD_FILE,
-                node.writeSecret("directory-runner.password", directory.tenant().runnerPassword()).toString());
-        settings.put(Setting.DIRECTORY_JDBC_OWNER, directory.tenant().owner());
-        settings.put(Setting.DIRECTORY_JDBC_OWNER_PASSWORD_FILE,
-                node.writeSecret("directory-owner.password", directory.tenant().ownerPassword()).toString());
         for (Setting key : List.of(Setting.NETWORK_KEY_FILE, Setting.MASTER_KEY_FILE)) {
             SecretFile.create(Path.of(settings.get(key)), List.of(password()));
         }
@@ -92,11 +86,6 @@ final class DemoNode {
         }
         node.config();
         return node;
-    }
-
-    /** Returns the names and new passwords for a database. */
-    static Tenant tenant(String name) {
-        return new Tenant(name, password(), password());
     }
 
     int number() {
@@ -122,6 +111,11 @@ final class DemoNode {
     /** A single-use link to the node's admin page. */
     String adminLink() {
         return AdminAccess.link(config());
+    }
+
+    /** An administrator's token for this node. */
+    String adminToken() {
+        return AdminAccess.token(config());
     }
 
     /** The command that starts this node by hand. */

@@ -22,10 +22,16 @@ import apidrive.common.config.Setting;
 record DemoPlan(Path war, Path data, int nodes, int port, int zones, long slots, Duration healDelay) {
     /** Database connections of a node: enough for a user or two. */
     static final int POOL = 8;
-    static final int DIRECTORY_POOL = 4;
+    private static final int DIRECTORY_POOL = 4;
+    private static final int VOTERS = 3;
     private static final String CACHE = "16MiB";  // small, because all nodes share one machine
     private static final String STORE_QUEUE = "256";
     private static final String NETWORK = "demo";
+
+    /** Whether there are enough nodes for the drive to go on without any one of them. */
+    boolean survivesLoss() {
+        return nodes >= VOTERS;
+    }
 
     Path folder(int node) {
         return data.resolve("node-" + node);
@@ -51,7 +57,7 @@ record DemoPlan(Path war, Path data, int nodes, int port, int zones, long slots,
         return URI.create("http://" + host(node) + ":" + port(node));
     }
 
-    /** Returns the node's settings, except for its databases. A node can join through any other running node. */
+    /** Returns the node's settings, except for its database. A node can join through any other running node. */
     Map<Setting, String> settings(int node) {
         Map<Setting, String> settings = new EnumMap<>(Setting.class);
         settings.put(Setting.HOST, host(node));
@@ -63,6 +69,7 @@ record DemoPlan(Path war, Path data, int nodes, int port, int zones, long slots,
                 .mapToObj(other -> url(other).toString()).collect(Collectors.joining(",")));
         settings.put(Setting.NETWORK_KEY_FILE, data.resolve("network.key").toString());
         settings.put(Setting.MASTER_KEY_FILE, data.resolve("master.key").toString());
+        settings.put(Setting.DIRECTORY_EMBEDDED, "true");
         settings.put(Setting.DIRECTORY_POOL, Integer.toString(DIRECTORY_POOL));
         settings.put(Setting.ALLOW_PRIVATE_PEERS, "true");
         settings.put(Setting.HEAL_DELAY, healDelay.toString());

@@ -7,8 +7,9 @@
  * rejected. {@code AccessLog} replaces Jetty's log format, which contains ids that would let a reader download the
  * data.
  *
- * <p>{@link Demo} runs several servers on one embedded PostgreSQL. Each is a process, so that the user can kill it;
- * threads would start faster but could not show a crash. Everything stops with the demo: the servers notice the end of
- * their input ({@code ExitOnEndOfInput}), and a small shell stops PostgreSQL ({@code PostgresGuard}).
+ * <p>{@link Demo} runs several servers, whose chunks share one embedded PostgreSQL. Each has its own copy of the
+ * directory, and is a process, so that the user can kill it; threads would start faster but could not show a crash.
+ * Everything stops with the demo: the servers notice the end of their input ({@code ExitOnEndOfInput}), and a small
+ * shell stops PostgreSQL ({@code PostgresGuard}).
  */
 package apidrive.app.launch;

@@ -22,10 +22,13 @@ import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import apidrive.app.postgres.UnpackedPrograms;
+import apidrive.testing.Browser;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.support.ui.Select;
 
 /** Runs {@code demo} from the packaged WAR. */
 class DemoIT {
@@ -33,6 +36,7 @@ class DemoIT {
             Pattern.compile("(?m)^(\\d+) +(\\d+) +(zone-\\d+) +(http\\S+)/ +(http\\S+/admin/#\\S+)$");
     private static final String READY = "Ctrl-C stops everything";
     private static final String INSUFFICIENT_PRIVILEGE = "42501";
+    private static final String MAY_FAIL = "Any one machine may fail now";
     private static final int FILE_BYTES = 3_000_000;
 
     /** A line of the table. */
@@ -49,26 +53,37 @@ class DemoIT {
     }
 
     @Test
-    void the_demo_survives_a_killed_node_and_stops_cleanly() throws Exception {
+    void the_demo_survives_the_loss_of_its_primary_and_stops_cleanly() throws Exception {
+        UnpackedPrograms.copyInto(folder.resolve("data"));
         Path file = randomFile();
         int port = freePorts(3);
-        try (WarProcess demo = startDemo("first", 3, port)) {
+        try (WarProcess demo = startDemo("first", 3, port); Browser browser = new Browser(folder)) {
             List<Row> rows = rows(demo.awaitOutput(READY));
             assertThat(demo.output()).containsSubsequence("node 1 of 3 is ready", "node 3 of 3 is ready", READY);
             assertThat(rows).extracting(Row::zone).containsExactly("zone-1", "zone-2", "zone-3");
             assertThat(rows).extracting(Row::page).containsExactly(URI.create("http://127.0.0.1:" + port),
                     URI.create("http://127.0.0.2:" + (port + 1)), URI.create("http://127.0.0.3:" + (port + 2)));
-            assertThat(rows)
-                    .allSatisfy(row -> assertThat(signIn(row)).as("the link of node %s", row.node()).isEqualTo(200));
+            assertThat(demo.output()).contains("Node 1 has the primary", "kill -9 " + rows.get(0).pid());
+            assertThat(List.of(signIn(rows.get(0)), signIn(rows.get(2)))).containsOnly(200);
             assertThat(connects(1, 1)).isTrue();
             assertThat(connects(1, 2)).as("a node in another's database").isFalse();
             awaitNetwork(rows);
 
-            assertThat(client("put", "put", file.toString(), "--server", rows.get(0).page().toString())).isZero();
-            kill(rows.get(0).pid());
-            demo.awaitOutput("node 1 ended (exit code 137, signal 9)");
-            assertThat(demo.awaitOutput("serve --data " + folder.resolve("data").resolve("node-1")))
+            Row lost = rows.get(2);
+            Path lostFolder = folder.resolve("data").resolve("node-3");
+            assertThat(client("put", "put", file.toString(), "--server", lost.page().toString())).isZero();
+            switchPrimary(browser, rows.get(1), lost);
+
+            kill(lost.pid());
+
+            demo.awaitOutput("node 3 ended (exit code 137, signal 9)");
+            assertThat(demo.awaitOutput("serve --data " + lostFolder))
                     .contains("To start it again, in another terminal: java -jar ");
+            await().until(() -> processes().stream()
+                    .noneMatch(process -> commandLine(process).contains(lostFolder.toString())));
+            awaitText(browser, lost.page().getAuthority() + " stopped answering; 127.0.0.", "No machine may fail now");
+            await().untilAsserted(() ->
+                    assertThat(get(rows.get(0).page().resolve("/api/drive/files/public/samples/"))).contains("large"));
             assertThat(client("get", "get", file + ".apidrive", "--out", folder.resolve("back").toString())).isZero();
             assertThat(folder.resolve("back")).hasSameBinaryContentAs(file);
 
@@ -79,6 +94,7 @@ class DemoIT {
 
     @Test
     void a_killed_demo_keeps_its_data_but_no_processes() throws Exception {
+        UnpackedPrograms.copyInto(folder.resolve("data"));
         Path file = randomFile();
         try (WarProcess demo = startDemo("first", 2, freePorts(2), "--restart")) {
             List<Row> rows = rows(demo.awaitOutput(READY));
@@ -99,6 +115,9 @@ class DemoIT {
             assertThat(folder.resolve("back")).hasSameBinaryContentAs(file);
         }
         assertThat(processes()).as("left running").isEmpty();
+        try (WarProcess demo = startDemo("smaller", 1, freePorts(1))) {
+            assertThat(demo.awaitExit()).as("fewer nodes than before").isEqualTo(2);
+        }
     }
 
     @Test
@@ -119,6 +138,7 @@ class DemoIT {
 
     @Test
     void reports_invalid_settings_and_leaves_nothing_running() throws Exception {
+        UnpackedPrograms.copyInto(folder.resolve("data"));
         try (WarProcess demo = startDemo("fault", 1, freePorts(1), "--heal-delay", "P30D")) {
             assertThat(demo.awaitExit()).isEqualTo(2);
             assertThat(demo.output()).contains("APIDRIVE_HEAL_DELAY").doesNotContain("\tat ");
@@ -140,6 +160,29 @@ class DemoIT {
                     .doesNotContain("\tat ");
         }
         assertThat(processes()).isEmpty();
+    }
+
+    /** Uses the admin page of {@code shown}, and leaves its overview open. */
+    private static void switchPrimary(Browser browser, Row shown, Row next) {
+        browser.size(1280, 900);
+        browser.open(URI.create(shown.link()));
+        awaitText(browser, MAY_FAIL);
+        browser.find("nav a[href='#network']").click();
+        awaitText(browser, "up to date");
+        browser.find(".failover button").click();
+        awaitText(browser, "Switch the primary?");
+        new Select(browser.find("dialog[open] select")).selectByVisibleText(next.page().getAuthority());
+        browser.find("dialog[open] [type=submit]").click();
+        awaitText(browser, next.page().getAuthority() + " is the primary now");
+        awaitText(browser, "to hand over; " + next.page().getAuthority() + " took over");
+        assertThat(browser.violations()).isEmpty();
+        browser.find("nav a[href='#overview']").click();
+        awaitText(browser, "All failovers", MAY_FAIL);
+    }
+
+    private static void awaitText(Browser browser, String... texts) {
+        await().untilAsserted(() ->
+                assertThat((String) browser.driver.executeScript("return document.body.innerText")).contains(texts));
     }
 
     private WarProcess startDemo(String log, int nodes, int port, String... more) throws IOException {
