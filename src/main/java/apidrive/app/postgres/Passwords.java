@@ -64,7 +64,8 @@ public final class Passwords {
     }
 
     /** Sets the passwords of these roles in a server. ALTER ROLE takes no parameters. */
-    public static void apply(Connection superuser, List<String> roles, Map<String, String> byRole) throws SQLException {
+    public static void apply(Connection superuser, List<String> roles, Map<String, String> byRole)
+            throws SQLException {
         for (String role : roles) {
             Sql.run(superuser, "ALTER ROLE " + role + " PASSWORD '" + byRole.get(role).replace("'", "''") + "'");
         }

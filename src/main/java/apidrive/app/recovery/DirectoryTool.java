@@ -86,8 +86,8 @@ public final class DirectoryTool {
     public void adopt() {
         NetworkDumps network = askNodes();
         if (isStalledGroup()) {
-            throw new IllegalStateException("The servers of the directory cannot confirm a change. Start them. If they "
-                    + "are lost, run 'apidrive directory take-over'.");
+            throw new IllegalStateException("The servers of the directory cannot confirm a change. Start them. If "
+                    + "they are lost, run 'apidrive directory take-over'.");
         }
         if (!Schema.DIRECTORY.existsIn(location().database())) {
             throw new IllegalStateException("The database has no directory. Restore a backup into it first.");

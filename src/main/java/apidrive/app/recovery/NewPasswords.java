@@ -43,8 +43,8 @@ public final class NewPasswords {
             long deadline = System.nanoTime() + TIMEOUT.toNanos();
             while (isOpen(old)) {
                 if (deadline - System.nanoTime() < 0 || !Threads.sleep(POLL_INTERVAL)) {
-                    throw new IllegalStateException("The new passwords are recorded, but the primary has not yet ended "
-                            + "the old sessions. Its log says why; it goes on by itself.");
+                    throw new IllegalStateException("The new passwords are recorded, but the primary has not yet "
+                            + "ended the old sessions. Its log says why; it goes on by itself.");
                 }
             }
             return null;

@@ -54,8 +54,9 @@ public final class PeerTable {
                    preferred = excluded.preferred, version = excluded.version, directory = excluded.directory,
                    is_lost = old.is_lost AND excluded.sequence = old.sequence
              WHERE excluded.sequence >= old.sequence""";
-    private static final String MARK_LOST =
-            "UPDATE apidrive.peer SET is_lost = true WHERE url = ANY (?) AND id <> (SELECT node.id FROM apidrive.node)";
+    private static final String MARK_LOST = """
+            UPDATE apidrive.peer SET is_lost = true
+             WHERE url = ANY (?) AND id <> (SELECT node.id FROM apidrive.node)""";
     private static final String LOST = "SELECT id FROM apidrive.peer WHERE is_lost";
     private static final String FORGET = "DELETE FROM apidrive.peer WHERE id = ANY (?)";
 
