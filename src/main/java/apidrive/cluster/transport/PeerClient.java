@@ -337,10 +337,12 @@ public final class PeerClient implements AutoCloseable {
                 + ", and the answer is not from an API Drive node";
         boolean isSelf = request.node().filter(signer.id()::equals).isPresent();  // a node calls itself while starting
         if (!isSelf && warned.asMap().putIfAbsent(message, Boolean.TRUE) == null) {
-            LOG.warn("{}. {}", message, status == 502 || status == 504
-                    ? "A proxy in front of that node cannot reach it."
-                    : "If a proxy is in front of that node, it refuses calls between nodes; "
-                            + "compare it with ops/nginx/apidrive.conf.");
+            LOG.warn("{}. {}", message, switch (status) {
+                case 502, 504 -> "A proxy in front of that node cannot reach it.";
+                case 503 -> "That node is probably stopping.";
+                default -> "If a proxy is in front of that node, it refuses calls between nodes; "
+                        + "compare it with ops/nginx/apidrive.conf.";
+            });
         }
         return new PeerFailure(PeerFailure.Kind.NOT_A_PEER, message, cause);
     }
