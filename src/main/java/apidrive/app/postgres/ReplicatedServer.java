@@ -29,6 +29,7 @@ public final class ReplicatedServer implements AutoCloseable {
     /** The log gets only fatal errors. Statements, details and changed settings contain names and passwords. */
     private static final String SETTINGS = " -c restart_after_crash=off -c wal_retrieve_retry_interval=100ms"
             + " -c wal_sender_timeout=10s -c wal_receiver_timeout=10s -c wal_receiver_status_interval=1s"
+            + " -c wal_receiver_create_temp_slot=on"  // a burst of writes must not outrun a connected standby
             + " -c log_min_messages=fatal -c log_min_error_statement=panic -c log_error_verbosity=terse";
     private static final long MAX_KEPT_WAL_MIB = 256;  // for an absent standby: about 100,000 changes of files
     private static final int KEPT_WAL_DIVISOR = 32;  // of the free space
