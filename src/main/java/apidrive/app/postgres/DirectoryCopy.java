@@ -16,7 +16,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * This machine's copy of a replicated directory, which a command runs without the other servers. Only this machine can
- * connect. Nothing is changed before {@link #useOldData} or {@link #promote}. For one thread.
+ * connect. Its rows are not changed before {@link #promote}. For one thread.
  */
 public final class DirectoryCopy implements AutoCloseable {
     private static final Duration REPLAY_TIMEOUT = Duration.ofMinutes(2);  // an unfinished clone would wait for ever
@@ -81,15 +81,9 @@ public final class DirectoryCopy implements AutoCloseable {
         return superuser().first(LAST_COMMIT, row -> Instants.instant(row, 1)).orElseThrow();
     }
 
-    /** Whether the data from before the last clone is still there. */
-    public boolean hasOldData() {
-        return server.hasOldData();
-    }
-
-    /** Sets the present data aside, and starts the server with the data from before the last clone. */
-    public void useOldData() throws IOException {
-        server.useOldData();
-        start();
+    /** If the present data is missing, uses that from before the last clone; returns whether it did. */
+    public boolean takeBackOldData() throws IOException {
+        return server.takeBackOldData();
     }
 
     /** Makes the server a primary that needs no standby, and gives all roles new passwords. Can be repeated. */

@@ -146,18 +146,14 @@ public final class ReplicatedServer implements AutoCloseable {
         Folders.flush(plan.folder());
     }
 
-    boolean hasOldData() {
-        return Files.exists(oldData);
-    }
-
-    /** Stops the server, and gives it back the data from before the last clone. Keeps its present data. */
-    void useOldData() throws IOException {
-        process.stop(STOP_TIMEOUT);
-        if (hasData()) {
-            Files.move(data, plan.folder().resolve("damaged-" + System.currentTimeMillis()));
+    /** Gives a server without data back that from before the last clone; returns whether it did. */
+    boolean takeBackOldData() throws IOException {
+        if (hasData() || Files.notExists(oldData)) {
+            return false;
         }
         Files.move(oldData, data);
         Folders.flush(plan.folder());
+        return true;
     }
 
     public void deleteOldData() throws IOException {

@@ -7,6 +7,8 @@ import java.util.stream.Stream;
 
 import apidrive.app.database.DirectoryAddressRoute;
 import apidrive.app.failover.PasswordRoute;
+import apidrive.app.failover.SavedGroup;
+import apidrive.cluster.failover.Server;
 import apidrive.cluster.membership.PeerTable;
 import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerFailure;
@@ -31,14 +33,32 @@ record Nodes(NodeConfig config, PeerTable table, PeerClient client, MasterKey ma
                 table.randomUrls(config.network().name(), MAX_PEERS).stream()).distinct().toList();
     }
 
-    /** Returns a node for which the directory works. */
+    /** Returns a node for which the directory works, which may be this machine's. */
     Optional<URI> usingDirectory(NetworkDumps network) {
-        return network.answering().stream()
+        return Stream.concat(network.answering().stream(), Stream.of(config.url())).distinct()
                 .filter(url -> ask(url).flatMap(DirectoryAddressRoute.Answer::address).isPresent()).findFirst();
     }
 
+    /** Returns the voters that run, of those in the roster that this machine has saved. */
+    List<URI> runningVoters() {
+        return new SavedGroup(config.data()).roster().stream().flatMap(roster -> roster.servers().stream())
+                .map(Server::address).map(address -> address.node().equals(self()) ? config.url() : address.url())
+                .distinct().filter(this::runs).toList();
+    }
+
+    /** Whether a node of a drive answers. A refusal counts: an interrupted take-over may have replaced the key. */
+    boolean runs(URI url) {
+        try {
+            return DirectoryAddressRoute.ask(client, url, masterKey).drive().isPresent();
+        } catch (ProblemException refusal) {
+            return true;
+        } catch (PeerFailure e) {
+            return false;
+        }
+    }
+
     /** Returns what a node knows of the directory; empty if it does not answer. */
-    Optional<DirectoryAddressRoute.Answer> ask(URI url) {
+    private Optional<DirectoryAddressRoute.Answer> ask(URI url) {
         try {
             return Optional.of(DirectoryAddressRoute.ask(client, url, masterKey));
         } catch (ProblemException | PeerFailure e) {

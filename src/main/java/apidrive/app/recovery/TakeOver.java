@@ -11,14 +11,11 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-import apidrive.app.database.DirectoryAddressRoute.Answer;
 import apidrive.app.failover.SavedGroup;
 import apidrive.app.keys.KeyReplacement;
 import apidrive.app.postgres.DirectoryCopy;
 import apidrive.app.postgres.EmbeddedDirectory;
 import apidrive.app.postgres.Maintenance;
-import apidrive.cluster.failover.Server;
-import apidrive.cluster.failover.ServerAddress;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.dump.Adoption;
 import apidrive.directory.dump.NetworkDumps;
@@ -80,10 +77,8 @@ public final class TakeOver {
     }
 
     private void requireAlone(NetworkDumps network) {
-        NodeId self = tool.nodes().self();
-        List<URI> voters = group.roster().stream().flatMap(roster -> roster.servers().stream()).map(Server::address)
-                .filter(address -> !address.node().equals(self)).map(ServerAddress::url).distinct()
-                .filter(url -> tool.nodes().ask(url).flatMap(Answer::drive).isPresent()).toList();
+        List<URI> voters = tool.nodes().runningVoters().stream().filter(url -> !url.equals(tool.config().url()))
+                .toList();
         if (!voters.isEmpty()) {
             throw new IllegalStateException("Nothing was changed, because another server of the directory answers: "
                     + list(voters) + ". Two servers go on by themselves; the admin page says what they wait for. If "
@@ -96,10 +91,8 @@ public final class TakeOver {
 
     private long promote(NetworkDumps network, BooleanSupplier isConfirmed) throws IOException {
         try (DirectoryCopy copy = new DirectoryCopy(home)) {
-            boolean isUsable = start(copy);
-            if (isUsable) {
-                describeCopy(copy, network);
-            }
+            start(copy);
+            describeCopy(copy, network);
             out.println("Chunks whose copies were all on lost servers are lost too. The network key will be replaced, "
                     + "and all sessions will end. The other servers of the directory must be off for good.");
             if (!isConfirmed.getAsBoolean()) {
@@ -107,10 +100,7 @@ public final class TakeOver {
             }
             requireAlone(network);  // the question may have been open for long
             new KeyReplacement(tool.config(), List.of()).replaceNetworkKey();
-            tool.nodes().table().markLost(network.silent());
-            if (!isUsable) {
-                copy.useOldData();
-            }
+            tool.nodes().table().markLost(network.silent().stream().filter(url -> !tool.nodes().runs(url)).toList());
             copy.promote();
             long atLeast = network.nextEpoch(state(copy).id());
             return copy.database().inTransaction(connection -> Adoption.adopt(connection, atLeast,
@@ -118,19 +108,16 @@ public final class TakeOver {
         }
     }
 
-    /** Returns false if only the data from before the last clone can serve. */
-    private boolean start(DirectoryCopy copy) {
+    private void start(DirectoryCopy copy) throws IOException {
+        if (copy.takeBackOldData()) {
+            out.println("This server has only the copy from before its last clone, which may lack confirmed changes.");
+        }
         try {
             copy.start();
-            return true;
         } catch (IOException e) {
-            String problem = "This server's copy of the directory cannot be used: " + e.getMessage() + ".";
-            if (!copy.hasOldData()) {
-                throw new IllegalStateException(problem + " Run 'apidrive directory restore'.", e);
-            }
-            out.println(problem + " The copy from before its last clone will be used. It may lack confirmed changes, "
-                    + "so compare with 'apidrive directory dumps' first.");
-            return false;
+            throw new IllegalStateException("This server's copy of the directory cannot be used: " + e.getMessage()
+                    + ". Run 'apidrive directory restore'. Or, if " + EmbeddedDirectory.folder(home) + " has an "
+                    + "earlier copy whose name ends in .old, move the present one away, and run this again.", e);
         }
     }
 
