@@ -3,6 +3,7 @@ package apidrive.app.recovery;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -46,6 +47,10 @@ public final class DirectoryRestore {
      * {@code isConfirmed}. Throws {@link IllegalStateException} with a message for the operator.
      */
     public void run(Optional<String> id, BooleanSupplier isConfirmed) {
+        if (!location.canEmbed() && new EmbeddedDirectory(tool.config().data()).group().isPresent()
+                && tool.isStalledGroup()) {
+            throw new IllegalStateException("This node has an embedded directory. Add --directory-embedded true.");
+        }
         Optional<FormerDirectory> former = dumpFormer();
         NetworkDumps network = tool.askNodes();
         SignedDump dump = id.map(text -> find(network, text)).orElseGet(() -> newest(network));
@@ -61,7 +66,7 @@ public final class DirectoryRestore {
                 boolean isStalled = tool.isStalledGroup();
                 boolean isPresent = !isStalled && isPresent(dump);
                 if (!isPresent) {
-                    requireUnused(network);
+                    requireUnused(network, isStalled);
                 }
                 describeLoss(dump, isPresent);
                 if (isStalled && new EmbeddedDirectory(tool.config().data()).exists()) {
@@ -70,6 +75,9 @@ public final class DirectoryRestore {
                 }
                 if (!isConfirmed.getAsBoolean()) {
                     throw new IllegalStateException("Nothing was restored. Answer yes, or add --yes.");
+                }
+                if (!isPresent) {
+                    requireUnused(network, isStalled);  // the question may have been open for long
                 }
                 former.ifPresent(FormerDirectory::retire);
                 try (Maintenance maintenance = isStalled ? Maintenance.begin(tool.config().data()) : null) {
@@ -94,7 +102,12 @@ public final class DirectoryRestore {
     }
 
     /** A restore here would replace a working directory without a dump of it. */
-    private void requireUnused(NetworkDumps network) {
+    private void requireUnused(NetworkDumps network, boolean isStalled) {
+        List<URI> voters = isStalled ? tool.nodes().runningVoters() : List.of();
+        if (voters.size() > 1) {
+            throw new IllegalStateException("Several servers of the directory run, so it may only be failing over: "
+                    + voters + ". Wait a minute. If it does not come back, stop all others, and run this again.");
+        }
         tool.nodes().usingDirectory(network).ifPresent(url -> {
             throw new IllegalStateException("The directory still works for " + url + ". Run this command there. To "
                     + "move the directory to this machine, stop the nodes that use it first.");
@@ -173,11 +186,15 @@ public final class DirectoryRestore {
             epoch = asOwner(connection -> adopt(connection, atLeast, dump));
         }
         if (!wasPresent) {
-            location.keepHere();
             network.announce(dumpWriter().dumpIfChanged());  // or a directory that returns would go on until a restart
+            location.keepHere();
         }
         out.println("Restored " + dump.files() + " files as they were at " + DirectoryTool.time(dump) + ", as epoch "
                 + epoch + ". Start this server if it is not running; the others go on by themselves.");
+        if (network.silent().stream().anyMatch(url -> !url.equals(tool.config().url()))) {
+            out.println("Forget the servers that are lost for good on the admin page. Until then, uploads may be "
+                    + "refused for lack of servers.");
+        }
     }
 
     private void dumpPresent() {
