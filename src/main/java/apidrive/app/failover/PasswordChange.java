@@ -51,13 +51,17 @@ final class PasswordChange {
             superuser(wanted).rows(END_SESSIONS, row -> true, Passwords.REMOTE_ROLES.toArray(String[]::new),
                     changedAt.get());
             changedAt = Optional.empty();
+            known = Optional.empty();  // one of those sessions may have changed the password of its role
             LOG.info("this node's server of the directory has new passwords, and has ended all older sessions");
         }
         return next.map(passwords -> new GroupRecord(record.roster(), passwords));
     }
 
     private void bringUpToDate(Map<String, String> passwords, boolean isPrimary) throws SQLException {
-        boolean isRefused = Passwords.isRefused(login(Passwords.RUNNER, passwords));  // all roles change at once
+        boolean isRefused = false;
+        for (String role : Passwords.REMOTE_ROLES) {
+            isRefused = isRefused || Passwords.isRefused(login(role, passwords));
+        }
         isChanging |= isRefused || known.filter(old -> !old.equals(passwords)).isPresent();
         if (isRefused && !isPrimary) {
             return;

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import javax.sql.DataSource;
 
+import apidrive.app.postgres.Passwords;
 import apidrive.common.job.Threads;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
@@ -46,6 +47,10 @@ public final class NewPasswords {
                     throw new IllegalStateException("The new passwords are recorded, but the primary has not yet "
                             + "ended the old sessions. Its log says why; it goes on by itself.");
                 }
+            }
+            if (!Passwords.isRefused(owner)) {
+                throw new IllegalStateException("The primary restarted, and still accepts the old passwords. Run the "
+                        + "command again.");
             }
             return null;
         } catch (SQLException e) {
