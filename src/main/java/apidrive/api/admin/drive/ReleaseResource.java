@@ -23,9 +23,13 @@ import jakarta.ws.rs.core.Context;
 @Path("/api/admin/network")
 @Produces(Format.JSON_TYPE)
 public final class ReleaseResource {
+    /** A full node reports an outage of its own directory elsewhere. Here it would linger after each failover. */
     private static final String UNREACHABLE_OWNERS = """
             SELECT owner::text, url, since, chunks FROM apidrive_view.unreachable_owners
-             WHERE chunks > 0 ORDER BY since""";
+             WHERE chunks > 0 AND left(owner::text, 18) NOT IN (
+                   SELECT left(known.id::text, 18) FROM apidrive.known_directory AS known, apidrive.node
+                    WHERE node.role = 'full')
+             ORDER BY since""";
 
     private final Database database;
     private final Database directory;
