@@ -63,10 +63,14 @@ final class DumpModule {
         jobs.start(lock.guard(revival));
     }
 
-    /** Dumps the last changes if this node runs the jobs, or if its machine has the directory. Needs the peers. */
+    /**
+     * Dumps the last changes if this node runs the jobs, or if its machine has the directory. Needs the peers.
+     * Standbys have these changes anyway, and the last node to stop would wait for them in vain.
+     */
     void dumpBeforeStop() {
         DirectoryModule directory = context.directory();
-        if (dumps.isEmpty() || !directory.connection().isUp() || !context.jobLock().isHeld() && !directory.isHere()) {
+        boolean hasOneCopy = directory.connection().copies().filter(copies -> !copies.isSynchronous()).isPresent();
+        if (dumps.isEmpty() || !hasOneCopy || !context.jobLock().isHeld() && !directory.isHere()) {
             return;
         }
         try {
