@@ -13,6 +13,7 @@ import java.util.Map;
 
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
+import apidrive.app.postgres.UnpackedPrograms;
 import apidrive.testing.TestAdmin;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
@@ -36,20 +37,18 @@ class ReadmePicturesIT {
 
     @Test
     void shows_the_files_page_and_the_admin_page() throws IOException {
-        Path key = Files.writeString(folder.resolve("key"), "a key that the three nodes of this test share");
-        Map<String, String> settings = new HashMap<>(TestNetwork.closed(key));
-        settings.put("zone", "berlin");
-        try (TestNode berlin = TestNode.startDurable(settings);
-             TestNode oslo = berlin.startPeer(Map.of("zone", "oslo"));
-             TestNode porto = berlin.startPeer(Map.of("zone", "porto"));
+        try (TestNode berlin = TestNode.startDurable(settings("berlin", ""));
+             TestNode oslo = TestNode.start(settings("oslo", berlin.uri("").toString()));
+             TestNode porto = TestNode.start(settings("porto", berlin.uri("").toString()));
              AdminBrowser browser = new AdminBrowser(folder)) {
             browser.colours("light");
             browser.signIn(berlin);
             browser.awaitText(oslo.uri("").getAuthority());
             browser.awaitText(porto.uri("").getAuthority());
             createAccountAsTheReadmeSays(browser);
-            addFiles(administrator(berlin));
-            TestAdmin.adminSession(berlin).post("master-key/saved").is(204);
+            TestClient admin = TestAdmin.adminSession(berlin);
+            addFiles(TestClient.of(berlin).bearer(TestAdmin.createToken(admin, "token")));
+            admin.post("master-key/saved").is(204);
 
             browser.size(1100, 720);
             browser.clearLogsAndOpen(berlin.uri("/drive/"));
@@ -57,9 +56,19 @@ class ReadmePicturesIT {
             saveScreenshot(browser, "files-page.png");
 
             browser.open(berlin.uri("/admin/"));
-            browser.awaitText("9 files · 3 copies · names have 1 copy · healthy");
+            browser.awaitText("9 files · 3 copies · names have 3 copies · healthy");
+            browser.awaitText("Any one machine may fail now");
             saveScreenshot(browser, "admin-page.png");
         }
+    }
+
+    private Map<String, String> settings(String zone, String seed) throws IOException {
+        Path data = folder.resolve(zone);
+        UnpackedPrograms.copyInto(data);
+        Map<String, String> settings = new HashMap<>(TestNetwork.closed(TestNode.NETWORK_KEY_FILE));
+        settings.putAll(Map.of("zone", zone, "join", seed, "data", data.toString(), "directory-embedded", "true",
+                "master-key-file", TestNode.MASTER_KEY_FILE.toString()));
+        return settings;
     }
 
     private static void createAccountAsTheReadmeSays(AdminBrowser browser) {

@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.app.launch.WarProcess;
+import apidrive.app.postgres.UnpackedPrograms;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.SecretFile;
 import apidrive.common.config.Settings;
@@ -70,6 +71,11 @@ final class Machine {
     Machine withEmbeddedDirectory() {
         Path shared = networkKey();
         settings.putAll(Map.of("directory-embedded", "true", "network-key-file", data + ".key"));
+        try {
+            UnpackedPrograms.copyInto(data);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         return copyKey(shared);
     }
 
