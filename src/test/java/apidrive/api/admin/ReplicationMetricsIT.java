@@ -133,12 +133,14 @@ class ReplicationMetricsIT {
         assertThat(admin.post("jobs/replication-status/run").status()).isLessThan(300);
     }
 
+    /** With gossip this fast, a busy node can count as dead for a moment. Storing a chunk twice is harmless. */
     private static void store(String query, int number) {
-        assertThat(TestClient.of(one).put("/api/drive/chunk" + query, "test chunk " + number).status()).isEqualTo(200);
+        soon(() -> assertThat(TestClient.of(one).put("/api/drive/chunk" + query, "test chunk " + number).status())
+                .isEqualTo(200));
     }
 
     private static void soon(ThrowingRunnable assertion) {
-        await().pollInterval(Duration.ofMillis(300)).untilAsserted(assertion);
+        await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(300)).untilAsserted(assertion);
     }
 
     /** Waits for the value, because a series disappears briefly during an update. */
