@@ -142,7 +142,8 @@ final class Machine {
         return await().until(() -> {
             admin.post("jobs/directory-dump/run");
             return database.number("SELECT count(*) FROM apidrive.directory_dump WHERE is_complete") == 0 ? null
-                    : command(DirectoryTool::listDumps).lines().skip(1).findFirst().orElseThrow().split(" +");
+                    : command(DirectoryTool::listDumps).lines().dropWhile(line -> !line.startsWith("ID ")).skip(1)
+                            .findFirst().orElseThrow().split(" +");
         }, row -> row != null && row.length == 5 && row[3].equals(Integer.toString(files)))[0];
     }
 
