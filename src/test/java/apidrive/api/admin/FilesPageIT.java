@@ -184,8 +184,11 @@ class FilesPageIT {
         node.database().execute("INSERT INTO apidrive.pin SELECT '" + id
                 + "8000-000000000001', id FROM apidrive.chunk LIMIT 7");
         browser.show("network");
-        browser.await("the card", () -> browser.text().contains("Chunks are kept for a directory that does not answer")
-                && browser.text().contains(id.substring(0, 18)) && browser.text().contains("7 chunks"));
+        String pins = "SELECT count(*) FROM apidrive.pin WHERE pin::text LIKE '" + id + "%'";
+        browser.await(() -> "the card, in: " + browser.text(),
+                () -> browser.text().contains("Chunks are kept for a directory that does not answer")
+                        && browser.text().contains(id.substring(0, 18))
+                        && browser.text().contains(": " + node.database().number(pins) + " chunks"));
         browser.screenshot("admin-silent");
     }
 
