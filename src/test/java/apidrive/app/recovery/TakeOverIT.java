@@ -48,6 +48,7 @@ class TakeOverIT {
         assertThatThrownBy(() -> takeOver(survivor, true)).hasMessageContainingAll(primary.url(), third.url());
         third.stop();
         primary.stop();
+        await().until(() -> survivor.web().get("/health/ready").status() == 503);
 
         assertThatThrownBy(() -> takeOver(survivor, false)).hasMessageContaining("Nothing was changed");
         assertThat(survivor.runWar(DocumentedCommands.blocks("restoring.md").get(2) + " --yes")).contains("epoch 2");
