@@ -254,7 +254,7 @@ SHARES = {
 # These destroy a disk or allow no failed request, so the chunks of an earlier loss must be repaired first.
 NEED_ALL_COPIES = [during_failover, during_clone, destroy, drain, restart_all, rclone, rclone_primary, replace_voter]
 NEED_NAMESPACES = [cut, cut_one_way, cut_one_link, fill_disk]
-QUICK = [switch, freeze_primary, rclone_primary]
+QUICK = [freeze_primary, rclone_primary]
 
 
 def possible(can_cut, nodes):
