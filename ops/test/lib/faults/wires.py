@@ -35,13 +35,16 @@ def isolate():
 class Loopback:
     can_cut = False
 
+    def __init__(self):
+        self.ports = iter(random.sample(FREE_PORTS, len(FREE_PORTS)))
+
     def reconnect_all(self):
         pass
 
     def plug(self, number):
         """Returns a machine's host, its HTTP port, and what precedes a command that runs there."""
         while True:
-            port = random.choice(FREE_PORTS)
+            port = next(self.ports)
             with socket.socket() as http, socket.socket() as directory:
                 try:
                     http.bind(("", port))
