@@ -180,7 +180,7 @@ class FilesPageIT {
     void counts_the_chunks_pinned_by_an_unreachable_directory() {
         String id = "c41f0c5e-6d1b-8f6e-";  // the prefix of its pins
         node.database().execute("INSERT INTO apidrive.unreachable_owner VALUES ('" + id
-                + "8000-000000000000', 'epoch')");
+                + "0000-000000000000', 'epoch')");  // as the job writes it, which would otherwise add a second row
         node.database().execute("INSERT INTO apidrive.pin SELECT '" + id
                 + "8000-000000000001', id FROM apidrive.chunk LIMIT 7");
         browser.show("network");
