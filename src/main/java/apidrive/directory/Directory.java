@@ -78,7 +78,7 @@ public final class Directory {
      */
     public long requirePut(FilePath path, Caller caller, Precondition condition) {
         requireFile(path);
-        return database.inTransactionByIndex(connection -> {
+        return database.inSnapshot(connection -> {
             EncryptionRule.check(connection, path, caller);
             Found found = PathLookup.find(connection, path, caller);
             if (found.isVisible()) {

@@ -63,14 +63,30 @@ class DirectoryTest {
             statement.execute("LOCK directory.content");  // stops the reader after it has checked its rights
             CompletableFuture<FileVersion> read =
                     CompletableFuture.supplyAsync(() -> listing.open(file("a"), CALLER, Optional.empty()));
-            Awaitility.await().until(() -> database.number("""
-                    SELECT count(*) FROM pg_locks JOIN pg_database ON pg_database.oid = database
-                    WHERE datname = current_database() AND NOT granted""") > 0);
+            awaitBlockedStatement();
             statement.execute("DELETE FROM directory.right");
             statement.execute("UPDATE directory.version SET metadata = '{\"content\": \"secret\"}'");
             writer.commit();
 
             assertThat(read.get().metadata()).containsEntry("content", "public");
+        }
+    }
+
+    @Test
+    void the_checks_before_an_upload_pass_while_the_file_is_deleted() throws Exception {
+        put("a", "old");
+        try (Connection writer = database.owner().getConnection(); Statement statement = writer.createStatement()) {
+            writer.setAutoCommit(false);
+            statement.execute("LOCK directory.content");  // stops the checks after they have found the path
+            CompletableFuture<Long> room =
+                    CompletableFuture.supplyAsync(() -> directory.requirePut(file("a"), CALLER, Precondition.NONE));
+            awaitBlockedStatement();
+            Change change = new Change(writer, CALLER, NOON, NOON, new EncryptionRule(Optional.empty()));
+            Change.Target target = change.target(file("a"));
+            change.delete(target.space(), target.entry());
+            writer.commit();
+
+            assertThat(room.get()).isPositive();
         }
     }
 
@@ -223,6 +239,12 @@ class DirectoryTest {
         });
         other.get();
         assertThat(database.number("SELECT count(*) FROM directory.content")).isZero();
+    }
+
+    private void awaitBlockedStatement() {
+        Awaitility.await().until(() -> database.number("""
+                SELECT count(*) FROM pg_locks JOIN pg_database ON pg_database.oid = database
+                WHERE datname = current_database() AND NOT granted""") > 0);
     }
 
     private static String path(Random random) {
