@@ -137,21 +137,11 @@ class Cluster:
 
     def await_healed(self):
         wait_for("a healed directory", self.unhealed, HEAL_SECONDS, poll_seconds=1)
-        self.forget_destroyed()
-
-    def forget_destroyed(self):
-        """Each node that is not told would expect the chunks of a replaced server back until the heal delay."""
-        for machine in self.running():
-            servers = self.servers(machine)
-            for server in servers:
-                if server["State"] == "dead" and [other["Url"] for other in servers].count(server["Url"]) > 1:
-                    self.call(machine, "DELETE", "/api/admin/network/servers/" + server["Id"])
 
     def await_copies(self):
         """Waits until all nodes say that a machine may fail, which also needs a new count of the chunks' copies."""
 
         def lacking():
-            self.forget_destroyed()
             for machine in self.running():
                 view = self.directory(machine)
                 if not view or view["MayFail"] < 1:

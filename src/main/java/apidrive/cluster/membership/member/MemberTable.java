@@ -2,15 +2,18 @@ package apidrive.cluster.membership.member;
 
 import static apidrive.cluster.membership.member.IdIndex.NONE;
 
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import apidrive.common.wire.NodeId;
@@ -267,7 +270,10 @@ public final class MemberTable {
         return digests.all();
     }
 
-    /** Applies the timeouts: removes dead members from the placement, later forgets them, and finally drops them. */
+    /**
+     * Applies the timeouts: removes dead members from the placement, later forgets them, and finally drops them. In a
+     * table of up to {@link #MAX_PAGE} members, a dead one leaves the placement at once if a live one has its URL.
+     */
     public synchronized void sweep() {
         if (count(ObservedState.DEAD) + count(ObservedState.FORGOTTEN) + left == 0) {
             return;
@@ -275,6 +281,22 @@ public final class MemberTable {
         for (int slot = 0; slot < index.slots(); slot++) {
             if (columns.isOccupied(slot) && !columns.isReachable(slot)) {
                 sweep(slot, now - columns.since(slot));
+            }
+        }
+        if (index.size() <= MAX_PAGE && deadInPlacement().findAny().isPresent()) {  // parses every announcement
+            unplaceReplaced();
+        }
+    }
+
+    /** A machine that has lost its disk comes back under a new id. Its old copies are not worth waiting for. */
+    private void unplaceReplaced() {
+        Set<URI> inUse = occupiedSlots().filter(columns::isReachable)
+                .mapToObj(slot -> announcement(slot).profile().url()).collect(Collectors.toSet());
+        for (int slot : deadInPlacement().toArray()) {
+            Profile profile = announcement(slot).profile();
+            if (inUse.contains(profile.url())) {
+                columns.markReplaced(slot);
+                afterChange(slot, profile, true);
             }
         }
     }
@@ -312,7 +334,7 @@ public final class MemberTable {
     private void afterChange(int slot, Profile profile, boolean sameProfile) {
         boolean placed = profile.offersRoom() && switch (columns.observed(slot)) {
             case ALIVE, SUSPECT -> true;
-            case DEAD -> now - columns.since(slot) <= healDelay;
+            case DEAD -> now - columns.since(slot) <= healDelay && !columns.isReplaced(slot);
             case FORGOTTEN -> false;
         };
         if (placed != columns.isPlaced(slot) || placed && !sameProfile) {

@@ -82,6 +82,24 @@ class MemberTableTest {
     }
 
     @Test
+    void a_dead_member_leaves_the_placement_when_another_has_its_url() {
+        table.putAlive(announcement(0, 1));
+        table.putAlive(announcement(1, 1));
+        table.observe(A, ObservedState.DEAD);
+        advanceTo(SECOND);
+        assertThat(table.find(A).orElseThrow().placed()).isTrue();
+
+        table.putAlive(Announcement.sign(SimKeys.get(2), "net", SimNode.profile(0), 1));
+        advanceTo(SECOND.multipliedBy(2));
+        assertThat(table.find(A).orElseThrow().placed()).isFalse();
+
+        table.putAlive(Announcement.sign(SimKeys.get(0), "net", SimNode.profile(3), 2));
+        table.observe(A, ObservedState.DEAD);
+        advanceTo(SECOND.multipliedBy(3));
+        assertThat(table.find(A).orElseThrow().placed()).as("after it returned at another URL").isTrue();
+    }
+
+    @Test
     void dead_members_leave_the_placement_after_the_heal_delay() {
         table.putAlive(announcement(0, 1));
         long version = table.version();
