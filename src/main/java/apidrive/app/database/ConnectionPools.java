@@ -103,13 +103,8 @@ public final class ConnectionPools implements AutoCloseable {
 
     /** Waits up to two seconds until no connection is in use; returns whether that happened. */
     boolean awaitIdle() {
-        long deadline = System.nanoTime() + MAX_IDLE_WAIT.toNanos();
-        while (pools().anyMatch(pool -> pool.getHikariPoolMXBean().getActiveConnections() > 0)) {
-            if (System.nanoTime() - deadline > 0 || !Threads.sleep(IDLE_POLL)) {
-                return false;
-            }
-        }
-        return true;
+        return Threads.await(MAX_IDLE_WAIT, IDLE_POLL,
+                () -> pools().allMatch(pool -> pool.getHikariPoolMXBean().getActiveConnections() == 0));
     }
 
     @Override

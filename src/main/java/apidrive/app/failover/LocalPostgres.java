@@ -37,13 +37,10 @@ final class LocalPostgres implements AutoCloseable {
     private static final String SOURCE = "primary_conninfo";
     private static final String STANDBY_NAMES = "synchronous_standby_names";
     private static final Pattern STANDBY_NAME = Pattern.compile("standby_\\w+");
-    /** Recovery waits between two attempts only after it has stopped the receiver, and found no more WAL on disk. */
     private static final String STATE = """
             SELECT pg_is_in_recovery(), current_setting('primary_conninfo'),
-                   (SELECT pid FROM pg_stat_wal_receiver WHERE status = 'streaming'),
-                   EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'RecoveryRetrieveRetryInterval')
-                       AND NOT EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'walreceiver'),
-                   current_setting('synchronous_standby_names')""";
+                   (SELECT pid FROM pg_stat_wal_receiver WHERE status = 'streaming'), %s,
+                   current_setting('synchronous_standby_names')""".formatted(ReplicatedServer.HAS_REPLAYED_ALL);
     private static final String REPLAY =
             "SELECT pg_last_wal_receive_lsn() - '0/0', pg_last_wal_replay_lsn() - '0/0'";
     private static final String STANDBYS =
@@ -58,10 +55,6 @@ final class LocalPostgres implements AutoCloseable {
     }
 
     private record Sender(String name, boolean confirms, long position) {
-    }
-
-    private interface Check {
-        boolean holds() throws SQLException;
     }
 
     private final ReplicatedServer server;
@@ -118,7 +111,7 @@ final class LocalPostgres implements AutoCloseable {
             set(SOURCE, "");
         }
         session.close();  // a new session proves that the server has told all its processes of the change
-        if (!await(REPLAY_TIME, () -> finalPosition(state()).isPresent()) && state().isIdle()) {
+        if (!Threads.await(REPLAY_TIME, POLL_INTERVAL, () -> finalPosition(state()).isPresent()) && state().isIdle()) {
             restart();
         }
     }
@@ -222,20 +215,10 @@ final class LocalPostgres implements AutoCloseable {
         return connection;
     }
 
-    private static void require(Check check, String what) throws SQLException, IOException {
-        if (!await(ACTION_TIMEOUT, check)) {
+    private static void require(Threads.Condition<SQLException> done, String what) throws SQLException, IOException {
+        if (!Threads.await(ACTION_TIMEOUT, POLL_INTERVAL, done)) {
             throw new IOException(what + " has not ended after " + ACTION_TIMEOUT.toSeconds() + " seconds");
         }
-    }
-
-    private static boolean await(Duration timeout, Check check) throws SQLException {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (!check.holds()) {
-            if (System.nanoTime() - deadline > 0 || !Threads.sleep(POLL_INTERVAL)) {
-                return false;
-            }
-        }
-        return true;
     }
 
     private PGSimpleDataSource source() {

@@ -21,9 +21,6 @@ import org.postgresql.ds.PGSimpleDataSource;
 public final class DirectoryCopy implements AutoCloseable {
     private static final Duration REPLAY_TIMEOUT = Duration.ofMinutes(2);  // an unfinished clone would wait for ever
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
-    private static final String HAS_REPLAYED = """
-            SELECT FROM pg_stat_activity
-             WHERE backend_type = 'startup' AND wait_event = 'RecoveryRetrieveRetryInterval'""";
     /** After a clean stop there is nothing to replay. */
     private static final String LAST_COMMIT =
             "SELECT COALESCE(pg_last_xact_replay_timestamp(), (pg_control_checkpoint()).checkpoint_time)";
@@ -59,11 +56,9 @@ public final class DirectoryCopy implements AutoCloseable {
         }
         password = Passwords.load(folder).of(Passwords.SUPERUSER);
         server.restart();
-        long deadline = System.nanoTime() + REPLAY_TIMEOUT.toNanos();
-        while (!hasReplayed()) {
-            if (!server.isRunning() || deadline - System.nanoTime() < 0 || !Threads.sleep(POLL_INTERVAL)) {
-                throw new IOException(server.lastError().orElse("it does not finish its recovery"));
-            }
+        if (!Threads.await(REPLAY_TIMEOUT, POLL_INTERVAL, () -> hasReplayed() || !server.isRunning())
+                || !server.isRunning()) {
+            throw new IOException(server.lastError().orElse("it does not finish its recovery"));
         }
     }
 
@@ -112,7 +107,7 @@ public final class DirectoryCopy implements AutoCloseable {
             if (Passwords.isRefused(server.superuser(password))) {  // an earlier promotion was interrupted
                 password = Passwords.pending(folder).of(Passwords.SUPERUSER);
             }
-            return superuser().first(HAS_REPLAYED, row -> true).isPresent();
+            return superuser().first("SELECT WHERE " + ReplicatedServer.HAS_REPLAYED_ALL, row -> true).isPresent();
         } catch (SQLException | SqlFailure stillStarting) {
             return false;
         }

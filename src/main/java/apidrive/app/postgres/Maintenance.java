@@ -51,12 +51,9 @@ public final class Maintenance implements AutoCloseable {
     }
 
     private void awaitFolder(Path folder) {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (FolderLock.isHeld(folder)) {
-            if (deadline - System.nanoTime() < 0 || !Threads.sleep(POLL_INTERVAL)) {
-                throw new IllegalStateException("The node does not let go of " + folder + ". Stop it, and run the "
-                        + "command again.");
-            }
+        if (!Threads.await(TIMEOUT, POLL_INTERVAL, () -> !FolderLock.isHeld(folder))) {
+            throw new IllegalStateException("The node does not let go of " + folder + ". Stop it, and run the "
+                    + "command again.");
         }
     }
 }

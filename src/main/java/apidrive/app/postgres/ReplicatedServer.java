@@ -21,6 +21,13 @@ import org.slf4j.LoggerFactory;
 public final class ReplicatedServer implements AutoCloseable {
     /** A value of {@code synchronous_standby_names} that no standby matches. */
     public static final String NO_STANDBY = "no_standby";
+    /**
+     * An SQL condition: the standby has replayed all that it can. Recovery waits between two attempts only after it
+     * has stopped the receiver, and found no more WAL on disk.
+     */
+    public static final String HAS_REPLAYED_ALL = """
+            EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'RecoveryRetrieveRetryInterval')
+            AND NOT EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'walreceiver')""";
     /** The file in the data folder with the only certificate that the primary may present. */
     public static final String PRIMARY_CERTIFICATE = "primary.crt";
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedServer.class);
@@ -31,7 +38,7 @@ public final class ReplicatedServer implements AutoCloseable {
             + " -c wal_sender_timeout=10s -c wal_receiver_timeout=10s -c wal_receiver_status_interval=1s"
             + " -c wal_receiver_create_temp_slot=on"  // a burst of writes must not outrun a connected standby
             + " -c log_min_messages=fatal -c log_min_error_statement=panic -c log_error_verbosity=terse";
-    private static final long MAX_KEPT_WAL_MIB = 256;  // for an absent standby: about 100,000 changes of files
+    private static final long MAX_KEPT_WAL_MIB = 256;  // for an absent standby; one that needs more is cloned again
     private static final int KEPT_WAL_DIVISOR = 32;  // of the free space
     private static final int CLONE_WAL_DIVISOR = 8;
     private static final long MIN_FREE_MIB = 512;  // assumed, so that a start on a full disk still keeps some WAL

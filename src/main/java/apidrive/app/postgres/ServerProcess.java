@@ -102,13 +102,11 @@ final class ServerProcess {
     }
 
     private boolean awaitExit(Duration timeout) throws InterruptedIOException {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (isRunning() && deadline - System.nanoTime() > 0) {
-            if (!Threads.sleep(POLL_INTERVAL)) {
-                throw new InterruptedIOException("interrupted while waiting for PostgreSQL");
-            }
+        boolean hasExited = Threads.await(timeout, POLL_INTERVAL, () -> !isRunning());
+        if (!hasExited && Thread.currentThread().isInterrupted()) {
+            throw new InterruptedIOException("interrupted while waiting for PostgreSQL");
         }
-        return !isRunning();
+        return hasExited;
     }
 
     private Optional<Long> recordedPid() {

@@ -41,12 +41,9 @@ public final class NewPasswords {
                 throw new IllegalStateException("No full node could record new passwords. Start the servers of the "
                         + "directory, and run the command again.");
             }
-            long deadline = System.nanoTime() + TIMEOUT.toNanos();
-            while (isOpen(old)) {
-                if (deadline - System.nanoTime() < 0 || !Threads.sleep(POLL_INTERVAL)) {
-                    throw new IllegalStateException("The new passwords are recorded, but the primary has not yet "
-                            + "ended the old sessions. Its log says why; it goes on by itself.");
-                }
+            if (!Threads.await(TIMEOUT, POLL_INTERVAL, () -> !isOpen(old))) {
+                throw new IllegalStateException("The new passwords are recorded, but the primary has not yet ended "
+                        + "the old sessions. Its log says why; it goes on by itself.");
             }
             if (!Passwords.isRefused(owner)) {
                 throw new IllegalStateException("The primary restarted, and still accepts the old passwords. Run the "

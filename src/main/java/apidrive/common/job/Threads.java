@@ -3,8 +3,14 @@ package apidrive.common.job;
 import java.time.Duration;
 import java.util.concurrent.ThreadFactory;
 
-/** Creates daemon threads, which do not keep the process alive. */
+/** Creates daemon threads, which do not keep the process alive, and lets a thread wait. */
 public final class Threads {
+    /** What a thread waits for. */
+    @FunctionalInterface
+    public interface Condition<E extends Exception> {
+        boolean holds() throws E;
+    }
+
     private Threads() {
     }
 
@@ -22,6 +28,21 @@ public final class Threads {
         Thread thread = named(name).newThread(task);
         thread.start();
         return thread;
+    }
+
+    /**
+     * Tests {@code condition} at once, and again after each {@code interval}, until it holds. Returns false if
+     * {@code timeout} has passed first, or if the thread was interrupted.
+     */
+    public static <E extends Exception> boolean await(Duration timeout, Duration interval, Condition<E> condition)
+            throws E {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (!condition.holds()) {
+            if (System.nanoTime() - deadline > 0 || !sleep(interval)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Sleeps. Returns false if the thread was interrupted, and leaves its interrupt flag set. */
