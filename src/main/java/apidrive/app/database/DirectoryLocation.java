@@ -1,9 +1,5 @@
 package apidrive.app.database;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -16,7 +12,6 @@ import apidrive.app.postgres.EmbeddedDirectory;
 import apidrive.cluster.membership.PeerTable;
 import apidrive.cluster.membership.member.NodeKey;
 import apidrive.common.config.NodeConfig;
-import apidrive.common.config.SecretFile;
 import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Schema;
@@ -26,11 +21,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Where the directory is, as far as this machine knows, and the connections to it. The first that applies counts: the
- * setting; the address that a peer or the group of an embedded directory told, in
- * {@code DATA/directory.address}; a directory on this machine, which is
- * embedded if the node's database is, and otherwise in that database. Nothing here checks the directory: a node does
- * that through {@link apidrive.app.DirectoryModule}. Methods throw {@link IllegalStateException} with a message for
- * the operator. Thread-safe.
+ * setting; the address that a peer or the group of an embedded directory told, in the {@link AddressFile}; a directory
+ * on this machine, which is embedded if the node's database is, and otherwise in that database. Nothing here checks
+ * the directory: a node does that through {@link apidrive.app.DirectoryModule}. Methods throw
+ * {@link IllegalStateException} with a message for the operator. Thread-safe.
  */
 public final class DirectoryLocation implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryLocation.class);
@@ -45,7 +39,7 @@ public final class DirectoryLocation implements AutoCloseable {
 
     private final NodeConfig config;
     private final ConnectionPools own;
-    private final Path addressFile;
+    private final AddressFile addressFile;
     private final DirectoryPort port;
     private final Optional<EmbeddedDirectory> embedded;
     private final boolean isCommand;
@@ -60,7 +54,7 @@ public final class DirectoryLocation implements AutoCloseable {
     public DirectoryLocation(NodeConfig config, ConnectionPools own, boolean isEmbedded, boolean isCommand) {
         this.config = config;
         this.own = own;
-        this.addressFile = config.data().resolve("directory.address");
+        this.addressFile = new AddressFile(config.data());
         this.port = new DirectoryPort(config, this::nodeKey);
         this.embedded = isEmbedded ? Optional.of(new EmbeddedDirectory(config.data())) : Optional.empty();
         this.isCommand = isCommand;
@@ -142,7 +136,7 @@ public final class DirectoryLocation implements AutoCloseable {
      * Looks at the files of this machine again, which a command may have changed; returns whether the place is new.
      */
     public synchronized boolean refresh() {
-        Optional<DirectoryAddress> saved = savedAddress();
+        Optional<DirectoryAddress> saved = addressFile.read();
         if (config.directory().jdbc().isEmpty() && saved.isPresent()) {
             embedded.ifPresent(EmbeddedDirectory::close);
             return !isInGroupOf(saved.get()) && use(Kind.FROM_PEER, nearest(saved.get()), saved);
@@ -168,19 +162,15 @@ public final class DirectoryLocation implements AutoCloseable {
 
     /** Forgets the address that a peer told. */
     public synchronized void keepHere() {
-        try {
-            Files.deleteIfExists(addressFile);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        addressFile.delete();
     }
 
     /** Saves and uses an address that a peer told, unless it leads here; returns whether the place is new. */
     synchronized boolean moveTo(DirectoryAddress address) {
-        if (address.host().equals(self()) || isInGroupOf(address) || savedAddress().equals(Optional.of(address))) {
+        if (address.host().equals(self()) || isInGroupOf(address) || addressFile.read().equals(Optional.of(address))) {
             return false;
         }
-        save(address);
+        addressFile.save(address);
         return refresh();
     }
 
@@ -198,7 +188,7 @@ public final class DirectoryLocation implements AutoCloseable {
             pools.awaitIdle();
             pools.close();
         }));
-        save(address);
+        addressFile.save(address);
     }
 
     /**
@@ -210,7 +200,7 @@ public final class DirectoryLocation implements AutoCloseable {
             pools().awaitIdle();
             DirectoryAddress address = founder.apply(server);
             use(Kind.FROM_PEER, nearest(address), Optional.of(address));
-            save(address);
+            addressFile.save(address);
         });
     }
 
@@ -275,15 +265,6 @@ public final class DirectoryLocation implements AutoCloseable {
                 : new NodeConfig.Jdbc(port.forThisMachine(jdbc.url()), jdbc.runner(), jdbc.owner());
     }
 
-    private void save(DirectoryAddress address) {
-        try {
-            SecretFile.replace(addressFile, address.text().lines().toList());
-        } catch (IOException e) {
-            throw new IllegalStateException("The address of the directory cannot be saved in " + addressFile
-                    + ". Let APIDRIVE_DATA name a folder that this server may write to: " + e, e);
-        }
-    }
-
     private boolean existsHere() {
         if (embedded.isPresent()) {
             return embedded.get().exists() && embedded.get().group().isEmpty();
@@ -331,16 +312,6 @@ public final class DirectoryLocation implements AutoCloseable {
     private void requireOpen() {
         if (isClosed) {
             throw new IllegalStateException("the node has stopped");
-        }
-    }
-
-    private Optional<DirectoryAddress> savedAddress() {
-        try {
-            return Files.exists(addressFile) ? Optional.of(DirectoryAddress.parse(Files.readString(addressFile)))
-                    : Optional.empty();
-        } catch (IOException | IllegalArgumentException e) {
-            throw new IllegalStateException(addressFile + " cannot be read. Delete it, and the node asks its peers "
-                    + "again: " + e, e);
         }
     }
 
