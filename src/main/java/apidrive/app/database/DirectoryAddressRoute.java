@@ -85,8 +85,8 @@ public final class DirectoryAddressRoute implements PeerRoute {
         known.position().ifPresent(position ->
                 answer.with("Directory", position.directory().toString()).with("Epoch", position.epoch()));
         masterKey.filter(key -> isUp.getAsBoolean()).ifPresent(key -> {
-            Optional<String> proof = Format.BSON.readDocument(body).text("Proof").flatMap(key::decrypt);
-            if (proof.equals(Optional.of(PROOF + sender))) {
+            Optional<String> proof = Format.BSON.readDocument(body).text("Proof");
+            if (proof.filter(text -> key.proves(text, PROOF + sender)).isPresent()) {
                 address.get().ifPresent(found -> answer.with("Address", key.encrypt(found.text())));
             } else {
                 answer.with("WrongKey", true);

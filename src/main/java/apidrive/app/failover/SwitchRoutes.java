@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import apidrive.cluster.transport.PeerClient;
@@ -72,7 +71,7 @@ final class SwitchRoutes {
     /** Returns a route that runs {@code action} for callers with the master key. */
     static PeerRoute route(String path, MasterKey masterKey, Runnable action) {
         return new PeerRoute.Of(path, MAX_BYTES, false, (sender, body) -> {
-            if (!masterKey.decrypt(new String(body, StandardCharsets.US_ASCII)).equals(Optional.of(path + sender))) {
+            if (!masterKey.proves(new String(body, StandardCharsets.US_ASCII), path + sender)) {
                 throw Problem.FORBIDDEN.because("this call needs the master key");
             }
             action.run();

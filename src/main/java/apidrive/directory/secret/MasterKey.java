@@ -69,6 +69,11 @@ public final class MasterKey implements Seal {
         return keys(ENCRYPTION).all().stream().flatMap(key -> decrypt(encrypted, key).stream()).findFirst();
     }
 
+    /** Whether {@code proof} is {@code claim}, {@linkplain #encrypt encrypted} by a holder of an accepted key. */
+    public boolean proves(String proof, String claim) {
+        return decrypt(proof).equals(Optional.of(claim));
+    }
+
     private static JWEHeader header(byte[] key) {
         return new JWEHeader.Builder(JWEAlgorithm.DIR, EncryptionMethod.A256GCM)
                 .keyID(KeyRing.of(key).fingerprints().get(0)).build();
