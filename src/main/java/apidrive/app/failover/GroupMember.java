@@ -43,6 +43,9 @@ final class GroupMember implements AutoCloseable {
             Runnable wake) {
     }
 
+    private record Parsed(long version, GroupRecord record) {
+    }
+
     private final UUID group;
     private final Setup setup;
     private final Path raftFolder;
@@ -52,6 +55,7 @@ final class GroupMember implements AutoCloseable {
     private final RaftRegister register;
     private final PortCheck ports;
     private volatile Optional<ServerKeeper> keeper = Optional.empty();
+    private volatile Optional<Parsed> parsed = Optional.empty();
     private Optional<Roster> followed = Optional.empty();
 
     /** Data of a lone node or of another group is set aside, and kept. */
@@ -100,8 +104,30 @@ final class GroupMember implements AutoCloseable {
     }
 
     Optional<DirectoryGroup.View> view() {
-        return register.current().map(value -> new DirectoryGroup.View(GroupRecord.parse(value.bytes()).roster(),
-                ids(value), hasMajority(), ports.unreachable()));
+        return register.current().map(value ->
+                new DirectoryGroup.View(recordOf(value).roster(), ids(value), hasMajority(), ports.unreachable()));
+    }
+
+    boolean isOwn(Server server) {
+        return server.id().equals(register.id());
+    }
+
+    /** See {@link ReplicatedDirectory#isNeeded}. */
+    boolean isNeeded() {
+        return view().map(view -> view.voters().contains(register.id())
+                || view.roster().server(register.id()).isPresent()).orElse(true);
+    }
+
+    /** See {@link ReplicatedDirectory#isLastServer}. */
+    boolean isLastServer() {
+        return view().filter(view -> view.roster().servers().stream()
+                .allMatch(server -> server.isLeaving() || isOwn(server))).isPresent() && isNeeded();
+    }
+
+    /** See {@link DirectoryGroup#compareAndSet}. */
+    boolean compareAndSet(Roster expected, Roster next) {
+        return register.current().filter(value -> recordOf(value).roster().equals(expected)
+                && register.compareAndSet(value.version(), recordOf(value).withRoster(next).bytes())).isPresent();
     }
 
     /** Does one step; returns how long to wait for a change of the record before the next. */
@@ -113,7 +139,7 @@ final class GroupMember implements AutoCloseable {
             }
             return IDLE;
         }
-        GroupRecord record = GroupRecord.parse(value.get().bytes());
+        GroupRecord record = recordOf(value.get());
         changeVoters(value.get().version(), record.roster());
         if (record.roster().server(register.id()).isPresent()) {
             register.prepareToVote();
@@ -156,9 +182,9 @@ final class GroupMember implements AutoCloseable {
     }
 
     private List<Server> otherStandbys() {
-        return register.current().map(value -> GroupRecord.parse(value.bytes()).roster()).stream()
+        return register.current().map(value -> recordOf(value).roster()).stream()
                 .flatMap(roster -> roster.servers().stream().filter(roster::confirms))
-                .filter(server -> !server.id().equals(register.id())).toList();
+                .filter(server -> !isOwn(server)).toList();
     }
 
     private void noticeChange() {
@@ -172,7 +198,7 @@ final class GroupMember implements AutoCloseable {
 
     private void follow() {
         Optional<GroupRecord> record = Optional.ofNullable(register).flatMap(RaftRegister::current)
-                .map(value -> GroupRecord.parse(value.bytes()));
+                .map(this::recordOf);
         if (record.isEmpty()) {
             return;
         }
@@ -189,6 +215,14 @@ final class GroupMember implements AutoCloseable {
         } catch (IllegalStateException e) {
             LOG.warn("Commands on this machine may not find the directory. {}", e.getMessage());
         }
+    }
+
+    /** Parses each version once. */
+    private GroupRecord recordOf(RaftRegister.Value value) {
+        Parsed current = parsed.filter(last -> last.version() == value.version())
+                .orElseGet(() -> new Parsed(value.version(), GroupRecord.parse(value.bytes())));
+        parsed = Optional.of(current);
+        return current.record();
     }
 
     private void closeKeeper() {

@@ -1,39 +1,30 @@
 package apidrive.app.failover;
 
 import java.io.IOException;
-import java.net.URI;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import apidrive.app.database.DirectoryAddress;
 import apidrive.app.database.DirectoryLocation;
-import apidrive.app.postgres.EmbeddedDirectory;
-import apidrive.app.postgres.Folders;
 import apidrive.app.postgres.Maintenance;
 import apidrive.app.postgres.ServerPlan;
 import apidrive.cluster.failover.DirectoryGroup;
 import apidrive.cluster.failover.Observation.Intent;
 import apidrive.cluster.failover.Roster;
-import apidrive.cluster.failover.Server;
 import apidrive.cluster.failover.ServerAddress;
 import apidrive.cluster.membership.Membership;
 import apidrive.cluster.raft.RaftRegister;
-import apidrive.cluster.raft.Voter;
 import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.job.Threads;
-import apidrive.common.wire.NodeId;
 import apidrive.directory.connection.DirectoryConnection;
 import apidrive.directory.secret.MasterKey;
 import org.slf4j.Logger;
@@ -47,8 +38,6 @@ public final class ReplicatedDirectory implements DirectoryGroup, AutoCloseable 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedDirectory.class);
     private static final Duration IDLE = Duration.ofMillis(500);
     private static final Duration MAX_RETRY_PAUSE = Duration.ofSeconds(4);  // the supervisor's timers need steps
-    private static final Duration HAND_OVER_TIMEOUT = Duration.ofSeconds(25);  // service managers wait 45 s
-    private static final Duration HAND_OVER_POLL = Duration.ofMillis(100);
 
     /** The parts of the node that the group uses. */
     public record Parts(DirectoryLocation location, DirectoryConnection connection, Membership membership,
@@ -92,7 +81,9 @@ public final class ReplicatedDirectory implements DirectoryGroup, AutoCloseable 
     public Optional<DirectoryAddress> addressForPeers() {
         if (node.location().embedded().isPresent()) {
             node.connection().holdRequests();
-            node.location().share(this::found);
+            ServerPlan.Exposure exposure = node.location().port().exposure();
+            node.location().share(directory ->
+                    GroupFounder.found(config.data(), directory, exposure, port -> address(exposure, port)));
             changes.release();
             node.connection().identity();  // waits for the restart
         }
@@ -106,14 +97,12 @@ public final class ReplicatedDirectory implements DirectoryGroup, AutoCloseable 
 
     /** Whether this node is a voter, or has a server that others rely on. True while that is unknown. */
     public boolean isNeeded() {
-        return member.filter(own -> own.view().map(view -> view.voters().contains(own.register().id())
-                || view.roster().server(own.register().id()).isPresent()).orElse(true)).isPresent();
+        return member.filter(GroupMember::isNeeded).isPresent();
     }
 
     /** Whether the directory would have no server without this node. */
     public boolean isLastServer() {
-        return view().filter(view -> view.roster().servers().stream()
-                .allMatch(server -> server.isLeaving() || isOwn(server))).isPresent() && isNeeded();
+        return member.filter(GroupMember::isLastServer).isPresent();
     }
 
     @Override
@@ -129,11 +118,7 @@ public final class ReplicatedDirectory implements DirectoryGroup, AutoCloseable 
 
     @Override
     public boolean compareAndSet(Roster expected, Roster next) {
-        return member.map(GroupMember::register).flatMap(register -> register.current().map(value -> {
-            GroupRecord record = GroupRecord.parse(value.bytes());
-            return record.roster().equals(expected)
-                    && register.compareAndSet(value.version(), record.withRoster(next).bytes());
-        })).orElse(false);
+        return member.filter(own -> own.compareAndSet(expected, next)).isPresent();
     }
 
     /**
@@ -146,13 +131,7 @@ public final class ReplicatedDirectory implements DirectoryGroup, AutoCloseable 
             own.keeper().ifPresent(ServerKeeper::cancelClone);
             own.register().stopVoting();
             changes.release();
-            long deadline = System.nanoTime() + HAND_OVER_TIMEOUT.toNanos();
-            while (own.view().filter(this::isWorthWaiting).isPresent() && Threads.sleep(HAND_OVER_POLL)) {
-                if (System.nanoTime() - deadline > 0) {
-                    LOG.warn("This node stops before the other voters are ready to run the directory without it.");
-                    return;
-                }
-            }
+            new HandOver(own, switches).await();
         });
     }
 
@@ -166,39 +145,6 @@ public final class ReplicatedDirectory implements DirectoryGroup, AutoCloseable 
             thread.join();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private boolean isWorthWaiting(View view) {
-        Roster roster = view.roster();
-        List<Server> others = roster.servers().stream().filter(server -> !isOwn(server)).toList();
-        boolean isDone = others.size() == roster.servers().size() || roster.phase() == Roster.Phase.OPEN
-                && !isOwn(roster.primary()) && others.stream().anyMatch(roster::confirms);
-        Map<NodeId, URI> voters = others.stream().filter(server -> view.voters().contains(server.id()))
-                .map(Server::address).collect(Collectors.toMap(ServerAddress::node, ServerAddress::url, (a, b) -> b));
-        return !isDone && view.hasMajority() && voters.size() > 1 && switches.countRunning(voters) > 1;
-    }
-
-    private boolean isOwn(Server server) {
-        return member.filter(own -> own.register().id().equals(server.id())).isPresent();
-    }
-
-    private DirectoryAddress found(EmbeddedDirectory directory) {
-        Path raftFolder = GroupMember.raftFolder(config.data());
-        ServerPlan.Exposure exposure = node.location().port().exposure();
-        UUID group = UUID.randomUUID();
-        Voter self = new Voter(UUID.randomUUID(), node.membership().id(), config.url());
-        try {
-            ServerAddress address = address(exposure, directory.freePort(exposure));
-            GroupRecord first = new GroupRecord(Roster.found(self.id(), address), directory.allowStandbys());
-            Folders.delete(raftFolder);  // of an attempt that a crash has ended before any other node knew of it
-            RaftRegister.found(raftFolder, group, self, first.bytes());
-            directory.assignTo(group);
-            LOG.info("a second full node joins, so the directory listens for other nodes on {}:{}", exposure.address(),
-                    address.port());
-            return first.address(group);
-        } catch (IOException e) {
-            throw new IllegalStateException("The directory cannot be shared with other nodes: " + e.getMessage(), e);
         }
     }
 

@@ -85,9 +85,10 @@ final class ServerKeeper implements AutoCloseable {
             GroupRecord next = record.withRoster(propose.next());
             return register.compareAndSet(version, next.bytes()) ? Duration.ZERO : URGENT;
         }
-        act((Plain) action, record);
-        if (action != Plain.WAIT && action != Plain.DELETE_OLD_DATA) {
-            return action == Plain.SET_CONFIRMERS || action == Plain.DETACH ? URGENT : Duration.ZERO;
+        Plain plain = (Plain) action;
+        act(plain, record);
+        if (!plain.isIdle()) {
+            return plain == Plain.SET_CONFIRMERS || plain == Plain.DETACH ? URGENT : Duration.ZERO;
         }
         if (!(seen.local() instanceof LocalServer.Unavailable)) {
             passwords.step(record, seen.local() instanceof LocalServer.Primary)
@@ -161,7 +162,7 @@ final class ServerKeeper implements AutoCloseable {
     }
 
     private void act(Plain action, GroupRecord record) throws SQLException, IOException {
-        if (action != Plain.WAIT && action != Plain.DELETE_OLD_DATA) {
+        if (!action.isIdle()) {
             LOG.debug("directory server acts action={} epoch={}", action, record.roster().epoch());
         }
         switch (action) {

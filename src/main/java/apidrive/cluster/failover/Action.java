@@ -25,7 +25,12 @@ public sealed interface Action {
         /** Deletes the data that a clone has set aside, if there is any. */
         DELETE_OLD_DATA,
         /** Stops the server, and deletes all its data. */
-        DISCARD
+        DISCARD;
+
+        /** Whether the server is as the roster wants it, or must wait for others. Such steps repeat for ever. */
+        public boolean isIdle() {
+            return this == WAIT || this == DELETE_OLD_DATA;
+        }
     }
 
     /** Replaces the roster, unless it has changed since it was read. The change may take effect at any later time. */

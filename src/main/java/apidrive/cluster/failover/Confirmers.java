@@ -11,6 +11,4 @@ import java.util.UUID;
  */
 public record Confirmers(boolean isAlone, Set<UUID> standbys) {
     public static final Confirmers ALONE = new Confirmers(true, Set.of());
-    /** How every server starts. */
-    public static final Confirmers BLOCKED = new Confirmers(false, Set.of());
 }

@@ -1,5 +1,7 @@
 package apidrive.cluster.failover;
 
+import java.util.Set;
+
 import apidrive.cluster.failover.LocalServer.Unavailable;
 
 /** A PostgreSQL server and its data. What it does as a standby or a primary is in the objects for these roles. */
@@ -40,7 +42,7 @@ final class Postgres {
             flushed = log.end();
             standby = new StandbyRole(world, machine);
             if (acceptsWrites) {
-                promote(0, Confirmers.BLOCKED);
+                promote(0, new Confirmers(false, Set.of()));
             }
             work();
         });

@@ -26,32 +26,10 @@ import java.util.stream.Stream;
 import apidrive.common.job.Threads;
 import apidrive.common.wire.Document;
 import apidrive.testing.LogRecorder;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Reads and writes through failures. */
-class RaftRegisterIT {
-    private RegisterGroup group;
-    private RegisterNode a;
-    private RegisterNode b;
-    private RegisterNode c;
-
-    @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        group = new RegisterGroup(folder);
-        a = group.found();
-        b = group.join();
-        c = group.join();
-        awaitText("first", a, b, c);
-    }
-
-    @AfterEach
-    void stop() {
-        group.close();
-    }
-
+class RaftRegisterIT extends ThreeRegisters {
     @Test
     void a_node_that_does_not_vote_reads_and_writes() throws IOException {
         String largest = "x".repeat(Revision.MAX_BYTES);

@@ -14,32 +14,10 @@ import java.util.Set;
 import java.util.UUID;
 
 import io.microraft.model.message.RaftMessage;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Adds and removes voters. */
-class VoterChangeIT {
-    private RegisterGroup group;
-    private RegisterNode a;
-    private RegisterNode b;
-    private RegisterNode c;
-
-    @BeforeEach
-    void start(@TempDir Path folder) throws Exception {
-        group = new RegisterGroup(folder);
-        a = group.found();
-        b = group.join();
-        c = group.join();
-        awaitText("first", a, b, c);
-    }
-
-    @AfterEach
-    void stop() {
-        group.close();
-    }
-
+class VoterChangeIT extends ThreeRegisters {
     @Test
     void the_group_shrinks_to_one_and_grows_without_its_founder() throws Exception {
         group.setVoters(a, b, c);
