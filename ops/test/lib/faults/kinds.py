@@ -1,18 +1,23 @@
 """The kinds of rounds. Each harms the cluster; the round then ends all faults that are left, and waits for healing."""
 
+import contextlib
 import shutil
+import threading
 import time
 
 from faults.cluster import HEAL_SECONDS, VOTERS
 from faults.machines import DAMAGES, PARTS
 from faults.rclone import Copies
-from faults.waiting import wait_for
+from faults.waiting import Failed, wait_for
 from faults.wires import DIRECTIONS
 
 FAILOVER_SECONDS = (3, 11)  # after the loss of the primary: from the first suspicion until after the promotion
 QUIET_SECONDS = 60
 # Segments of 1 MiB; a primary keeps at most 256 MiB for a standby.
 SKIP_WAL = "SELECT pg_create_restore_point('skip'), pg_switch_wal() FROM generate_series(1, 300)"
+# Each node's job that asks for this lock then waits in a transaction; requests do not use the table.
+BLOCK_JOBS = ["BEGIN", "LOCK directory.job_lock", f"SELECT pg_sleep({HEAL_SECONDS})"]
+JOB_SECONDS = 2  # a node without the lock asks for it every second
 SENDER_SECONDS = 11  # by then a primary has given up on a silent standby
 
 
@@ -166,6 +171,21 @@ def switch(round):
     )
 
 
+def switch_busy(round):
+    """Asks for a planned switch while jobs have transactions that do not end. No request may fail."""
+
+    def block_jobs():
+        with contextlib.suppress(Failed):  # the session ends with the primary
+            round.primary.sql(BLOCK_JOBS)
+
+    blocker = threading.Thread(target=block_jobs, daemon=True)
+    blocker.start()
+    blocker.join(JOB_SECONDS)
+    if not blocker.is_alive():
+        raise Failed("the jobs could not be blocked")
+    switch(round)
+
+
 def drain(round):
     """Drains the primary's node until it may be switched off, and then takes that back. No request may fail."""
     cluster, machine = round.cluster, round.primary
@@ -245,6 +265,7 @@ SHARES = {
     drain: 1,
     kill_all: 1,
     switch: 2,
+    switch_busy: 1,
     restart_all: 1,
     rclone: 1,
     replace_voter: 2,
@@ -254,7 +275,7 @@ SHARES = {
 # These destroy a disk or allow no failed request, so the chunks of an earlier loss must be repaired first.
 NEED_ALL_COPIES = [during_failover, during_clone, destroy, drain, restart_all, rclone, rclone_primary, replace_voter]
 NEED_NAMESPACES = [cut, cut_one_way, cut_one_link, fill_disk]
-QUICK = [freeze_primary, rclone_primary]
+QUICK = [switch_busy, freeze_primary, rclone_primary]
 
 
 def possible(can_cut, nodes):

@@ -117,11 +117,12 @@ class Machine:
         """Runs statements on the directory's server, as its superuser."""
         lines = (self.data / "directory/database.passwords").read_text().splitlines()
         password = next(line.split("=")[1] for line in lines if line.startswith("postgres="))
-        address = f"host=127.0.0.1 port={self.port + DIRECTORY_PORT_OFFSET} user=postgres"
+        address = f"host=127.0.0.1 port={self.port + DIRECTORY_PORT_OFFSET} user=postgres dbname=apidrive"
         command = [*self.prefix, "psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-o", os.devnull, address]
         environment = os.environ | {"PGPASSWORD": password}
-        if subprocess.run(command, input=";\n".join(statements), text=True, env=environment).returncode:
-            raise Failed(f"psql has failed on {self.name}")
+        result = subprocess.run(command, input=";\n".join(statements), text=True, env=environment, capture_output=True)
+        if result.returncode:
+            raise Failed(f"psql has failed on {self.name}: {result.stderr}")
 
     def is_cloning(self):
         return (self.data / "directory/draft").exists()

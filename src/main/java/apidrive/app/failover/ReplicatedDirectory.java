@@ -85,7 +85,7 @@ public final class ReplicatedDirectory implements DirectoryGroup, AutoCloseable 
             node.location().share(directory ->
                     GroupFounder.found(config.data(), directory, exposure, port -> address(exposure, port)));
             changes.release();
-            node.connection().identity();  // waits for the restart
+            node.connection().awaitUsable();
         }
         return node.location().addressForPeers();
     }

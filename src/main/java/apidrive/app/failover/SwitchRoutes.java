@@ -22,7 +22,8 @@ final class SwitchRoutes {
     private static final Logger LOG = LoggerFactory.getLogger(SwitchRoutes.class);
     private static final String HOLD = "/api/peer/directory-hold";
     private static final String RUNNING = "/api/peer/directory-running";
-    private static final Duration TIMEOUT = Duration.ofMillis(2_500);  // a node waits two seconds for a transaction
+    /** A node waits up to two seconds for its transactions, and then commits. Only a busy or frozen one needs all. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_BYTES = 1_024;
 
     private final PeerClient client;

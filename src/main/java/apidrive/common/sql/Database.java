@@ -42,27 +42,33 @@ public final class Database {
         Connection open() throws SQLException;
     }
 
-    private final Connections connections;
-    private final Optional<Step> beforeCommit;
-    private final Runnable afterWrite;
-
-    public Database(DataSource source) {
-        this(source::getConnection, Optional.empty(), () -> { });
+    /** Hears of the end of each work, on its thread and before its connection is returned. */
+    @FunctionalInterface
+    public interface Listener {
+        /** {@code hasWritten} says whether the work succeeded, and its last transaction committed changed rows. */
+        void workEnded(boolean hasWritten);
     }
 
-    private Database(Connections connections, Optional<Step> beforeCommit, Runnable afterWrite) {
+    private final Connections connections;
+    private final Optional<Step> beforeCommit;
+    private final Listener listener;
+
+    public Database(DataSource source) {
+        this(source::getConnection, Optional.empty(), hasWritten -> { });
+    }
+
+    private Database(Connections connections, Optional<Step> beforeCommit, Listener listener) {
         this.connections = connections;
         this.beforeCommit = beforeCommit;
-        this.afterWrite = afterWrite;
+        this.listener = listener;
     }
 
     public static Database of(Connections connections) {
-        return new Database(connections, Optional.empty(), () -> { });
+        return new Database(connections, Optional.empty(), hasWritten -> { });
     }
 
-    /** Returns this database with an action that runs after work whose last transaction has committed changed rows. */
-    public Database withActionAfterWrite(Runnable action) {
-        return new Database(connections, beforeCommit, action);
+    public Database withListener(Listener next) {
+        return new Database(connections, beforeCommit, next);
     }
 
     /**
@@ -70,7 +76,7 @@ public final class Database {
      * the work of {@link #autocommit} is one transaction.
      */
     public Database withCheckBeforeCommit(Step check) {
-        return new Database(connections, Optional.of(check), afterWrite);
+        return new Database(connections, Optional.of(check), listener);
     }
 
     /** Runs a transaction at READ COMMITTED. Commits if {@code work} returns, and rolls back if it throws. */
@@ -150,11 +156,14 @@ public final class Database {
 
     private <T> T onConnection(Work<T> work) {
         try (Connection connection = connect(); WriteWatch watch = new WriteWatch(connection)) {
-            T result = leavingStandby(connection, work);
-            if (watch.hasWritten()) {
-                afterWrite.run();
+            boolean hasWritten = false;
+            try {
+                T result = leavingStandby(connection, work);
+                hasWritten = watch.hasWritten();
+                return result;
+            } finally {
+                listener.workEnded(hasWritten);
             }
-            return result;
         } catch (SQLException e) {
             throw new SqlFailure(e);
         }

@@ -15,7 +15,7 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.directory.connection.DirectoryCheck.Passed;
 import apidrive.directory.connection.DirectorySource.Failover;
-import apidrive.directory.connection.UnconfirmedReads.Period;
+import apidrive.directory.connection.UnconfirmedReads.Server;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +35,7 @@ public final class DirectoryConnection implements AutoCloseable {
     private static final Duration MAX_WAIT = Duration.ofSeconds(5);  // for a server that may or may not return
     private static final Duration FAILOVER_WAIT = Duration.ofSeconds(20);  // clients give up after 30 s
     private static final Duration FAILOVER_POLL = Duration.ofMillis(50);
-    private static final Duration MAX_HOLD = Duration.ofSeconds(5);  // in case the announced switch does not happen
+    private static final Duration MAX_HOLD = Duration.ofSeconds(10);  // in case the announced switch does not happen
     private static final Duration LONG_OUTAGE = Duration.ofMinutes(1);  // longer than a failover: waiting is no use
     private static final Duration MIGRATION_RETRY = Duration.ofSeconds(10);
 
@@ -50,7 +50,7 @@ public final class DirectoryConnection implements AutoCloseable {
     private final DirectorySource source;
     private final DirectoryCheck check;
     private final ServerConnections connections;
-    private final Database database = Database.of(this::open).withActionAfterWrite(UnconfirmedReads::recordWrite);
+    private final Database database = Database.of(this::open).withListener(UnconfirmedReads::recordEnd);
     private final ScheduledExecutorService timer =
             Executors.newScheduledThreadPool(2, Threads.named("apidrive-directory"));
     private volatile Verdict verdict = new Verdict(DirectoryState.UNREACHABLE, Optional.empty(), System.nanoTime());
@@ -58,7 +58,7 @@ public final class DirectoryConnection implements AutoCloseable {
     private volatile long passedNanos = System.nanoTime();  // start of the last check that passed
     private volatile Optional<ServingNodes> others = Optional.empty();  // present on a storage node
     private volatile Optional<Hold> hold = Optional.empty();
-    private final AtomicReference<Period> period = new AtomicReference<>(new Period(Instant.MIN));
+    private final AtomicReference<Server> server = new AtomicReference<>(new Server(Instant.MIN));
     private DirectoryState logged = DirectoryState.UP;
 
     public DirectoryConnection(DirectorySource source, DirectoryCheck check) {
@@ -84,9 +84,18 @@ public final class DirectoryConnection implements AutoCloseable {
         return database;
     }
 
-    /** Returns the identity as of the last check. Waits like {@link #database}. */
+    /**
+     * Returns the identity as of the last check. Waits like {@link #database}, but not for a planned switch: the
+     * caller may have a transaction, for which the switch waits.
+     */
     public DirectoryIdentity identity() {
-        return awaitPassed(deadline()).identity();
+        Verdict last = verdict;
+        return (isCurrent(last) ? last.passed().orElseThrow() : awaitNextVerdict(deadline())).identity();
+    }
+
+    /** Waits like {@link #database}, and throws like it. */
+    public void awaitUsable() {
+        awaitPassed(deadline());
     }
 
     /**
@@ -97,13 +106,12 @@ public final class DirectoryConnection implements AutoCloseable {
         Optional<Passed> passed = verdict.passed();
         Hold begun = new Hold(passed.map(Passed::server).orElse(Instant.MIN), System.nanoTime() + MAX_HOLD.toNanos());
         hold = Optional.of(begun);
-        if (source.awaitIdle() && passed.filter(last -> last.copies().isSynchronous()).isPresent()) {
-            // The next server could not confirm what the waiting requests have read from this one.
-            Period ended = period.getAndSet(new Period(begun.server()));
-            if (isHeld(passed.get())) {
-                ended.confirm(Database.of(() -> connections.open(begun.server())));
-            }
+        if (!source.awaitIdle()) {
+            LOG.warn("a transaction on the directory is still running, and fails if the server stops");
         }
+        // The next server could not confirm what the waiting requests have read from this one.
+        passed.flatMap(this::synchronousServer).ifPresent(stopping ->
+                stopping.confirmEndedReads(Database.of(() -> connections.open(stopping.started()))));
     }
 
     /** Returns the state as of the last check, at once. */
@@ -148,10 +156,7 @@ public final class DirectoryConnection implements AutoCloseable {
             try {
                 Connection connection = isLeased(passed) ? connections.open(passed.server()) : source.open();
                 if (!isHeld(passed)) {
-                    if (passed.copies().isSynchronous()) {
-                        UnconfirmedReads.recordRead(period.updateAndGet(
-                                last -> last.server().equals(passed.server()) ? last : new Period(passed.server())));
-                    }
+                    UnconfirmedReads.recordStart(synchronousServer(passed));
                     return connection;
                 }
                 connection.close();
@@ -164,6 +169,11 @@ public final class DirectoryConnection implements AutoCloseable {
         }
     }
 
+    private Optional<Server> synchronousServer(Passed passed) {
+        return !passed.copies().isSynchronous() ? Optional.empty() : Optional.of(server.updateAndGet(
+                last -> last.started().equals(passed.server()) ? last : new Server(passed.server())));
+    }
+
     private long deadline() {
         return System.nanoTime() + (source.failover() == Failover.EXTERNAL ? MAX_WAIT : FAILOVER_WAIT).toNanos();
     }
@@ -174,7 +184,11 @@ public final class DirectoryConnection implements AutoCloseable {
     }
 
     private boolean isUsable(Verdict last) {
-        return last.passed().isPresent() && !hasExpired(last) && !isHeld(last.passed().get())
+        return isCurrent(last) && !isHeld(last.passed().orElseThrow());
+    }
+
+    private boolean isCurrent(Verdict last) {
+        return last.passed().isPresent() && !hasExpired(last)
                 && !(hasFailed && source.failover() == Failover.POSSIBLE);
     }
 

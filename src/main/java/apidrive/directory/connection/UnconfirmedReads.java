@@ -1,7 +1,11 @@
 package apidrive.directory.connection;
 
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
@@ -20,30 +24,35 @@ public final class UnconfirmedReads implements AutoCloseable {
     public static final String WRITE =
             "SELECT pg_postmaster_start_time(), pg_logical_emit_message(true, 'apidrive', ''::text)";
     private static final ThreadLocal<UnconfirmedReads> CURRENT = new ThreadLocal<>();
+    private static final long RUNNING = Long.MAX_VALUE;  // the number of a read that has not ended
 
-    /** A time in which this node reads from one server. It ends early when one write confirms all its reads. */
-    static final class Period {
-        private final Instant server;
-        private volatile boolean isConfirmed;
+    /** One run of a database server. Numbers this node's reads from it in the order of their ends. Thread-safe. */
+    static final class Server {
+        private final Instant started;
+        private final AtomicLong lastRead = new AtomicLong();
+        private volatile long lastConfirmed;
 
-        /** {@code server} is when that server started. */
-        Period(Instant server) {
-            this.server = server;
+        Server(Instant started) {
+            this.started = started;
         }
 
-        Instant server() {
-            return server;
+        Instant started() {
+            return started;
         }
 
-        /** Confirms the reads of all threads, which must have ended. Throws SqlFailure. */
-        void confirm(Database database) {
-            isConfirmed = isWrittenOn(database, server);
+        /** Confirms, with one write, the reads of all threads that have ended by now. Throws SqlFailure. */
+        void confirmEndedReads(Database database) {
+            long last = lastRead.get();
+            if (write(database).equals(started)) {
+                lastConfirmed = last;
+            }
         }
     }
 
     private final Database directory;
     private final UnconfirmedReads outer = CURRENT.get();  // a request may run a step of a job
-    private Optional<Period> oldest = Optional.empty();  // of an unconfirmed read
+    private final Map<Server, Long> lastReads = new HashMap<>();
+    private Optional<Server> inUse = Optional.empty();
 
     private UnconfirmedReads(Database directory) {
         this.directory = directory;
@@ -61,11 +70,13 @@ public final class UnconfirmedReads implements AutoCloseable {
      * Throws DIRECTORY_UNAVAILABLE or {@link apidrive.common.sql.SqlFailure} otherwise.
      */
     public void confirm() {
-        if (unconfirmed().isPresent() && !isWrittenOn(directory, oldest.orElseThrow().server)
-                && unconfirmed().isPresent()) {  // a planned switch may have confirmed them meanwhile
-            throw DirectoryState.UNREACHABLE.refusal();
+        if (unconfirmed().findAny().isPresent()) {
+            Instant written = write(directory);  // may wait for a planned switch, which confirms the reads
+            if (unconfirmed().anyMatch(server -> !server.started.equals(written))) {
+                throw DirectoryState.UNREACHABLE.refusal();
+            }
         }
-        oldest = Optional.empty();
+        lastReads.clear();
     }
 
     @Override
@@ -78,27 +89,31 @@ public final class UnconfirmedReads implements AutoCloseable {
         return Optional.ofNullable(CURRENT.get());
     }
 
-    /** This thread begins to use the server. */
-    static void recordRead(Period period) {
-        UnconfirmedReads reads = CURRENT.get();
-        if (reads != null && reads.unconfirmed().isEmpty()) {
-            reads.oldest = Optional.of(period);
-        }
+    /** This thread has borrowed a connection; {@code server} is empty if commits are not synchronous. */
+    static void recordStart(Optional<Server> server) {
+        current().ifPresent(reads -> {
+            reads.inUse = server;
+            server.ifPresent(used -> reads.lastReads.put(used, RUNNING));
+        });
     }
 
-    /** This thread has committed a write. */
-    static void recordWrite() {
-        UnconfirmedReads reads = CURRENT.get();
-        if (reads != null) {
-            reads.oldest = Optional.empty();
-        }
+    /** This thread is about to return its connection. */
+    static void recordEnd(boolean hasWritten) {
+        current().ifPresent(reads -> {
+            if (hasWritten) {
+                reads.lastReads.clear();
+            } else {
+                reads.inUse.ifPresent(used -> reads.lastReads.put(used, used.lastRead.incrementAndGet()));
+            }
+        });
     }
 
-    private Optional<Period> unconfirmed() {
-        return oldest.filter(period -> !period.isConfirmed);
+    private Stream<Server> unconfirmed() {
+        return lastReads.keySet().stream().filter(server -> lastReads.get(server) > server.lastConfirmed);
     }
 
-    private static boolean isWrittenOn(Database database, Instant server) {
-        return database.first(WRITE, row -> Instants.instant(row, 1)).orElseThrow().equals(server);
+    /** Returns when the server started that has confirmed the write. */
+    private static Instant write(Database database) {
+        return database.first(WRITE, row -> Instants.instant(row, 1)).orElseThrow();
     }
 }

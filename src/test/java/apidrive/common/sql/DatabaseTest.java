@@ -17,7 +17,8 @@ class DatabaseTest {
     private static TestDatabase server;
 
     private final AtomicInteger writes = new AtomicInteger();
-    private final Database database = new Database(server.runner()).withActionAfterWrite(writes::incrementAndGet);
+    private final Database database =
+            new Database(server.runner()).withListener(hasWritten -> writes.addAndGet(hasWritten ? 1 : 0));
 
     @BeforeAll
     static void create() {
