@@ -140,7 +140,10 @@ public final class Directory {
             }
             found.require(Right.ADD);
             Found created = change.folder(path);
-            EntryRows.setExplicit(change.connection(), created.space(), created.last(), true);
+            if (!EntryRows.setExplicit(change.connection(), created.space(), created.last(), true)
+                    && !found.exists()) {
+                return false;  // another transaction created it meanwhile
+            }
             change.log(created.space(), Action.CREATE, path.toString());
             return true;
         });
@@ -243,8 +246,10 @@ public final class Directory {
             folder.require(Right.ADD);
             FolderRows.copy(change, source, folder, newPath, change.caller());
         } else {
-            condition.require(Optional.of(FileLookup.current(change.connection(), source)));
-            FileVersion copied = FileLookup.version(change.connection(), source, version);
+            FileVersion current = FileLookup.current(change.connection(), source);  // once: the source is not locked
+            condition.require(Optional.of(current));
+            FileVersion copied =
+                    version.isEmpty() ? current : FileLookup.version(change.connection(), source, version);
             change.write(folder, newPath.key(), VersionDraft.of(copied), existing -> {
                 if (existing.isPresent()) {
                     requireOverwrite(newPath, isOverwrite);

@@ -44,7 +44,7 @@ public final class EntryRows {
     private static final String MOVE = "UPDATE directory.entry SET parent = ?, key = ? WHERE space = ? AND entry = ?";
     private static final String DELETE = "DELETE FROM directory.entry WHERE space = ? AND entry = ANY (?)";
     private static final String SET_EXPLICIT =
-            "UPDATE directory.entry SET is_explicit = ? WHERE space = ? AND entry = ?";
+            "UPDATE directory.entry SET is_explicit = ? WHERE space = ? AND entry = ? AND is_explicit <> ?";
     private static final String CHILD = """
             SELECT entry FROM directory.entry AS child
              WHERE space = ? AND parent = ?
@@ -100,11 +100,11 @@ public final class EntryRows {
 
     /**
      * Records whether a client asked for this folder itself. S3 lists such a folder as an object, so a folder that
-     * gets a {@linkplain FilePath#asFile nameless file} must not stay explicit.
+     * gets a {@linkplain FilePath#asFile nameless file} must not stay explicit. Returns whether this is a change.
      */
-    public static void setExplicit(Connection connection, int space, long folder, boolean isExplicit)
+    public static boolean setExplicit(Connection connection, int space, long folder, boolean isExplicit)
             throws SQLException {
-        Sql.run(connection, SET_EXPLICIT, isExplicit, space, folder);
+        return Sql.run(connection, SET_EXPLICIT, isExplicit, space, folder, isExplicit) > 0;
     }
 
     /** Moves an entry with everything in it. Fails if the folder has an entry with this key. */

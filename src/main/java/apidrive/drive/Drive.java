@@ -221,7 +221,7 @@ public final class Drive {
                 Optional.of(Precondition.NONE).filter(any -> isOverwrite), false);
     }
 
-    private static <T> Optional<T> unlessMissing(Supplier<T> call) {
+    static <T> Optional<T> unlessMissing(Supplier<T> call) {
         try {
             return Optional.of(call.get());
         } catch (ProblemException e) {

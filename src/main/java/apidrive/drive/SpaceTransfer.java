@@ -53,7 +53,7 @@ record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FileP
         Directory directory = services().directory();
         directory.requireSource(from, caller, condition, false);
         try {
-            boolean isNew = from.isFolder() ? copyFolder() : copyFile(from, version, to).isNew();
+            boolean isNew = from.isFolder() ? copyFolder() : copyFile(open(version), to).isNew();
             if ((isNew || replacesProperties) && !from.isTop()) {
                 new DeadProperties(directory).copy(from, to, caller);
             }
@@ -87,7 +87,7 @@ record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FileP
                 if (entry.isFolder()) {
                     services().directory().createFolder(to.resolve(entry.name() + "/"), caller);
                 } else {
-                    copyFile(from.resolve(entry.name()), Optional.empty(), to.resolve(entry.name()));
+                    copyChild(entry.name());
                 }
             }
             after = page.next();
@@ -95,8 +95,25 @@ record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FileP
         return isNew;
     }
 
-    private WrittenVersion copyFile(FilePath source, Optional<Integer> number, FilePath copy) throws IOException {
-        FileVersion version = services().listing().open(source, caller, number);
+    /** Checks the condition again, because the file may have a newer version by now. */
+    private FileVersion open(Optional<Integer> number) {
+        FileVersion version = services().listing().open(from, caller, number);
+        if (number.isEmpty()) {
+            condition.require(Optional.of(version));
+        }
+        return version;
+    }
+
+    /** Skips a file that has been deleted since the listing. */
+    private void copyChild(String name) throws IOException {
+        Optional<FileVersion> version =
+                Drive.unlessMissing(() -> services().listing().open(from.resolve(name), caller, Optional.empty()));
+        if (version.isPresent()) {
+            copyFile(version.get(), to.resolve(name));
+        }
+    }
+
+    private WrittenVersion copyFile(FileVersion version, FilePath copy) throws IOException {
         Precondition onCopy = overwrite.orElse(existing -> {
             if (existing.isPresent()) {
                 throw exists(copy);

@@ -92,6 +92,10 @@ record FileMethods(Directory directory, ObjectResponder responder) {
     /** Answers COPY or MOVE. */
     Answer transfer(DavRequest request, boolean isMove) throws IOException {
         FilePath from = source(request, isMove);
+        return Races.retry(() -> transfer(request, from, isMove));
+    }
+
+    private Answer transfer(DavRequest request, FilePath from, boolean isMove) throws IOException {
         FilePath named = request.destination();
         request.tree().requireParent(named);
         FilePath to = from.isFolder() ? named.asFolder() : named.withoutSlash();

@@ -38,8 +38,12 @@ record LockMethods(Locks locks, FileMethods files) {
             return answer(200, locks.refresh(request.resource().path(), request.caller(), timeout(request)), xml,
                     request);
         }
+        return Races.retry(() -> create(request, body.get(), xml));
+    }
+
+    private Answer create(DavRequest request, Element body, Xml xml) throws IOException {
         Optional<FilePath> existing = request.tree().find(request.path()).map(Resource::path);
-        Lock lock = requested(body.get(), existing.orElse(request.path()), xml, request);
+        Lock lock = requested(body, existing.orElse(request.path()), xml, request);
         if (existing.isPresent() || lock.path().isFolder()) {
             locks.create(lock, request.caller(), request.condition(lock.path()));
         } else {

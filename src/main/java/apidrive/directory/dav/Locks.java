@@ -1,5 +1,6 @@
 package apidrive.directory.dav;
 
+import static apidrive.common.problem.Problem.FILE_EXISTS;
 import static apidrive.common.problem.Problem.FILE_LOCKED;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.PRECONDITION_FAILED;
@@ -58,12 +59,12 @@ public final class Locks {
         });
     }
 
-    /** Creates a file and locks it. Throws FILE_LOCKED, also if another client has just created the file. */
+    /** Creates a file and locks it. Throws FILE_LOCKED, and FILE_EXISTS if another client has just created it. */
     public WrittenVersion createWithFile(Lock lock, Caller caller, VersionDraft draft) {
         return directory.change(Action.LOCK, lock.path(), caller, change -> {
             WrittenVersion written = Directory.put(change, lock.path(), Precondition.NONE, draft);
             if (!written.isNew()) {
-                throw FILE_LOCKED.because("another client has just created the file; try again");
+                throw FILE_EXISTS.because("another client has just created the file; try again");
             }
             insert(change.connection(), requireChange(change, lock.path(), caller).space(), lock);
             return written;

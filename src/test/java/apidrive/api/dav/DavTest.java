@@ -41,6 +41,8 @@ import software.amazon.awssdk.core.sync.RequestBody;
 
 /** WebDAV at one node. Each test has a folder in Ada's space, which contains {@code a.txt}. */
 class DavTest {
+    private static final int RACES = 15;
+
     @SharedNode
     private static TestNode node;
     private static TestClient admin;
@@ -422,5 +424,34 @@ class DavTest {
                 .containsOnly(200, 423).containsOnlyOnce(200);
         assertThat(concurrently(6, number -> send(ada, "LOCK", folder + "new", LOCK).status()))
                 .containsOnly(201, 423).containsOnlyOnce(201);
+        for (int round = 0; round < RACES; round++) {
+            String created = folder + round + "/";
+            assertThat(concurrently(6, number -> ada.status("MKCOL", created)))
+                    .containsOnly(201, 405).containsOnlyOnce(201);
+        }
+    }
+
+    @Test
+    void a_copy_succeeds_while_its_destination_is_created_or_deleted() {
+        for (int round = 0; round < RACES; round++) {
+            String copy = folder + "copy" + round;
+            assertThat(concurrently(3, number -> transfer(ada, "COPY", file, copy))).containsOnly(201, 204);
+            assertThat(concurrently(2, number -> number == 0 ? ada.status("DELETE", copy)
+                    : transfer(ada, "COPY", file, copy))).isSubsetOf(201, 204);
+        }
+    }
+
+    @Test
+    void a_lock_succeeds_while_its_file_is_created_or_deleted() {
+        for (int round = 0; round < RACES; round++) {
+            String deleted = folder + "deleted" + round;
+            String created = folder + "created" + round;
+            ada.write(deleted, "text");
+
+            assertThat(concurrently(2, number -> number == 0 ? ada.status("DELETE", deleted)
+                    : send(ada, "LOCK", deleted, LOCK).status())).containsAnyOf(200, 201);
+            assertThat(concurrently(2, number -> number == 0 ? ada.write(created, "")
+                    : send(ada, "LOCK", created, LOCK).status()).get(1)).isIn(200, 201);
+        }
     }
 }
