@@ -1,6 +1,7 @@
 package apidrive.app.failover;
 
 import java.net.URI;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +21,11 @@ import apidrive.common.wire.NodeId;
 /** What gossip says about the nodes of a group. It decides who is replaced, but never who is the primary. */
 final class GroupNetwork {
     private final Membership membership;
+    private final Duration healDelay;
 
-    GroupNetwork(Membership membership) {
+    GroupNetwork(Membership membership, Duration healDelay) {
         this.membership = membership;
+        this.healDelay = healDelay;
     }
 
     /** Whether the operator is taking this node out of the network. */
@@ -46,8 +49,8 @@ final class GroupNetwork {
 
     /** Returns the voters' nodes that have been dead for longer than the heal delay. */
     Set<NodeId> lost(Roster roster) {
-        return nodes(roster, member ->
-                member.filter(known -> known.observed() == ObservedState.DEAD && !known.placed()).isPresent());
+        return nodes(roster, member -> member.filter(known ->
+                known.observed() == ObservedState.DEAD && known.since().compareTo(healDelay) > 0).isPresent());
     }
 
     Set<NodeId> forgotten(Roster roster) {

@@ -60,7 +60,7 @@ public final class ReplicatedDirectory implements DirectoryGroup, AutoCloseable 
     public ReplicatedDirectory(NodeConfig config, Parts node) {
         this.config = config;
         this.node = node;
-        this.network = new GroupNetwork(node.membership());
+        this.network = new GroupNetwork(node.membership(), config.network().healDelay());
         this.switches = new SwitchRoutes(node.client(), node.masterKey(), node.connection()::holdRequests);
     }
 

@@ -270,10 +270,7 @@ public final class MemberTable {
         return digests.all();
     }
 
-    /**
-     * Applies the timeouts: removes dead members from the placement, later forgets them, and finally drops them. In a
-     * table of up to {@link #MAX_PAGE} members, a dead one leaves the placement at once if a live one has its URL.
-     */
+    /** Applies the timeouts: removes dead members from the placement, later forgets them, and finally drops them. */
     public synchronized void sweep() {
         if (count(ObservedState.DEAD) + count(ObservedState.FORGOTTEN) + left == 0) {
             return;
@@ -283,14 +280,19 @@ public final class MemberTable {
                 sweep(slot, now - columns.since(slot));
             }
         }
-        if (index.size() <= MAX_PAGE && deadInPlacement().findAny().isPresent()) {  // parses every announcement
-            unplaceReplaced();
-        }
     }
 
-    /** A machine that has lost its disk comes back under a new id. Its old copies are not worth waiting for. */
-    private void unplaceReplaced() {
-        Set<URI> inUse = occupiedSlots().filter(columns::isReachable)
+    /**
+     * Removes dead members from the placement whose URL now belongs to {@code self}, or to a peer that has answered: a
+     * machine that has lost its disk returns under a new id, and its old copies are not worth waiting for. Parses all
+     * announcements, and so does nothing in a table of more than {@link #MAX_PAGE} members.
+     */
+    public synchronized void unplaceReplaced(NodeId self) {
+        if (index.size() > MAX_PAGE || deadInPlacement().findAny().isEmpty()) {
+            return;
+        }
+        Set<URI> inUse = occupiedSlots()
+                .filter(slot -> columns.isReachable(slot) && columns.hasLoadReport(slot) || slot == index.find(self))
                 .mapToObj(slot -> announcement(slot).profile().url()).collect(Collectors.toSet());
         for (int slot : deadInPlacement().toArray()) {
             Profile profile = announcement(slot).profile();
