@@ -1,6 +1,8 @@
 """The load: the changes of changes.py through random nodes, and on each node clients that compete for a few paths."""
 
 import collections
+import concurrent.futures
+import contextlib
 import hashlib
 import json
 import random
@@ -18,6 +20,7 @@ SIZES = [100] * 12 + [20_000] * 3 + [70_000]  # mostly small, because each destr
 PATHS = 2
 DAV_TAG_DIGITS = 48
 DISK_FULL = 507
+DRIP_SECONDS, DRIP_BYTES = 0.5, 100
 
 # Clients on each node, and the seconds that a client rests after a request; those of changes.py rest longer.
 Pace = collections.namedtuple("Pace", "clients rest ledger_rest")
@@ -141,6 +144,27 @@ class Clients:
     def competitor(self, machine):
         drive = self.through(machine)
         return lambda: machine.jvm and random.choice(self.registers).step(drive)
+
+    @contextlib.contextmanager
+    def slow_uploads(self):
+        """Creates one file through all nodes, with bodies that end with this block. All but one change nothing."""
+        is_over, name = threading.Event(), "slow-" + secrets.token_hex(4)
+
+        def body():
+            while not is_over.wait(DRIP_SECONDS):
+                yield secrets.token_bytes(DRIP_BYTES)
+
+        def upload(machine):
+            self.through(machine).file("dav", "PUT", name, (*DONE, 412), body(), {"If-None-Match": "*"})
+
+        with concurrent.futures.ThreadPoolExecutor(len(self.cluster.machines)) as pool:
+            calls = [pool.submit(upload, machine) for machine in self.cluster.machines]
+            try:
+                yield
+            finally:
+                is_over.set()
+        for call in calls:
+            call.result()
 
     def repeat(self, work, rest, is_over):
         while not is_over.is_set() and not self.cluster.is_removed:

@@ -172,7 +172,7 @@ def switch(round):
 
 
 def switch_busy(round):
-    """Asks for a planned switch while jobs have transactions that do not end. No request may fail."""
+    """Asks for a planned switch during slow uploads, and while jobs have transactions that do not end."""
 
     def block_jobs():
         with contextlib.suppress(Failed):  # the session ends with the primary
@@ -180,10 +180,11 @@ def switch_busy(round):
 
     blocker = threading.Thread(target=block_jobs, daemon=True)
     blocker.start()
-    blocker.join(JOB_SECONDS)
-    if not blocker.is_alive():
-        raise Failed("the jobs could not be blocked")
-    switch(round)
+    with round.clients.slow_uploads():
+        blocker.join(JOB_SECONDS)
+        if not blocker.is_alive():
+            raise Failed("the jobs could not be blocked")
+        switch(round)
 
 
 def drain(round):

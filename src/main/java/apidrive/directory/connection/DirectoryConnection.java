@@ -15,6 +15,7 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.directory.connection.DirectoryCheck.Passed;
 import apidrive.directory.connection.DirectorySource.Failover;
+import apidrive.directory.connection.UnconfirmedReads.EndedReads;
 import apidrive.directory.connection.UnconfirmedReads.Server;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -85,8 +86,8 @@ public final class DirectoryConnection implements AutoCloseable {
     }
 
     /**
-     * Returns the identity as of the last check. Waits like {@link #database}, but not for a planned switch: the
-     * caller may have a transaction, for which the switch waits.
+     * Returns the identity as of the last check. Waits like {@link #database}, but not while a server that is about
+     * to stop still answers: that server may be waiting for a transaction of the caller.
      */
     public DirectoryIdentity identity() {
         Verdict last = verdict;
@@ -110,8 +111,8 @@ public final class DirectoryConnection implements AutoCloseable {
             LOG.warn("a transaction on the directory is still running, and fails if the server stops");
         }
         // The next server could not confirm what the waiting requests have read from this one.
-        passed.flatMap(this::synchronousServer).ifPresent(stopping ->
-                stopping.confirmEndedReads(Database.of(() -> connections.open(stopping.started()))));
+        passed.flatMap(this::synchronousServer).map(Server::endedReads)
+                .ifPresent(reads -> reads.confirm(UnconfirmedReads.write(Database.of(source::openForCheck))));
     }
 
     /** Returns the state as of the last check, at once. */
@@ -218,7 +219,12 @@ public final class DirectoryConnection implements AutoCloseable {
         long begin = System.nanoTime();
         Duration pause = INTERVAL;
         try {
-            accept(new Verdict(DirectoryState.UP, Optional.of(check.run()), begin));
+            EndedReads reads = server.get().endedReads();
+            Passed passed = check.run();
+            if (passed.isShared() && passed.copies().isSynchronous()) {
+                reads.confirm(passed.server());  // by the heartbeat
+            }
+            accept(new Verdict(DirectoryState.UP, Optional.of(passed), begin));
             log(DirectoryState.UP, "");
         } catch (DirectoryRefusal refused) {
             accept(new Verdict(refused.state(), Optional.empty(), begin));

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
@@ -14,7 +13,8 @@ import apidrive.common.sql.Instants;
  * What one thread has read from the directory since its last confirmed write. A commit that no standby has is visible
  * if its wait was cancelled or the primary restarted, and a failover can undo it. So an answer such as "already
  * deleted" holds only after a later write on the same server is confirmed: standbys receive commits in order.
- * Reads from a directory without synchronous commits are ignored.
+ * Reads from a server that has stopped hold only if a heartbeat or a planned switch has confirmed them before. Reads
+ * from a directory without synchronous commits are ignored.
  */
 public final class UnconfirmedReads implements AutoCloseable {
     /**
@@ -30,7 +30,7 @@ public final class UnconfirmedReads implements AutoCloseable {
     static final class Server {
         private final Instant started;
         private final AtomicLong lastRead = new AtomicLong();
-        private volatile long lastConfirmed;
+        private final AtomicLong lastConfirmed = new AtomicLong();
 
         Server(Instant started) {
             this.started = started;
@@ -40,11 +40,18 @@ public final class UnconfirmedReads implements AutoCloseable {
             return started;
         }
 
-        /** Confirms, with one write, the reads of all threads that have ended by now. Throws SqlFailure. */
-        void confirmEndedReads(Database database) {
-            long last = lastRead.get();
-            if (write(database).equals(started)) {
-                lastConfirmed = last;
+        /** Returns the reads of all threads that have ended by now. Call this before the write that confirms them. */
+        EndedReads endedReads() {
+            return new EndedReads(this, lastRead.get());
+        }
+    }
+
+    /** The reads from a server up to the number {@code last}. */
+    record EndedReads(Server server, long last) {
+        /** Call this after a synchronous commit on the server that started at {@code writtenOn}. */
+        void confirm(Instant writtenOn) {
+            if (writtenOn.equals(server.started)) {
+                server.lastConfirmed.accumulateAndGet(last, Math::max);
             }
         }
     }
@@ -70,9 +77,10 @@ public final class UnconfirmedReads implements AutoCloseable {
      * Throws DIRECTORY_UNAVAILABLE or {@link apidrive.common.sql.SqlFailure} otherwise.
      */
     public void confirm() {
-        if (unconfirmed().findAny().isPresent()) {
-            Instant written = write(directory);  // may wait for a planned switch, which confirms the reads
-            if (unconfirmed().anyMatch(server -> !server.started.equals(written))) {
+        if (!lastReads.isEmpty()) {
+            Instant writtenOn = write(directory);
+            if (lastReads.keySet().stream().anyMatch(server -> !server.started.equals(writtenOn)
+                    && lastReads.get(server) > server.lastConfirmed.get())) {
                 throw DirectoryState.UNREACHABLE.refusal();
             }
         }
@@ -99,21 +107,17 @@ public final class UnconfirmedReads implements AutoCloseable {
 
     /** This thread is about to return its connection. */
     static void recordEnd(boolean hasWritten) {
-        current().ifPresent(reads -> {
+        current().ifPresent(reads -> reads.inUse.ifPresent(used -> {
             if (hasWritten) {
-                reads.lastReads.clear();
+                reads.lastReads.remove(used);
             } else {
-                reads.inUse.ifPresent(used -> reads.lastReads.put(used, used.lastRead.incrementAndGet()));
+                reads.lastReads.put(used, used.lastRead.incrementAndGet());
             }
-        });
+        }));
     }
 
-    private Stream<Server> unconfirmed() {
-        return lastReads.keySet().stream().filter(server -> lastReads.get(server) > server.lastConfirmed);
-    }
-
-    /** Returns when the server started that has confirmed the write. */
-    private static Instant write(Database database) {
+    /** Commits {@link #WRITE}; returns the start time of the server that has confirmed it. */
+    static Instant write(Database database) {
         return database.first(WRITE, row -> Instants.instant(row, 1)).orElseThrow();
     }
 }

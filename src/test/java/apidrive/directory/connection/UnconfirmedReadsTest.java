@@ -9,8 +9,6 @@ import java.util.Optional;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Instants;
-import apidrive.common.sql.SqlFailure;
 import apidrive.directory.connection.UnconfirmedReads.Server;
 import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
@@ -19,11 +17,10 @@ import org.junit.jupiter.api.Test;
 /** Each test has a thread of its own, so the tracking ends with it. */
 class UnconfirmedReadsTest {
     private final TestDatabase database = TestDatabase.empty();
-    private final Database direct = new Database(database.runner());
     private final Database tracked = Database.of(this::open).withListener(UnconfirmedReads::recordEnd);
-    private Server server = new Server(
-            direct.first("SELECT pg_postmaster_start_time()", row -> Instants.instant(row, 1)).orElseThrow());
-    private boolean hasStopped;
+    private final Server old = new Server(Instant.EPOCH);
+    private final Server next = new Server(UnconfirmedReads.write(new Database(database.runner())));
+    private Server primary = old;
 
     @AfterEach
     void drop() {
@@ -31,46 +28,44 @@ class UnconfirmedReadsTest {
     }
 
     @Test
-    void a_read_needs_its_server_to_be_confirmed() {
+    void a_write_confirms_the_reads_from_its_server() {
         UnconfirmedReads reads = UnconfirmedReads.track(tracked);
+        primary = next;
         read();
-        hasStopped = true;
 
-        assertThatThrownBy(reads::confirm).isInstanceOf(SqlFailure.class);
-        hasStopped = false;
         reads.confirm();
     }
 
     @Test
-    void a_write_on_the_next_server_confirms_no_read() {
+    void a_write_on_the_next_server_confirms_no_earlier_read() {
+        database.execute("CREATE TABLE note (); GRANT ALL ON note TO PUBLIC");
         UnconfirmedReads reads = UnconfirmedReads.track(tracked);
-        Server next = server;
-        server = new Server(Instant.EPOCH);
         read();
-        server = next;
-        read();
+        primary = next;
+        old.endedReads().confirm(next.started());
+        tracked.update("INSERT INTO note DEFAULT VALUES");
 
         assertThatThrownBy(reads::confirm).isInstanceOf(ProblemException.class);
     }
 
     @Test
-    void a_planned_switch_confirms_the_reads_that_have_ended() {
+    void reads_that_were_confirmed_before_a_failover_hold() {
         UnconfirmedReads reads = UnconfirmedReads.track(tracked);
         read();
-        server.confirmEndedReads(direct);
-        hasStopped = true;
+        old.endedReads().confirm(old.started());
+        primary = next;
 
         reads.confirm();
     }
 
     @Test
-    void a_planned_switch_confirms_no_transaction_that_still_runs() {
+    void a_transaction_that_still_runs_is_not_confirmed() {
         UnconfirmedReads reads = UnconfirmedReads.track(tracked);
         read();
-        tracked.run(connection -> server.confirmEndedReads(direct));
-        hasStopped = true;
+        tracked.run(connection -> old.endedReads().confirm(old.started()));
+        primary = next;
 
-        assertThatThrownBy(reads::confirm).isInstanceOf(SqlFailure.class);
+        assertThatThrownBy(reads::confirm).isInstanceOf(ProblemException.class);
     }
 
     private void read() {
@@ -78,10 +73,7 @@ class UnconfirmedReadsTest {
     }
 
     private Connection open() throws SQLException {
-        if (hasStopped) {
-            throw new SQLException("the server has stopped", "08001");
-        }
-        UnconfirmedReads.recordStart(Optional.of(server));
+        UnconfirmedReads.recordStart(Optional.of(primary));
         return database.runner().getConnection();
     }
 }
