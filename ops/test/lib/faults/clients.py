@@ -20,7 +20,9 @@ SIZES = [100] * 12 + [20_000] * 3 + [70_000]  # mostly small, because each destr
 PATHS = 2
 DAV_TAG_DIGITS = 48
 DISK_FULL = 507
+START_BYTES = 20_000  # a node runs a route when it has 16 KiB of the body
 DRIP_SECONDS, DRIP_BYTES = 0.5, 100
+PROPERTY_UPDATE = b'<propertyupdate xmlns="DAV:"><remove><prop><a xmlns="urn:a"/></prop></remove></propertyupdate>'
 
 # Clients on each node, and the seconds that a client rests after a request; those of changes.py rest longer.
 Pace = collections.namedtuple("Pace", "clients rest ledger_rest")
@@ -146,19 +148,25 @@ class Clients:
         return lambda: machine.jvm and random.choice(self.registers).step(drive)
 
     @contextlib.contextmanager
-    def slow_uploads(self):
-        """Creates one file through all nodes, with bodies that end with this block. All but one change nothing."""
-        is_over, name = threading.Event(), "slow-" + secrets.token_hex(4)
+    def slow_requests(self):
+        """Sends each node two requests whose bodies end with this block: an upload, and one that changes nothing."""
+        is_over = threading.Event()
 
-        def body():
-            while not is_over.wait(DRIP_SECONDS):
-                yield secrets.token_bytes(DRIP_BYTES)
+        def send(machine, method, name, expected, headers):
+            def body():
+                yield b" " * START_BYTES
+                while not is_over.wait(DRIP_SECONDS):
+                    yield b" " * DRIP_BYTES
+                yield PROPERTY_UPDATE
 
-        def upload(machine):
-            self.through(machine).file("dav", "PUT", name, (*DONE, 412), body(), {"If-None-Match": "*"})
+            self.through(machine).file("dav", method, name, expected, body(), headers)
 
-        with concurrent.futures.ThreadPoolExecutor(len(self.cluster.machines)) as pool:
-            calls = [pool.submit(upload, machine) for machine in self.cluster.machines]
+        with concurrent.futures.ThreadPoolExecutor(2 * len(self.cluster.machines)) as pool:
+            calls = [
+                pool.submit(send, machine, *request)
+                for machine in self.cluster.machines
+                for request in (("PUT", "slow", DONE, {}), ("PROPPATCH", changes.SHARED, (412,), {"If-Match": '"a"'}))
+            ]
             try:
                 yield
             finally:

@@ -172,7 +172,7 @@ def switch(round):
 
 
 def switch_busy(round):
-    """Asks for a planned switch during slow uploads, and while jobs have transactions that do not end."""
+    """Asks for a planned switch during slow requests, and while jobs have transactions that do not end."""
 
     def block_jobs():
         with contextlib.suppress(Failed):  # the session ends with the primary
@@ -180,7 +180,7 @@ def switch_busy(round):
 
     blocker = threading.Thread(target=block_jobs, daemon=True)
     blocker.start()
-    with round.clients.slow_uploads():
+    with round.clients.slow_requests():
         blocker.join(JOB_SECONDS)
         if not blocker.is_alive():
             raise Failed("the jobs could not be blocked")
