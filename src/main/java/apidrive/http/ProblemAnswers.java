@@ -37,6 +37,7 @@ public final class ProblemAnswers {
     /** The part of a path that may be logged: an id or name that follows can give access to data. */
     private static final Pattern ROUTE = Pattern.compile("/api/[a-z]+/[a-z-]+");
     private static final Duration OUTAGE_RETRY = Duration.ofSeconds(5);
+    private static final Duration DEFAULT_RETRY = Duration.ofSeconds(1);  // for a 503 whose cause names no time
 
     private ProblemAnswers() {
     }
@@ -116,7 +117,8 @@ public final class ProblemAnswers {
     }
 
     private static Answer withRetry(Answer answer, Optional<Duration> retryAfter) {
-        retryAfter.ifPresent(wait -> answer.with("Retry-After", Math.max(1, wait.toSeconds())));
+        retryAfter.or(() -> Optional.of(DEFAULT_RETRY).filter(wait -> answer.status() == NOT_READY.status()))
+                .ifPresent(wait -> answer.with("Retry-After", Math.max(1, wait.toSeconds())));
         return answer;
     }
 

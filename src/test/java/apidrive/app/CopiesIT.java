@@ -120,6 +120,7 @@ class CopiesIT {
             Reply refused = TestClient.of(two.node(0)).put("/api/drive/object", new byte[100_000]);
             assertThat(refused.status()).isEqualTo(503);
             assertThat(refused.text()).contains("too-few-servers", "only 1 can be reached", "APIDRIVE_ACK");
+            assertThat(refused.header("Retry-After")).isNotEmpty();
         }
     }
 
