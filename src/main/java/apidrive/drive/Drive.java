@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Chunk;
@@ -128,7 +127,7 @@ public final class Drive {
 
     /** Returns the current version of a file; empty if there is none that the caller may see. */
     public Optional<FileVersion> find(FilePath path) {
-        return unlessMissing(() -> services.listing().open(path, caller, Optional.empty()));
+        return services.listing().find(path, caller);
     }
 
     /** Returns one page of a folder, in the order of names. */
@@ -186,10 +185,15 @@ public final class Drive {
 
     /** Deletes a file with all its versions, without the trash; returns false if there is none. */
     public boolean deleteIfPresent(FilePath path, Precondition condition) {
-        return unlessMissing(() -> {
+        try {
             delete(path, condition, false);
-            return path;
-        }).isPresent();
+            return true;
+        } catch (ProblemException e) {
+            if (FILE_NOT_FOUND.matches(e)) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     /** Moves a file or folder to the trash of its space. */
@@ -219,16 +223,5 @@ public final class Drive {
     private SpaceTransfer transfer(FilePath from, FilePath to, Precondition condition, boolean isOverwrite) {
         return new SpaceTransfer(contents, caller, from, to, condition,
                 Optional.of(Precondition.NONE).filter(any -> isOverwrite), false);
-    }
-
-    static <T> Optional<T> unlessMissing(Supplier<T> call) {
-        try {
-            return Optional.of(call.get());
-        } catch (ProblemException e) {
-            if (e.problem() == FILE_NOT_FOUND) {
-                return Optional.empty();
-            }
-            throw e;
-        }
     }
 }

@@ -106,8 +106,7 @@ record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FileP
 
     /** Skips a file that has been deleted since the listing. */
     private void copyChild(String name) throws IOException {
-        Optional<FileVersion> version =
-                Drive.unlessMissing(() -> services().listing().open(from.resolve(name), caller, Optional.empty()));
+        Optional<FileVersion> version = services().listing().find(from.resolve(name), caller);
         if (version.isPresent()) {
             copyFile(version.get(), to.resolve(name));
         }

@@ -14,7 +14,6 @@ final class MemberColumns {
     private static final int HEARD = 16;
     private static final int REPORTED = 32;
     private static final int LOW_ON_SPACE = 64;
-    private static final int REPLACED = 128;
 
     private byte[][] packed = {};
     private byte[] flags = {};
@@ -66,7 +65,7 @@ final class MemberColumns {
     }
 
     void observed(int slot, ObservedState observed) {
-        flags[slot] = (byte) (flags[slot] & ~OBSERVED_MASK & ~REPLACED | observed.ordinal());
+        flags[slot] = (byte) (flags[slot] & ~OBSERVED_MASK | observed.ordinal());
     }
 
     boolean hasLeft(int slot) {
@@ -79,15 +78,6 @@ final class MemberColumns {
 
     void placed(int slot, boolean placed) {
         flag(slot, PLACED, placed);
-    }
-
-    /** Whether a live member has had the URL of this dead one. A new observed state clears this. */
-    boolean isReplaced(int slot) {
-        return (flags[slot] & REPLACED) != 0;
-    }
-
-    void markReplaced(int slot) {
-        flag(slot, REPLACED, true);
     }
 
     /** Whether the slot has a member that is alive or suspect and has not left. */
