@@ -149,10 +149,23 @@ final class PutTransaction {
 
     /** Updates known chunks. A chunk that was deleted meanwhile gets no result. */
     private void updateExisting(Map<ChunkId, PreparedPut> batch) throws SQLException {
-        if (batch.isEmpty()) {
+        Set<ChunkId> missed = tryUpdate(batch.keySet(), batch);
+        if (missed.isEmpty()) {
             return;
         }
-        Map<ChunkId, ExistingRow> known = selectExisting(batch.keySet());
+        // A concurrent put has made the same change. Or the chunk was deleted and stored again, and lacks this change.
+        Set<ChunkId> unchanged = tryUpdate(PinRows.lock(connection, missed), batch);
+        if (!unchanged.isEmpty()) {
+            selectExisting(unchanged).forEach((id, row) -> results.put(id, PutResult.stored(row.leasedUntil())));
+        }
+    }
+
+    /** Updates those of the chunks that exist; returns the ones that seemed to need a change, but got none. */
+    private Set<ChunkId> tryUpdate(Set<ChunkId> ids, Map<ChunkId, PreparedPut> batch) throws SQLException {
+        if (ids.isEmpty()) {
+            return Set.of();
+        }
+        Map<ChunkId, ExistingRow> known = selectExisting(ids);
         List<PreparedPut> toMerge = new ArrayList<>();
         for (Map.Entry<ChunkId, ExistingRow> entry : known.entrySet()) {
             PreparedPut prepared = batch.get(entry.getKey());
@@ -171,9 +184,7 @@ final class PutTransaction {
         merge(toMerge);
         Set<ChunkId> left = new HashSet<>(known.keySet());
         left.removeAll(results.keySet());
-        if (!left.isEmpty()) {  // a concurrent put has already made the same change
-            selectExisting(left).forEach((id, row) -> results.put(id, PutResult.stored(row.leasedUntil())));
-        }
+        return left;
     }
 
     private void merge(List<PreparedPut> toMerge) throws SQLException {

@@ -9,6 +9,7 @@ import static apidrive.common.problem.Problem.OBJECT_DELETED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -34,9 +36,11 @@ import apidrive.chunk.Releases;
 import apidrive.common.fsck.Check;
 import apidrive.common.fsck.Finding;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.testing.TestDatabase;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -127,6 +131,29 @@ class PinsTest {
         threads.shutdown();
         assertThat(tenant.number("SELECT count(*) FROM apidrive.chunk")).isZero();
         assertThat(tenant.number(WRONG)).isZero();
+    }
+
+    @Test
+    void pins_a_chunk_that_is_deleted_and_stored_again_during_the_put() throws Exception {
+        store.put(List.of(pinned(A, ONE)), MONTH.from(NOON));
+        try (Connection other = tenant.superuser().getConnection()) {
+            other.setAutoCommit(false);
+            Sql.run(other, "SELECT FROM apidrive.chunk FOR UPDATE");
+            Future<?> put = CompletableFuture.runAsync(() -> store.put(List.of(pinned(A, OTHER)), MONTH.from(NOON)));
+            Awaitility.await().until(() -> tenant.number("""
+                    SELECT count(*) FROM pg_stat_activity
+                     WHERE datname = current_database() AND cardinality(pg_blocking_pids(pid)) > 0""") > 0);
+            Sql.run(other, """
+                    CREATE TEMP TABLE chunks AS TABLE apidrive.chunk; CREATE TEMP TABLE pins AS TABLE apidrive.pin;
+                    DELETE FROM apidrive.pin; DELETE FROM apidrive.chunk;
+                    INSERT INTO apidrive.chunk TABLE chunks; INSERT INTO apidrive.pin TABLE pins""");
+            other.commit();
+            put.get();
+        }
+
+        release(ONE);
+
+        assertThat(get(store, A.id(), NOON)).isPresent();
     }
 
     @Test
