@@ -283,24 +283,20 @@ public final class MemberTable {
     }
 
     /**
-     * Removes dead members from the placement whose URL now belongs to {@code self}, or to a peer that has answered: a
-     * machine that has lost its disk returns under a new id, and its old copies are not worth waiting for. Parses all
-     * announcements, and so does nothing in a table of more than {@link #MAX_PAGE} members.
+     * Forgets dead members whose URL now belongs to {@code self}, or to a peer that has answered: a machine that has
+     * lost its disk returns under a new id, and its old copies are not worth waiting for. Parses all announcements,
+     * and so does nothing in a table of more than {@link #MAX_PAGE} members.
      */
-    public synchronized void unplaceReplaced(NodeId self) {
-        if (index.size() > MAX_PAGE || deadInPlacement().findAny().isEmpty()) {
+    public synchronized void forgetReplaced(NodeId self) {
+        if (index.size() > MAX_PAGE || count(ObservedState.DEAD) == 0) {
             return;
         }
+        int own = index.find(self);
         Set<URI> inUse = occupiedSlots()
-                .filter(slot -> columns.isReachable(slot) && columns.hasLoadReport(slot) || slot == index.find(self))
-                .mapToObj(slot -> announcement(slot).profile().url()).collect(Collectors.toSet());
-        for (int slot : deadInPlacement().toArray()) {
-            Profile profile = announcement(slot).profile();
-            if (inUse.contains(profile.url())) {
-                columns.markReplaced(slot);
-                afterChange(slot, profile, true);
-            }
-        }
+                .filter(slot -> slot == own || columns.isReachable(slot) && columns.hasLoadReport(slot))
+                .mapToObj(this::url).collect(Collectors.toSet());
+        occupiedSlots().filter(slot -> columns.observed(slot) == ObservedState.DEAD && inUse.contains(url(slot)))
+                .forEach(slot -> setState(slot, ObservedState.FORGOTTEN));
     }
 
     private void sweep(int slot, int age) {
@@ -336,7 +332,7 @@ public final class MemberTable {
     private void afterChange(int slot, Profile profile, boolean sameProfile) {
         boolean placed = profile.offersRoom() && switch (columns.observed(slot)) {
             case ALIVE, SUSPECT -> true;
-            case DEAD -> now - columns.since(slot) <= healDelay && !columns.isReplaced(slot);
+            case DEAD -> now - columns.since(slot) <= healDelay;
             case FORGOTTEN -> false;
         };
         if (placed != columns.isPlaced(slot) || placed && !sameProfile) {
@@ -376,6 +372,10 @@ public final class MemberTable {
 
     private Announcement announcement(int slot) {
         return Announcement.wrap(columns.packed(slot), index.id(slot));
+    }
+
+    private URI url(int slot) {
+        return announcement(slot).profile().url();
     }
 
     private Duration age(int then) {

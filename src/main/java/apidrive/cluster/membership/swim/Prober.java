@@ -52,7 +52,7 @@ final class Prober {
     List<Call> tick(long now) {
         if (now >= nextSweepAt) {
             table.sweep();
-            table.unplaceReplaced(self.id());
+            table.forgetReplaced(self.id());
             nextSweepAt = now + SWEEP_INTERVAL;
         }
         if (now >= nextProbeAt) {

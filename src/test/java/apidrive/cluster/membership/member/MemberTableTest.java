@@ -82,34 +82,32 @@ class MemberTableTest {
     }
 
     @Test
-    void a_dead_member_leaves_the_placement_when_another_answers_at_its_url() {
+    void forgets_a_dead_member_when_another_answers_at_its_url() {
         NodeId self = SimKeys.get(1).id();
         table.putAlive(announcement(0, 1));
         table.putAlive(announcement(1, 1));
         table.observe(A, ObservedState.DEAD);
         table.putAlive(Announcement.sign(SimKeys.get(2), "net", SimNode.profile(0), 1));
-        table.unplaceReplaced(self);
-        assertThat(table.find(A).orElseThrow().placed()).as("after a mere announcement").isTrue();
+        table.forgetReplaced(self);
+        assertThat(table.find(A)).as("after a mere announcement").isPresent();
 
         table.recordLoad(SimKeys.get(2).id(), new LoadReport(0, 0, 0, false));
-        table.unplaceReplaced(self);
-        assertThat(table.find(A).orElseThrow().placed()).isFalse();
+        table.forgetReplaced(self);
+        assertThat(table.find(A)).isEmpty();
 
         table.putAlive(Announcement.sign(SimKeys.get(0), "net", SimNode.profile(3), 2));
-        table.observe(A, ObservedState.DEAD);
-        table.unplaceReplaced(self);
         assertThat(table.find(A).orElseThrow().placed()).as("after it returned at another URL").isTrue();
     }
 
     @Test
-    void a_node_does_not_wait_for_the_dead_member_at_its_own_url() {
+    void forgets_the_dead_member_at_its_own_url() {
         table.putAlive(announcement(0, 1));
         table.observe(A, ObservedState.DEAD);
         table.putAlive(Announcement.sign(SimKeys.get(1), "net", SimNode.profile(0), 1));
 
-        table.unplaceReplaced(SimKeys.get(1).id());
+        table.forgetReplaced(SimKeys.get(1).id());
 
-        assertThat(table.find(A).orElseThrow().placed()).isFalse();
+        assertThat(table.find(A)).isEmpty();
     }
 
     @Test
