@@ -1,13 +1,18 @@
 package apidrive.directory.connection;
 
+import static apidrive.common.problem.Problem.OUTCOME_UNKNOWN;
+
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
+import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
+import apidrive.common.sql.SqlFailure;
 
 /**
  * What one thread has read from the directory since its last confirmed write. A commit that no standby has is visible
@@ -25,6 +30,7 @@ public final class UnconfirmedReads implements AutoCloseable {
             "SELECT pg_postmaster_start_time(), pg_logical_emit_message(true, 'apidrive', ''::text)";
     private static final ThreadLocal<UnconfirmedReads> CURRENT = new ThreadLocal<>();
     private static final long RUNNING = Long.MAX_VALUE;  // the number of a read that has not ended
+    private static final Duration RETRY = Duration.ofSeconds(5);
 
     /** One run of a database server. Numbers this node's reads from it in the order of their ends. Thread-safe. */
     static final class Server {
@@ -60,6 +66,7 @@ public final class UnconfirmedReads implements AutoCloseable {
     private final UnconfirmedReads outer = CURRENT.get();  // a request may run a step of a job
     private final Map<Server, Long> lastReads = new HashMap<>();
     private Optional<Server> inUse = Optional.empty();
+    private boolean hasWritten;
 
     private UnconfirmedReads(Database directory) {
         this.directory = directory;
@@ -74,15 +81,17 @@ public final class UnconfirmedReads implements AutoCloseable {
 
     /**
      * Returns when all reads so far would survive a failover; runs no statement if the last transaction has written.
-     * Throws DIRECTORY_UNAVAILABLE or {@link apidrive.common.sql.SqlFailure} otherwise.
+     * Otherwise throws OUTCOME_UNKNOWN if this thread has committed a write, which clients must not simply repeat, and
+     * else DIRECTORY_UNAVAILABLE or {@link SqlFailure}.
      */
     public void confirm() {
-        if (!lastReads.isEmpty()) {
-            Instant writtenOn = write(directory);
-            if (lastReads.keySet().stream().anyMatch(server -> !server.started.equals(writtenOn)
-                    && lastReads.get(server) > server.lastConfirmed.get())) {
+        try {
+            if (!lastReads.isEmpty() && !areConfirmedBy(write(directory))) {
                 throw DirectoryState.UNREACHABLE.refusal();
             }
+        } catch (ProblemException | SqlFailure e) {
+            throw !hasWritten ? e : OUTCOME_UNKNOWN.because("the directory failed during the request, which may have "
+                    + "taken effect; check the result, or repeat the request", RETRY, e);
         }
         lastReads.clear();
     }
@@ -110,6 +119,7 @@ public final class UnconfirmedReads implements AutoCloseable {
         current().ifPresent(reads -> reads.inUse.ifPresent(used -> {
             if (hasWritten) {
                 reads.lastReads.remove(used);
+                reads.hasWritten = true;
             } else {
                 reads.lastReads.put(used, used.lastRead.incrementAndGet());
             }
@@ -119,5 +129,10 @@ public final class UnconfirmedReads implements AutoCloseable {
     /** Commits {@link #WRITE}; returns the start time of the server that has confirmed it. */
     static Instant write(Database database) {
         return database.first(WRITE, row -> Instants.instant(row, 1)).orElseThrow();
+    }
+
+    private boolean areConfirmedBy(Instant writtenOn) {
+        return lastReads.keySet().stream().allMatch(server ->
+                server.started.equals(writtenOn) || lastReads.get(server) <= server.lastConfirmed.get());
     }
 }

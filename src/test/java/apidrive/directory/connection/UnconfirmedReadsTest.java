@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
 
-import apidrive.common.problem.ProblemException;
+import apidrive.common.problem.Problem;
 import apidrive.common.sql.Database;
 import apidrive.directory.connection.UnconfirmedReads.Server;
 import apidrive.testing.TestDatabase;
@@ -45,7 +45,7 @@ class UnconfirmedReadsTest {
         old.endedReads().confirm(next.started());
         tracked.update("INSERT INTO note DEFAULT VALUES");
 
-        assertThatThrownBy(reads::confirm).isInstanceOf(ProblemException.class);
+        assertThatThrownBy(reads::confirm).matches(Problem.OUTCOME_UNKNOWN::matches);
     }
 
     @Test
@@ -65,7 +65,7 @@ class UnconfirmedReadsTest {
         tracked.run(connection -> old.endedReads().confirm(old.started()));
         primary = next;
 
-        assertThatThrownBy(reads::confirm).isInstanceOf(ProblemException.class);
+        assertThatThrownBy(reads::confirm).matches(Problem.DIRECTORY_UNAVAILABLE::matches);
     }
 
     private void read() {
