@@ -87,7 +87,8 @@ record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FileP
                 if (entry.isFolder()) {
                     services().directory().createFolder(to.resolve(entry.name() + "/"), caller);
                 } else {
-                    copyChild(entry.name());
+                    copyFile(services().listing().open(from.resolve(entry.name()), caller, Optional.empty()),
+                            to.resolve(entry.name()));
                 }
             }
             after = page.next();
@@ -102,14 +103,6 @@ record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FileP
             condition.require(Optional.of(version));
         }
         return version;
-    }
-
-    /** Skips a file that has been deleted since the listing. */
-    private void copyChild(String name) throws IOException {
-        Optional<FileVersion> version = services().listing().find(from.resolve(name), caller);
-        if (version.isPresent()) {
-            copyFile(version.get(), to.resolve(name));
-        }
     }
 
     private WrittenVersion copyFile(FileVersion version, FilePath copy) throws IOException {

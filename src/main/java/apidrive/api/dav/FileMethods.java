@@ -92,7 +92,10 @@ record FileMethods(Directory directory, ObjectResponder responder) {
     /** Answers COPY or MOVE. */
     Answer transfer(DavRequest request, boolean isMove) throws IOException {
         FilePath from = source(request, isMove);
-        return Races.retry(() -> transfer(request, from, isMove));
+        if (!from.space().equals(request.destination().space())) {
+            return transfer(request, from, isMove);  // takes many commits, and so cannot begin again
+        }
+        return Races.retry(request, () -> transfer(request, from, isMove));
     }
 
     private Answer transfer(DavRequest request, FilePath from, boolean isMove) throws IOException {

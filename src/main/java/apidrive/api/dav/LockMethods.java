@@ -38,7 +38,7 @@ record LockMethods(Locks locks, FileMethods files) {
             return answer(200, locks.refresh(request.resource().path(), request.caller(), timeout(request)), xml,
                     request);
         }
-        return Races.retry(() -> create(request, body.get(), xml));
+        return Races.retry(request, () -> create(request, body.get(), xml));
     }
 
     private Answer create(DavRequest request, Element body, Xml xml) throws IOException {

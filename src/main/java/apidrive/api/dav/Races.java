@@ -25,7 +25,7 @@ final class Races {
     }
 
     /** Repeats {@code attempt} a few times while it throws FILE_NOT_FOUND or FILE_EXISTS. */
-    static Answer retry(Attempt attempt) throws IOException {
+    static Answer retry(DavRequest request, Attempt attempt) throws IOException {
         for (int count = 1; ; count++) {
             try {
                 return attempt.run();
@@ -33,6 +33,7 @@ final class Races {
                 if (count == ATTEMPTS || !FILE_NOT_FOUND.matches(e) && !FILE_EXISTS.matches(e)) {
                     throw e;
                 }
+                request.requireIfHeader();  // the files that it names may have changed too
             }
         }
     }
