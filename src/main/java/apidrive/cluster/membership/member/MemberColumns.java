@@ -115,6 +115,10 @@ final class MemberColumns {
                 (flags[slot] & LOW_ON_SPACE) != 0);
     }
 
+    void clearLoadReport(int slot) {
+        flag(slot, REPORTED, false);
+    }
+
     void loadReport(int slot, LoadReport loadReport) {
         used[slot] = (int) Math.min(loadReport.slotsUsed(), 0xFFFF_FFFFL);
         load[slot] = loadReport.load();

@@ -191,6 +191,9 @@ public final class MemberTable {
         } else {
             tally(slot, -1);
         }
+        if (!isNew && !sameProfile && !url(slot).equals(profile.url())) {
+            columns.clearLoadReport(slot);  // it has not answered at the new URL
+        }
         columns.announcement(slot, announcement);
         columns.observed(slot, state);
         if (!sameState) {

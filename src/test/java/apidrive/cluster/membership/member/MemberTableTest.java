@@ -87,7 +87,9 @@ class MemberTableTest {
         table.putAlive(announcement(0, 1));
         table.putAlive(announcement(1, 1));
         table.observe(A, ObservedState.DEAD);
-        table.putAlive(Announcement.sign(SimKeys.get(2), "net", SimNode.profile(0), 1));
+        table.putAlive(announcement(2, 1));
+        table.recordLoad(SimKeys.get(2).id(), new LoadReport(0, 0, 0, false));
+        table.putAlive(Announcement.sign(SimKeys.get(2), "net", SimNode.profile(0), 2));
         table.forgetReplaced(self);
         assertThat(table.find(A)).as("after a mere announcement").isPresent();
 
