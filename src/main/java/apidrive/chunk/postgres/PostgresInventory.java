@@ -102,9 +102,9 @@ public final class PostgresInventory implements Inventory {
         List<ChunkId> ids = copies.stream().map(InventoryEntry::id).toList();
         Set<InventoryEntry> requested = new HashSet<>(copies);
         return database.inTransaction(connection -> {
-            PinRows.lock(connection, ids);  // no other transaction can add a pin now
+            Set<ChunkId> locked = PinRows.lock(connection, ids);  // no other transaction can add a pin to these now
             List<InventoryEntry> current =
-                    Sql.rows(connection, ANY, PostgresInventory::entry, Columns.uuids(connection, ids));
+                    Sql.rows(connection, ANY, PostgresInventory::entry, Columns.uuids(connection, locked));
             List<ChunkId> unchanged = current.stream().filter(requested::contains).map(InventoryEntry::id).toList();
             if (unchanged.isEmpty()) {
                 return 0;

@@ -93,8 +93,8 @@ public final class PostgresReleases implements Releases {
     }
 
     private static Set<ChunkId> free(Connection connection, UUID pin, List<ChunkId> chunks) throws SQLException {
-        PinRows.lock(connection, chunks);
-        List<ChunkId> unpinned = Columns.ids(connection, DELETE, pin, Columns.uuids(connection, chunks));
+        Set<ChunkId> locked = PinRows.lock(connection, chunks);
+        List<ChunkId> unpinned = Columns.ids(connection, DELETE, pin, Columns.uuids(connection, locked));
         Set<ChunkId> free = new HashSet<>();
         Sql.each(connection, UNPINNED, row -> {
             if (!row.getBoolean(2) && !Instants.instant(row, 3).isAfter(Instant.EPOCH)) {

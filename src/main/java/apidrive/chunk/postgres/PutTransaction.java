@@ -223,8 +223,10 @@ final class PutTransaction {
     }
 
     private void repair(PreparedPut prepared, ExistingRow row) throws SQLException {
-        Sql.run(connection, REPAIR, prepared.expiryPartition(), prepared.chunk().digest().bytes(),
-                prepared.chunk().size(), prepared.id().uuid());
+        if (Sql.run(connection, REPAIR, prepared.expiryPartition(), prepared.chunk().digest().bytes(),
+                prepared.chunk().size(), prepared.id().uuid()) == 0) {
+            return;  // deleted meanwhile; any bytes now belong to another put
+        }
         Sql.run(connection, DELETE_BYTES, prepared.id().uuid());
         inserter.insertBytes(List.of(prepared));
         SlotCounter.free(connection, 0, row.size() - prepared.chunk().size());
