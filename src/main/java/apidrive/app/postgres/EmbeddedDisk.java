@@ -52,12 +52,12 @@ final class EmbeddedDisk implements Disk {
 
     @Override
     public Optional<Long> room() {
-        return Optional.of(reserve.spareBytes() + (hasWorkingSpace() ? reusableBytes.get() : 0));
+        return Optional.of(growthBytes() + (hasWorkingSpace() ? reusableBytes.get() : 0));
     }
 
     @Override
     public boolean mayGrow() {
-        return reserve.spareBytes() > 0;
+        return growthBytes() > 0;
     }
 
     @Override
@@ -91,6 +91,15 @@ final class EmbeddedDisk implements Disk {
     @Override
     public void recordFull() {
         reserve.adjust();
+    }
+
+    /**
+     * Returns the bytes by which the database may grow. A small remainder counts as nothing: the disk would be full,
+     * and yet the space of deleted files would not be reused.
+     */
+    private long growthBytes() {
+        long spare = reserve.spareBytes();
+        return spare < FULL_BYTES ? 0 : spare;
     }
 
     /** After a checkpoint, PostgreSQL recycles old WAL segments instead of adding new ones. */

@@ -29,6 +29,7 @@ class FullDiskIT {
     private static final String FILES = "/api/drive/files/public/";
     private static final String SECRET = "0123456789abcdef".repeat(4);
     private static final int FILE_BYTES = 4 << 20;
+    private static final int MARGIN_BYTES = 64 << 20;  // that uploads leave free on a small disk
     private static final int MAX_FILES = 100;  // more than the disk holds
 
     @TempDir
@@ -83,7 +84,10 @@ class FullDiskIT {
         assertReadable(0);
     }
 
-    private static void acceptsUploadsAfterFilesAreDeleted() {
+    private static void acceptsUploadsAfterFilesAreDeleted() throws Exception {
+        long used = disk.toFile().getTotalSpace() - disk.toFile().getUsableSpace();
+        resize(used + MARGIN_BYTES + FILE_BYTES / 2);  // some room is left, but too little for a file
+
         replace(1, 2);
     }
 
@@ -112,7 +116,7 @@ class FullDiskIT {
     }
 
     private static void restoresItsReserveWhenTheDiskIsEnlarged() throws Exception {
-        assertThat(run("mount", "-o", "remount,size=1g", disk.toString())).isZero();
+        resize(1 << 30);
 
         soon().untilAsserted(() -> {
             assertThat(owner().read("/health/ready")).contains("\"Disk\":\"ok\"");
@@ -136,6 +140,10 @@ class FullDiskIT {
         soon().untilAsserted(() -> assertThat(owner().read("/health/ready")).contains("\"Disk\":\"low\""));
         soon().untilAsserted(() -> assertThat(upload(-first).status()).isEqualTo(201));
         assertReadable(-first);
+    }
+
+    private static void resize(long bytes) throws Exception {
+        assertThat(run("mount", "-o", "remount,size=" + bytes, disk.toString())).isZero();
     }
 
     private static void fillDisk() throws IOException {
