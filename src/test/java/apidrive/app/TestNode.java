@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -35,6 +36,9 @@ import org.eclipse.jetty.server.ServerConnector;
  * unless a setting needs a closed one.
  */
 public final class TestNode implements AutoCloseable {
+    /** Has the data folders of this JVM's nodes. Other JVMs and earlier runs use the same names for databases. */
+    private static final Path DATA = Path.of("target", "test-nodes", UUID.randomUUID().toString());
+
     public static final Path MASTER_KEY_FILE = keyFile("master.key");
     /** The key of closed networks whose settings name none. */
     public static final Path NETWORK_KEY_FILE = keyFile("network.key");
@@ -87,7 +91,7 @@ public final class TestNode implements AutoCloseable {
         this.ownsDatabase = ownsDatabase;
         this.settings = Map.copyOf(settings);
         Map<String, String> environment = new HashMap<>();
-        environment.put("APIDRIVE_DATA", Path.of("target", "test-nodes", database.name()).toString());
+        environment.put("APIDRIVE_DATA", DATA.resolve(database.name()).toString());
         if (!settings.containsKey("data")) {
             environment.putAll(keySettings(settings));
         }

@@ -29,7 +29,7 @@ class DtfcNetworkIT {
 
     @BeforeAll
     static void start() {
-        network = TestNetwork.start(SIZE, Map.of("gossip-period", "PT0.2S", "allow-private-peers", "true"));
+        network = TestNetwork.start(SIZE, Map.of("allow-private-peers", "true"));
     }
 
     @AfterAll
@@ -44,7 +44,7 @@ class DtfcNetworkIT {
         assertThat(copies(Arrays.copyOf(data, Chunk.MAX_BYTES))).as("of the first leaf").isGreaterThanOrEqualTo(2);
 
         for (int i = 0; i < SIZE; i++) {
-            Reply got = web(i).get("/" + hash);
+            Reply got = web(i).get("/" + hash).is(200);
             assertThat(got.bytes()).as("node %d", i).isEqualTo(data);
             assertThat(got.header("Content-Disposition")).isEqualTo("attachment; filename=\"holiday-film.mp4\"");
             assertThat(web(i).head("/dtfc/" + hash).status()).isEqualTo(200);
@@ -77,7 +77,7 @@ class DtfcNetworkIT {
         long[] fetches = new long[replicas.length];
         for (int i = 0; i < MAX_READS && Arrays.stream(fetches).anyMatch(times -> times == 0); i++) {
             String another = put(replicas[i % 3], "/another" + i, random(2_000 + i));
-            assertThat(web(reader).get("/" + another).bytes()).isEqualTo(random(2_000 + i));
+            assertThat(web(reader).get("/" + another).is(200).bytes()).isEqualTo(random(2_000 + i));
             fetches = IntStream.range(0, 3).mapToLong(replica ->
                     network.node(replicas[replica]).requests("/api/peer/fetch") - before[replica])
                     .toArray();
@@ -89,11 +89,11 @@ class DtfcNetworkIT {
             hanging.setAutoCommit(false);
             lock.execute("LOCK TABLE apidrive.chunk IN ACCESS EXCLUSIVE MODE");
             for (int i = 0; i < 10; i++) {
-                assertThat(web(reader).get("/" + hashes.get(i)).bytes()).isEqualTo(random(1_000 + i));
+                assertThat(web(reader).get("/" + hashes.get(i)).is(200).bytes()).isEqualTo(random(1_000 + i));
             }
             hanging.rollback();
         }
-        assertThat(web(reader).get("/" + hash).bytes()).isEqualTo(data);
+        assertThat(web(reader).get("/" + hash).is(200).bytes()).isEqualTo(data);
     }
 
     @Test
