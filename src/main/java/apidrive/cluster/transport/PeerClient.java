@@ -265,8 +265,9 @@ public final class PeerClient implements AutoCloseable {
                         connection.releaseAndDiscard();
                     }
                 });
-                Map<String, String> fields = signer.sign(request.path(), request.node(),
-                        signer.time() + clockOffsets.get(peer, unknown -> 0L), request.digest());
+                long offset = clockOffsets.get(peer, unknown -> 0L);  // holds only for times that are read after it
+                Map<String, String> fields =
+                        signer.sign(request.path(), request.node(), signer.time() + offset, request.digest());
                 BasicHttpRequest head = new BasicHttpRequest("POST", host, peer.getRawPath() + request.path());
                 fields.forEach(head::addHeader);
                 head.addHeader("Accept", Format.JSON_TYPE);

@@ -166,8 +166,8 @@ public final class MemberClusterView implements ClusterView {
     }
 
     private synchronized View refresh() {
+        long revision = members.revision();  // read first, so that a change during this method makes the view stale
         long version = members.version();
-        long revision = members.revision();
         if (view.isFresh(revision)) {
             return view;
         }
