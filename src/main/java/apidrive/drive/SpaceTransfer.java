@@ -2,13 +2,12 @@ package apidrive.drive;
 
 import static apidrive.common.problem.Problem.DIRECTORY_UNAVAILABLE;
 import static apidrive.common.problem.Problem.FILE_EXISTS;
-import static apidrive.common.problem.Problem.OUTCOME_UNKNOWN;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Optional;
 
 import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Outage;
 import apidrive.common.sql.SqlFailure;
 import apidrive.directory.Directory;
 import apidrive.directory.Entry;
@@ -35,7 +34,6 @@ import apidrive.object.read.RangeReader;
 record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FilePath to, Precondition condition,
         Optional<Precondition> overwrite, boolean replacesProperties) {
     private static final int PAGE = 1_000;
-    private static final Duration RETRY = Duration.ofSeconds(5);
 
     /** Copies a version of the file, or the folder, with its WebDAV properties. */
     FilePath copy(Optional<Integer> version) throws IOException {
@@ -69,8 +67,7 @@ record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FileP
     }
 
     private static ProblemException interrupted(RuntimeException cause) {
-        return OUTCOME_UNKNOWN.because("the directory failed half-way, so some files may have been copied; check the "
-                + "result, or repeat the request", RETRY, cause);
+        return Outage.unknownOutcome("the directory failed half-way, so some files may have been copied", cause);
     }
 
     /** Returns false if the folder existed. */

@@ -21,6 +21,7 @@ import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +37,6 @@ public final class ProblemAnswers {
     private static final String PROBLEM_JSON = "application/problem+json";
     /** The part of a path that may be logged: an id or name that follows can give access to data. */
     private static final Pattern ROUTE = Pattern.compile("/api/[a-z]+/[a-z-]+");
-    private static final Duration OUTAGE_RETRY = Duration.ofSeconds(5);
     private static final Duration DEFAULT_RETRY = Duration.ofSeconds(1);  // for a 503 whose cause names no time
 
     private ProblemAnswers() {
@@ -46,7 +46,8 @@ public final class ProblemAnswers {
         if (thrown instanceof ProblemException failure) {
             Document document = document(failure.problem(), failure.detail());
             failure.members().forEach(document::with);
-            Answer answer = withRetry(answer(failure.problem(), document, request), failure.retryAfter());
+            Answer answer = answer(failure.problem(), document, request);
+            retryAfter(failure).ifPresent(wait -> answer.with("Retry-After", Math.max(1, wait.toSeconds())));
             if (failure.problem() == Problem.UNAUTHENTICATED) {  // RFC 9110 §15.5.2
                 answer.with("WWW-Authenticate", "Bearer realm=\"apidrive\"");
             }
@@ -59,17 +60,17 @@ public final class ProblemAnswers {
                 LOG.warn("request refused: {}", outage.get().getMessage());
             }
             if (outage.get().is(SqlFailure.DISK_FULL)) {
-                return answer(Problem.NO_FREE_SLOT, "the disk of the database is full", Optional.empty(), request);
+                return of(Problem.NO_FREE_SLOT.because("the disk of the database is full"), request);
             }
             if (outage.get().mayHaveCommitted() && request.getAttribute(CHANGES_DIRECTORY) != null) {
-                return answer(Problem.OUTCOME_UNKNOWN, "the database did not confirm the change, which may or may not "
-                        + "last; check the result later, or repeat the request", Optional.of(OUTAGE_RETRY), request);
+                return of(Outage.unknownOutcome("the database did not confirm the change, which may or may not last",
+                        thrown), request);
             }
-            return answer(NOT_READY, "the database cannot be used now", Optional.of(OUTAGE_RETRY), request);
+            return of(NOT_READY.because("the database cannot be used now", Outage.RETRY), request);
         }
         if (thrown instanceof IOException) {
             LOG.debug("request interrupted", thrown);
-            return answer(MALFORMED, "the request was interrupted", Optional.empty(), request);
+            return of(MALFORMED.because("the request was interrupted"), request);
         }
         UUID instance = UUID.randomUUID();
         Matcher route = ROUTE.matcher(request.getRequestURI());
@@ -111,15 +112,9 @@ public final class ProblemAnswers {
                         + "' is not supported for this resource.");
     }
 
-    private static Answer answer(Problem problem, String detail, Optional<Duration> retryAfter,
-            HttpServletRequest request) {
-        return withRetry(answer(problem, document(problem, detail), request), retryAfter);
-    }
-
-    private static Answer withRetry(Answer answer, Optional<Duration> retryAfter) {
-        retryAfter.or(() -> Optional.of(DEFAULT_RETRY).filter(wait -> answer.status() == NOT_READY.status()))
-                .ifPresent(wait -> answer.with("Retry-After", Math.max(1, wait.toSeconds())));
-        return answer;
+    private static Optional<Duration> retryAfter(ProblemException failure) {
+        boolean isUnavailable = failure.problem().status() == HttpServletResponse.SC_SERVICE_UNAVAILABLE;
+        return isUnavailable && failure.retryAfter().isEmpty() ? Optional.of(DEFAULT_RETRY) : failure.retryAfter();
     }
 
     private static Answer answer(Problem problem, Document document, HttpServletRequest request) {

@@ -1,13 +1,20 @@
 package apidrive.common.sql;
 
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs a database outage at most once a minute, because every request and job fails while it lasts. */
+import apidrive.common.problem.Problem;
+import apidrive.common.problem.ProblemException;
+
+/** Reports a database outage. Logs it at most once a minute, because every request and job fails while it lasts. */
 public final class Outage {
+    /** How long clients should wait before they repeat a request. */
+    public static final Duration RETRY = Duration.ofSeconds(5);
+
     private static final Logger LOG = LoggerFactory.getLogger(Outage.class);
     private static final long PAUSE = TimeUnit.MINUTES.toNanos(1);
     private static final AtomicLong LAST = new AtomicLong(System.nanoTime() - PAUSE);
@@ -27,5 +34,10 @@ public final class Outage {
             LOG.warn("The database cannot be used, and requests are answered 503: {}", thrown.getMessage());
         }
         return isUnavailable;
+    }
+
+    /** Returns OUTCOME_UNKNOWN for a request that may have changed something. Clients see {@code detail}. */
+    public static ProblemException unknownOutcome(String detail, Throwable cause) {
+        return Problem.OUTCOME_UNKNOWN.because(detail + "; check the result, or repeat the request", RETRY, cause);
     }
 }

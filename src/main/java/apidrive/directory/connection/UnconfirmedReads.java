@@ -1,8 +1,5 @@
 package apidrive.directory.connection;
 
-import static apidrive.common.problem.Problem.OUTCOME_UNKNOWN;
-
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,6 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
+import apidrive.common.sql.Outage;
 import apidrive.common.sql.SqlFailure;
 
 /**
@@ -30,7 +28,6 @@ public final class UnconfirmedReads implements AutoCloseable {
             "SELECT pg_postmaster_start_time(), pg_logical_emit_message(true, 'apidrive', ''::text)";
     private static final ThreadLocal<UnconfirmedReads> CURRENT = new ThreadLocal<>();
     private static final long RUNNING = Long.MAX_VALUE;  // the number of a read that has not ended
-    private static final Duration RETRY = Duration.ofSeconds(5);
 
     /** One run of a database server. Numbers this node's reads from it in the order of their ends. Thread-safe. */
     static final class Server {
@@ -90,8 +87,8 @@ public final class UnconfirmedReads implements AutoCloseable {
                 throw DirectoryState.UNREACHABLE.refusal();
             }
         } catch (ProblemException | SqlFailure e) {
-            throw !hasWritten ? e : OUTCOME_UNKNOWN.because("the directory failed during the request, which may have "
-                    + "taken effect; check the result, or repeat the request", RETRY, e);
+            throw !hasWritten ? e
+                    : Outage.unknownOutcome("the directory failed, and the request may have taken effect", e);
         }
         lastReads.clear();
     }
