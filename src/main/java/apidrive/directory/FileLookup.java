@@ -31,13 +31,8 @@ public final class FileLookup {
 
     /** Returns the current version of a file. Throws FILE_NOT_FOUND if the file has just been deleted. */
     public static FileVersion current(Connection connection, Found file) throws SQLException {
-        return findCurrent(connection, file).orElseThrow(() -> PathLookup.notFound(file.path()));
-    }
-
-    /** Returns the current version of a file; empty for a folder, and for a file that has just been deleted. */
-    static Optional<FileVersion> findCurrent(Connection connection, Found file) throws SQLException {
         return Sql.first(connection, CURRENT, row -> FileRows.version(row, file.path().name()), file.space(),
-                file.last());
+                file.last()).orElseThrow(() -> PathLookup.notFound(file.path()));
     }
 
     /**

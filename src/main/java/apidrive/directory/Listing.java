@@ -53,18 +53,6 @@ public final class Listing {
                 FileLookup.version(connection, FileLookup.requireRead(connection, file, caller), version));
     }
 
-    /** Returns the current version of a file; empty if there is none that the caller may see. Throws FORBIDDEN. */
-    public Optional<FileVersion> find(FilePath file, Caller caller) {
-        return database.inSnapshot(connection -> {
-            Found found = PathLookup.find(connection, file, caller);
-            if (!found.isVisible()) {
-                return Optional.empty();
-            }
-            found.require(Right.READ);
-            return FileLookup.findCurrent(connection, found);
-        });
-    }
-
     /** Returns the current version of a file that the caller may see. Use {@link #open} to read its bytes. */
     public FileVersion describe(FilePath file, Caller caller) {
         return database.inSnapshot(connection ->

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Chunk;
@@ -127,7 +128,7 @@ public final class Drive {
 
     /** Returns the current version of a file; empty if there is none that the caller may see. */
     public Optional<FileVersion> find(FilePath path) {
-        return services.listing().find(path, caller);
+        return unlessMissing(() -> services.listing().open(path, caller, Optional.empty()));
     }
 
     /** Returns one page of a folder, in the order of names. */
@@ -185,15 +186,10 @@ public final class Drive {
 
     /** Deletes a file with all its versions, without the trash; returns false if there is none. */
     public boolean deleteIfPresent(FilePath path, Precondition condition) {
-        try {
+        return unlessMissing(() -> {
             delete(path, condition, false);
-            return true;
-        } catch (ProblemException e) {
-            if (FILE_NOT_FOUND.matches(e)) {
-                return false;
-            }
-            throw e;
-        }
+            return path;
+        }).isPresent();
     }
 
     /** Moves a file or folder to the trash of its space. */
@@ -223,5 +219,16 @@ public final class Drive {
     private SpaceTransfer transfer(FilePath from, FilePath to, Precondition condition, boolean isOverwrite) {
         return new SpaceTransfer(contents, caller, from, to, condition,
                 Optional.of(Precondition.NONE).filter(any -> isOverwrite), false);
+    }
+
+    private static <T> Optional<T> unlessMissing(Supplier<T> call) {
+        try {
+            return Optional.of(call.get());
+        } catch (ProblemException e) {
+            if (e.problem() == FILE_NOT_FOUND) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 }
