@@ -140,8 +140,8 @@ public final class Directory {
             }
             found.require(Right.ADD);
             Found created = change.folder(path);
-            if (!EntryRows.setExplicit(change.connection(), created.space(), created.last(), true)
-                    && !found.exists()) {
+            boolean isChanged = EntryRows.setExplicit(change.connection(), created.space(), created.last(), true);
+            if (!isChanged && !found.exists()) {
                 return false;  // another transaction created it meanwhile
             }
             change.log(created.space(), Action.CREATE, path.toString());

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,6 +24,7 @@ import apidrive.cluster.replication.SmallNetwork;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
@@ -58,9 +60,7 @@ class DirectoryTest {
     @Test
     void a_reader_never_gets_what_was_written_after_it_lost_its_rights() throws Exception {
         put("a", "public");
-        try (Connection writer = database.owner().getConnection(); Statement statement = writer.createStatement()) {
-            writer.setAutoCommit(false);
-            statement.execute("LOCK directory.content");  // stops the reader after it has checked its rights
+        try (Connection writer = lockContents(); Statement statement = writer.createStatement()) {
             CompletableFuture<FileVersion> read =
                     CompletableFuture.supplyAsync(() -> listing.open(file("a"), CALLER, Optional.empty()));
             awaitBlockedStatement();
@@ -75,9 +75,7 @@ class DirectoryTest {
     @Test
     void the_checks_before_an_upload_pass_while_the_file_is_deleted() throws Exception {
         put("a", "old");
-        try (Connection writer = database.owner().getConnection(); Statement statement = writer.createStatement()) {
-            writer.setAutoCommit(false);
-            statement.execute("LOCK directory.content");  // stops the checks after they have found the path
+        try (Connection writer = lockContents()) {
             CompletableFuture<Long> room =
                     CompletableFuture.supplyAsync(() -> directory.requirePut(file("a"), CALLER, Precondition.NONE));
             awaitBlockedStatement();
@@ -239,6 +237,14 @@ class DirectoryTest {
         });
         other.get();
         assertThat(database.number("SELECT count(*) FROM directory.content")).isZero();
+    }
+
+    /** Begins a transaction that stops others after they have found a path and checked their rights. */
+    private Connection lockContents() throws SQLException {
+        Connection connection = database.owner().getConnection();
+        connection.setAutoCommit(false);
+        Sql.run(connection, "LOCK directory.content");
+        return connection;
     }
 
     private void awaitBlockedStatement() {

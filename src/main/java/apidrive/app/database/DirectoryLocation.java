@@ -218,7 +218,7 @@ public final class DirectoryLocation implements AutoCloseable {
         };
     }
 
-    /** Waits up to two seconds until no connection is in use; returns whether that happened. */
+    /** Calls {@link ConnectionPools#awaitIdle}; true at once while there are no pools. */
     boolean awaitIdle() {
         return place.map(known -> known.pools().awaitIdle()).orElse(true);
     }

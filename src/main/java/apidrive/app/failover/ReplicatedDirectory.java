@@ -122,8 +122,8 @@ public final class ReplicatedDirectory implements DirectoryGroup, AutoCloseable 
     }
 
     /**
-     * Waits up to 25 seconds until the other voters can do without this one, if two of them run; the primary hands
-     * over. The node's own requests must have ended. Calls from peers need not reach it any more.
+     * Waits until the other voters can do without this one, as long as {@link HandOver} allows. The node's own
+     * requests must have ended. Calls from peers need not reach it any more.
      */
     public void handOver() {
         isStopping = true;

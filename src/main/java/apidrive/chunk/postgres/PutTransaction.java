@@ -153,7 +153,8 @@ final class PutTransaction {
         if (missed.isEmpty()) {
             return;
         }
-        // A concurrent put has made the same change. Or the chunk was deleted and stored again, and lacks this change.
+        // Either a concurrent put has made the same change, or the chunk was deleted and stored again without it.
+        // With the rows locked, a second attempt misses only chunks that need no change.
         Set<ChunkId> unchanged = tryUpdate(PinRows.lock(connection, missed), batch);
         if (!unchanged.isEmpty()) {
             selectExisting(unchanged).forEach((id, row) -> results.put(id, PutResult.stored(row.leasedUntil())));

@@ -101,7 +101,8 @@ public final class DirectoryConnection implements AutoCloseable {
 
     /**
      * Prepares for the stop of the present server: new transactions wait for the next one. Returns when the running
-     * transactions have ended, or after two seconds. Throws {@link apidrive.common.sql.SqlFailure}.
+     * transactions have ended, or {@link DirectorySource#awaitIdle} gives up. Throws
+     * {@link apidrive.common.sql.SqlFailure}.
      */
     public void holdRequests() {
         Optional<Passed> passed = verdict.passed();

@@ -38,7 +38,7 @@ public interface DirectorySource {
     /** Lends a connection that no request can occupy, unless the directory {@link #isInNodeDatabase}. */
     Connection openForCheck() throws SQLException;
 
-    /** Waits up to two seconds until no connection is lent; returns whether that happened. */
+    /** Waits briefly until no connection is lent; returns whether that happened. */
     boolean awaitIdle();
 
     /** Never waits. */
