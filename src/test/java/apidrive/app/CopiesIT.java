@@ -115,7 +115,7 @@ class CopiesIT {
     @Test
     void a_store_without_a_quorum_fails_with_advice() {
         try (TestNetwork two = TestNetwork.start(2,
-                Map.of("allow-private-peers", "true", "gossip-period", "PT0.1S", "heal-delay", "PT1H"))) {
+                Map.of("allow-private-peers", "true", "gossip-period", "PT0.5S", "heal-delay", "PT1H"))) {
             two.stop(1);
             Reply refused = TestClient.of(two.node(0)).put("/api/drive/object", new byte[100_000]);
             assertThat(refused.status()).isEqualTo(503);
@@ -163,7 +163,7 @@ class CopiesIT {
         databases.add(database);
         Map<String, String> settings =
                 new HashMap<>(Map.of("zone", "z" + nodes.size() % 3, "allow-private-peers", "true",
-                "gossip-period", "PT0.1S", "heal-delay", "PT2S", "slots", "1000"));
+                "gossip-period", "PT0.5S", "heal-delay", "PT2S", "slots", "1000"));
         if (!nodes.isEmpty()) {
             settings.put("join", nodes.get(0).uri("").toString());
         }

@@ -102,9 +102,9 @@ class FsckIT {
             assertThat(run.out()).contains("found: 0, repaired: 0, unknown: 1; no answer from: ")
                     .doesNotContain("missing");
         }));
+        lose(2, leaf);  // before the node can sync
         network.restart(2);
         network.awaitAllActive();
-        lose(2, leaf);
         assertThat(fsck("--repair")).satisfies(run -> {
             assertThat(run.code()).isEqualTo(ExitCode.INCOMPLETE);
             assertThat(run.out()).startsWith("chunk-missing " + leaf

@@ -60,7 +60,7 @@ class RealNetworkIT {
         manifestPath = folder.resolve("film.bin.apidrive");
         for (int i = 0; i < NODES; i++) {
             Map<String, String> settings = new HashMap<>(Map.of("zone", "z" + i % 3, "allow-private-peers", "true",
-                    "gossip-period", "PT0.1S", "heal-delay", "PT2S", "slots", "2000"));
+                    "gossip-period", "PT0.5S", "heal-delay", "PT2S", "slots", "2000"));
             if (i > 0) {
                 settings.put("join", nodes.get(0).uri("").toString());
             }

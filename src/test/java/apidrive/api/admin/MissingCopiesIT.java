@@ -20,8 +20,7 @@ import org.junit.jupiter.api.Test;
 class MissingCopiesIT {
     private static final int CHUNKS = 60;
     private static final Map<String, String> SETTINGS = Map.of("allow-private-peers", "true", "gossip-period",
-            "PT0.1S", "pool", "6",
-            "heal-delay", "PT1H");
+            "PT0.5S", "pool", "6", "heal-delay", "PT1H");
 
     @Test
     void copies_of_a_lost_server_count_as_missing_until_healed() {

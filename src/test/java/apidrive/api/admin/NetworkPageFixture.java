@@ -25,8 +25,7 @@ abstract class NetworkPageFixture {
     static TestNode firstNode;
     /** The heal delay is long enough to see the copies queued for a dead server before they are made elsewhere. */
     private static final Map<String, String> SETTINGS = Map.of("allow-private-peers", "true", "gossip-period",
-            "PT0.1S",
-            "heal-delay", "PT20S", "pool", "6");
+            "PT0.5S", "heal-delay", "PT40S", "pool", "6");
 
     @TempDir
     private static Path folder;

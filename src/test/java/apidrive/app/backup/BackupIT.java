@@ -259,6 +259,7 @@ class BackupIT {
 
     /** Returns when no node has the chunks any more. */
     private static void moveToPieces(TestClient admin, TestClient owner) {
+        await().until(() -> network.directory().number("SELECT count(*) FROM directory.store") == network.size());
         owner.ok("PUT", "/api/drive/storage/spaces/ben/policy", "Location", "servers", "DataPieces", 2,
                 "ParityPieces", 1, "MinAge", "PT0S");
         await().until(() -> {

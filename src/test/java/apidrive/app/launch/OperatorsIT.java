@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +17,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
+import apidrive.testing.Ports;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
@@ -40,7 +39,7 @@ class OperatorsIT {
                      TestDatabase database = TestDatabase.withPartitions()) {
             Path list = Files.writeString(folder.resolve("sos.conf"), "[default]\n-: " + listedInFile.uri("") + "\n");
             Path settings = Files.writeString(folder.resolve("settings"), "join-file = " + list + "\n");
-            int port = freePort();
+            int port = Ports.next();
             List<String> options = List.of("--config", settings.toString(), "--port", Integer.toString(port), "--url",
                     "http://127.0.0.1:" + port, "--allow-private-peers", "true", "--gossip-period", "PT0.2S",
                     "--open-network", "true", "--join", one.uri("") + "," + two.uri(""));
@@ -147,12 +146,6 @@ class OperatorsIT {
     private static long size(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             return files.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum();
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
         }
     }
 }
