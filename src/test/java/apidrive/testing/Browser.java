@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 import java.util.logging.Level;
 
 import org.openqa.selenium.By;
+import org.openqa.selenium.ElementNotInteractableException;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
@@ -84,6 +85,16 @@ public class Browser implements AutoCloseable {
         return driver.findElement(By.cssSelector(selector));
     }
 
+    /** Clicks an element that the CSS selector matches, like {@link #click(By)}. */
+    public void clickOn(String selector) {
+        click(By.cssSelector(selector));
+    }
+
+    /** Clicks the first match that is neither hidden nor covered, as soon as there is one. */
+    public void click(By locator) {
+        await("a click on " + locator, () -> driver.findElements(locator).stream().anyMatch(Browser::tryClick));
+    }
+
     public void await(String what, BooleanSupplier condition) {
         await(() -> what, condition);
     }
@@ -144,6 +155,16 @@ public class Browser implements AutoCloseable {
                 .filter(url -> !url.startsWith("chrome:") && !url.startsWith("data:")).toList();
         assertThat(urls).isNotEmpty()
                 .allMatch(url -> url.startsWith(origin + "/") || url.startsWith("blob:" + origin + "/"));
+    }
+
+    /** Returns false if the element is hidden or covered. */
+    protected static boolean tryClick(WebElement control) {
+        try {
+            control.click();
+            return true;
+        } catch (ElementNotInteractableException hiddenOrCovered) {
+            return false;
+        }
     }
 
     private static String rules() {

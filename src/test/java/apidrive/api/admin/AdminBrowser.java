@@ -39,11 +39,11 @@ final class AdminBrowser extends Browser {
     }
 
     void click(String label) {
-        driver.findElement(By.xpath("//button[text()='" + label + "']")).click();
+        click(By.xpath("//button[text()='" + label + "']"));
     }
 
     void follow(String link) {
-        driver.findElement(By.linkText(link)).click();
+        click(By.linkText(link));
     }
 
     /** Returns the rendered text of the view. WebDriver's getText is slower: it checks the style of every word. */

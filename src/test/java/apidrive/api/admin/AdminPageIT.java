@@ -132,10 +132,10 @@ class AdminPageIT {
         browser.show("settings");
         assertThat(browser.text()).contains("Storage and limits").doesNotContain("APIDRIVE_");
 
-        browser.find("#view [type=checkbox]").click();
+        browser.clickOn("#view [type=checkbox]");
         assertThat(browser.text()).contains("APIDRIVE_SLOTS\n1000").doesNotContain("APIDRIVE_SMTP_URL");
 
-        browser.find("#view [type=checkbox]").click();
+        browser.clickOn("#view [type=checkbox]");
         browser.find("#view [type=search]").sendKeys("smtp");
         assertThat(browser.text()).contains("APIDRIVE_SMTP_URL").doesNotContain("APIDRIVE_SLOTS");
     }
@@ -159,11 +159,11 @@ class AdminPageIT {
 
         browser.colours("dark");
         browser.await("the system's dark theme", () -> dark.equals(chartColours()));
-        browser.find("[data-theme-toggle]").click();
+        browser.clickOn("[data-theme-toggle]");
         browser.await("the light theme", () -> light.equals(chartColours()));
-        browser.find("[data-theme-toggle]").click();
+        browser.clickOn("[data-theme-toggle]");
         browser.await("the dark theme", () -> dark.equals(chartColours()));
-        browser.find("[data-theme-toggle]").click();  // back to the system theme
+        browser.clickOn("[data-theme-toggle]");  // back to the system theme
     }
 
     /** The colours of text and grid lines, which all charts share. */
@@ -213,7 +213,7 @@ class AdminPageIT {
         browser.awaitNotice("192.0.2.99 may now store 5 chunks");
         assertThat(node.database()
                 .number("SELECT chunks FROM apidrive.client_limit WHERE client = '192.0.2.99'")).isEqualTo(5);
-        browser.find("button[aria-label='Clear the limit of 192.0.2.99/32']").click();
+        browser.clickOn("button[aria-label='Clear the limit of 192.0.2.99/32']");
         browser.awaitNotice("has the default limit again");
         browser.find("form input:not([type])").sendKeys("nonsense", Keys.ENTER);
         browser.awaitNotice("is not an IPv4 or IPv6 address");
@@ -222,7 +222,7 @@ class AdminPageIT {
     @Test
     void runs_a_job_and_creates_and_revokes_a_token() {
         browser.show("jobs");
-        browser.find("button[aria-label='Run expiry now']").click();
+        browser.clickOn("button[aria-label='Run expiry now']");
         browser.awaitNotice("expiry is scheduled to run now");
 
         browser.show("access");
@@ -235,7 +235,7 @@ class AdminPageIT {
         assertThat(adminApi(node).bearer(token).get("node").status()).isEqualTo(200);
         browser.show("access");
         assertThat(browser.text()).contains("of the page test").doesNotContain(token);
-        browser.find("button[aria-label='Revoke of the page test']").click();
+        browser.clickOn("button[aria-label='Revoke of the page test']");
         browser.find("#confirm-input").sendKeys("revoke", Keys.ENTER);
         browser.awaitNotice("is revoked");
         assertThat(adminApi(node).bearer(token).get("node").status()).isEqualTo(401);

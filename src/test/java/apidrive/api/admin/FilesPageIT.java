@@ -90,7 +90,7 @@ class FilesPageIT {
         put("doomed/a?b.txt", "to be deleted");
         String chunks = "SELECT count(*) FROM apidrive.object WHERE size = 13";
         browser.show("files/public/");
-        browser.find("[aria-label='Delete doomed']").click();
+        browser.clickOn("[aria-label='Delete doomed']");
         browser.find("#confirm-input").sendKeys(Keys.ENTER);
         assertThat(browser.find("#confirm-yes").isEnabled()).isFalse();
         browser.find("#confirm-input").sendKeys("delete", Keys.ENTER);
@@ -119,7 +119,7 @@ class FilesPageIT {
         browser.signIn(other);
         browser.show("shares");
 
-        browser.find("[aria-label='Delete link: mara']").click();
+        browser.clickOn("[aria-label='Delete link: mara']");
         browser.click("Delete link");
 
         browser.awaitText("Nothing is shared");

@@ -83,7 +83,7 @@ class NetworkPageIT extends NetworkPageFixture {
         field.sendKeys(Keys.ARROW_UP, Keys.ARROW_LEFT);
         assertThat(field.getDomAttribute("aria-valuenow")).isEqualTo("959");
         assertThat(browser.find(".part").getText()).contains("Partition 959", "ids from ef8…");
-        browser.find("summary").click();
+        browser.clickOn("summary");
         assertThat(browser.find("details tbody").getText()).contains("3 of 3 copies complete", "1,024",
                 Long.toString(firstNode.database().number("SELECT count(*) FROM apidrive.chunk")));
     }

@@ -132,7 +132,7 @@ class OverviewPageIT {
         assertThat(browser.text()).contains("Holiday\nin mara", "Anyone with the link");
         assertThat(browser.violations()).isEmpty();
         browser.screenshot("admin-shares");
-        browser.find("[aria-label='Delete link: Holiday']").click();
+        browser.clickOn("[aria-label='Delete link: Holiday']");
         browser.click("Delete link");
 
         browser.awaitText("Nothing is shared");

@@ -40,7 +40,7 @@ class ServersComeAndGoIT extends NetworkPageFixture {
         makeDue();
         browser.show("partitions");
         browser.awaitText("Heal queue");
-        browser.find("label.check input").click();
+        browser.clickOn("label.check input");
         browser.await(() -> "its queued copies, found: " + browser.text(),
                 () -> browser.text().contains("server " + name + " does not answer"));
         browser.show("partitions");
@@ -93,7 +93,7 @@ class ServersComeAndGoIT extends NetworkPageFixture {
         browser.show("network");
         browser.await("that it left", () -> row(url).contains("left"));
         close(alone);
-        browser.find("button[aria-label='Forget " + url + "']").click();
+        browser.clickOn("button[aria-label='Forget " + url + "']");
         browser.find("#confirm-input").sendKeys(URI.create(url).getAuthority(), Keys.ENTER);
         browser.awaitNotice("is forgotten");
     }

@@ -256,7 +256,7 @@ class AccountPagesIT {
         forgetSession();
         browser.clearLogsAndOpen(URI.create(browser.link("closed.txt")));
         browser.awaitText("Sign in to open this file");
-        browser.find("#sign-in").click();
+        browser.clickOn("#sign-in");
         signIn("mara");
         browser.awaitText("for members");
     }

@@ -196,10 +196,10 @@ class DrivePageIT extends PageFixture {
     void a_link_gets_single_rights_an_end_and_a_download_limit() {
         open("Drafts", "one.txt");
         browser.click("Share folder");
-        browser.find("[name=rights][value=custom]").click();
+        browser.clickOn("[name=rights][value=custom]");
         browser.type("read", Keys.SPACE);
         browser.type("delete", Keys.SPACE);
-        browser.find("[name=days] [value='7']").click();
+        browser.clickOn("[name=days] [value='7']");
         browser.type("limit", "3");
         browser.screenshot("drive-share-rights");
         browser.click("Create link");

@@ -198,13 +198,13 @@ class EncryptedPagesIT extends PageFixture {
         browser.type("first", PASSWORD, Keys.TAB, PASSWORD, Keys.ENTER);
         String recoveryKey = browser.awaitElement(By.cssSelector(".recovery code")).getDomProperty("textContent");
         browser.screenshot("encryption-recovery-key");
-        browser.find("[name=kept]").click();
+        browser.clickOn("[name=kept]");
         browser.click("Finish");
         return recoveryKey;
     }
 
     private static void confirm(String fingerprint, String label) {
-        browser.awaitElement(By.name("compared")).click();
+        browser.click(By.name("compared"));
         assertThat(browser.find("dialog code").getDomProperty("textContent")).isEqualTo(fingerprint);
         browser.click(label);
     }

@@ -4,19 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
 
+import apidrive.common.job.Threads;
 import apidrive.testing.Browser;
 import org.openqa.selenium.By;
-import org.openqa.selenium.NoSuchElementException;
-import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
 
 /** A browser that uses the pages as a person does. */
 final class PageBrowser extends Browser {
+    private static final Duration STANDSTILL = Duration.ofMillis(700);  // a running transfer shows progress by then
+
     private String list = "#upload-rows";
 
     /** Downloads go to {@code downloads}. */
@@ -36,10 +38,7 @@ final class PageBrowser extends Browser {
                     return [...top.querySelectorAll('a, button, input')].find((one) => one.checkVisibility()
                         && !one.disabled && [one.ariaLabel, one.textContent.trim()].includes(arguments[0]));
                     """, label);
-            if (control != null) {
-                control.click();
-            }
-            return control != null;
+            return control != null && tryClick(control);
         });
     }
 
@@ -82,14 +81,16 @@ final class PageBrowser extends Browser {
 
     /** Clicks the button or link of the newest row that has this label. */
     void press(String label) {
-        By button = By.cssSelector(list + " > :first-child [aria-label^='" + label + ": ']");
-        await(() -> "a button " + label + ", found: " + row(), () -> {
-            try {
-                driver.findElement(button).click();
-                return true;
-            } catch (NoSuchElementException | StaleElementReferenceException e) {
-                return false;  // the button does not exist yet, or the row is being redrawn
-            }
+        clickOn(list + " > :first-child [aria-label^='" + label + ": ']");
+    }
+
+    /** Pauses the transfer of the newest row, and waits until the requests that were under way have ended. */
+    void pause() {
+        press("Pause");
+        await(() -> "a transfer that stands still, found: " + row(), () -> {
+            String before = row();
+            Threads.sleep(STANDSTILL);
+            return before.contains("Paused") && before.equals(row());
         });
     }
 

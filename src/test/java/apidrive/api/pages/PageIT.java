@@ -53,11 +53,7 @@ class PageIT extends PageFixture {
             browser.open(proxy.uri("/"));
             Path file = file("paused.bin", 20_000_000, 2);
             browser.choose("#put-input", file);
-            browser.press("Pause");
-            delay(600);
-            String pausedRow = browser.row();
-            delay(600);
-            assertThat(browser.row()).isEqualTo(pausedRow).contains("Paused");
+            browser.pause();
             browser.press("Resume");
             browser.awaitState("done");
             browser.press("Save .apidrive file");
@@ -65,11 +61,7 @@ class PageIT extends PageFixture {
 
             browser.choose("#get-input", manifest);
             browser.press("Get file");
-            browser.press("Pause");
-            delay(600);
-            pausedRow = browser.row();
-            delay(600);
-            assertThat(browser.row()).isEqualTo(pausedRow).contains("Paused");
+            browser.pause();
             browser.press("Resume");
             browser.awaitState("done");
             assertThat(browser.download("paused.bin")).hasSameBinaryContentAs(file);

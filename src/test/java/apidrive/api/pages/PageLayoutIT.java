@@ -66,13 +66,13 @@ class PageLayoutIT extends PageFixture {
         browser.colours("light");
         browser.open(node.uri("/"));
         String toggle = "[data-theme-toggle]";
-        browser.find(toggle).click();
-        browser.find(toggle).click();
+        browser.clickOn(toggle);
+        browser.clickOn(toggle);
         assertThat(browser.find(toggle).getText()).contains("Dark");
         browser.open(node.uri("/"));
         assertThat(browser.driver.executeScript("return getComputedStyle(document.body).backgroundColor"))
                 .isEqualTo("rgb(17, 23, 26)");
-        browser.find(toggle).click();
+        browser.clickOn(toggle);
         assertThat(browser.driver.executeScript("return getComputedStyle(document.body).backgroundColor"))
                 .isEqualTo("rgb(246, 245, 241)");
     }
@@ -101,7 +101,7 @@ class PageLayoutIT extends PageFixture {
         browser.screenshot("not-found");
         assertFitsAndIsAccessible();
         assertThat(browser.consoleWarnings()).singleElement(STRING).contains("404");
-        browser.driver.findElement(By.linkText("Go to the start page")).click();
+        browser.click(By.linkText("Go to the start page"));
         browser.await("the first page", () -> browser.driver.getCurrentUrl().equals(node.uri("/").toString()));
     }
 

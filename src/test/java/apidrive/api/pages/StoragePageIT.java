@@ -128,12 +128,12 @@ class StoragePageIT {
 
     private static void choosePolicy() {
         browser.click("Choose where files go: My files");
-        browser.find("[value=external]").click();
-        browser.find("[value=pieces]").click();
+        browser.clickOn("[value=external]");
+        browser.clickOn("[value=pieces]");
         browser.awaitText("10 GB of files take 15 GB. They survive the loss of any 2 places.");
         browser.awaitText("This needs 6 places, and there are 2.");
         browser.assertFitsAndIsAccessible("storage-policy");
-        browser.find("[value=copies]").click();
+        browser.clickOn("[value=copies]");
         browser.type("copies", Keys.ARROW_DOWN);
         browser.awaitText("10 GB of files take 20 GB.");
         browser.click("Save");

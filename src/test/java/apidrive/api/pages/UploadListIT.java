@@ -91,7 +91,7 @@ class UploadListIT extends PageFixture {
 
     @Test
     void the_chosen_end_date_is_sent_and_shown_after_a_reload() throws IOException {
-        browser.find("#days [value='7']").click();
+        browser.clickOn("#days [value='7']");
         browser.choose("#share-input", file("week.bin", 1_000, 6));
         awaitUploads(1);
 
@@ -111,7 +111,7 @@ class UploadListIT extends PageFixture {
         String link = browser.link("removed.bin");
 
         browser.press("Delete");
-        browser.find("#delete [value=forget]").click();
+        browser.clickOn("#delete [value=forget]");
 
         assertThat(browser.driver.findElements(By.cssSelector(ROWS))).isEmpty();
         browser.open(node.uri("/"));
@@ -127,10 +127,10 @@ class UploadListIT extends PageFixture {
 
         browser.press("Delete");
         browser.screenshot("uploads-delete");
-        browser.find("#delete [value='']").click();
+        browser.clickOn("#delete [value='']");
         assertThat(status("HEAD", link)).as("after Cancel").isEqualTo(200);
         browser.press("Delete");
-        browser.find("#delete [value=delete]").click();
+        browser.clickOn("#delete [value=delete]");
 
         browser.await("an empty list", () -> browser.driver.findElements(By.cssSelector(ROWS)).isEmpty());
         awaitDeletion(link);

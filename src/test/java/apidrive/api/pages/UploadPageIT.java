@@ -24,6 +24,8 @@ import org.openqa.selenium.WebElement;
 /** Uploads files in a real browser, over unreliable connections, to a network of real nodes. */
 class UploadPageIT {
     private static final int SIZE = 24_000_000;
+    private static final int FAST = 12_000_000;  // bytes per second
+    private static final int SLOW = 3_000_000;  // leaves a test seconds to act before its upload ends
     private static final int MAX_RESENT_BYTES = 3_000_000;  // in transit when a connection breaks, so sent twice
 
     @TempDir
@@ -65,10 +67,13 @@ class UploadPageIT {
     @Test
     void an_upload_survives_a_restart_and_opens_on_another_node() throws IOException {
         Path file = file("Summer film.bin", SIZE, 1);
-        proxy.throttle(12_000_000);
+        proxy.throttle(FAST);
         browser.choose("#share-input", file);
+        awaitPercent(40);
+        proxy.throttle(SLOW);
         awaitPercent(70);
         network.stop(0);
+        proxy.throttle(FAST);
         try {
             browser.awaitState("waiting");
             assertThat(browser.row()).contains("the server does not answer. Trying again in");
@@ -82,14 +87,14 @@ class UploadPageIT {
         network.awaitAllActive();
         browser.open(network.node(1).uri("/view/#" + link.getFragment()));
         assertThat(browser.find("#name").getText()).isEqualTo("Summer film.bin");
-        browser.find("#download").click();
+        browser.clickOn("#download");
         assertThat(browser.download("Summer film.bin")).hasSameBinaryContentAs(file);
     }
 
     @Test
     void broken_connections_resend_only_the_bytes_in_transit() throws IOException {
         Path file = file("broken.bin", SIZE, 2);
-        proxy.throttle(12_000_000);
+        proxy.throttle(FAST);
         browser.choose("#share-input", file);
         for (int percent : List.of(25, 60)) {
             awaitPercent(percent);
@@ -103,11 +108,12 @@ class UploadPageIT {
     @Test
     void resumes_after_a_reload_while_the_old_connection_lingers() throws IOException {
         Path file = file("again.bin", SIZE, 3);
-        proxy.throttle(12_000_000);
+        proxy.throttle(SLOW);
         proxy.lag(4_000);
         browser.choose("#share-input", file);
         awaitPercent(45);
         browser.clearLogsAndOpen(proxy.uri("/"));
+        proxy.throttle(FAST);
         long before = proxy.sent();
         browser.choose("#share-input", file);
         browser.awaitState("done");
@@ -118,14 +124,10 @@ class UploadPageIT {
 
     @Test
     void an_upload_pauses_resumes_and_leaves_nothing_when_cancelled() throws IOException {
-        proxy.throttle(12_000_000);
+        proxy.throttle(SLOW);
         browser.choose("#share-input", file("paused.bin", SIZE, 4));
         awaitPercent(20);
-        browser.press("Pause");
-        PageFixture.delay(300);
-        String pausedRow = browser.row();
-        PageFixture.delay(700);
-        assertThat(browser.row()).isEqualTo(pausedRow).contains("Paused");
+        browser.pause();
         browser.press("Resume");
         awaitPercent(50);
         browser.press("Cancel");

@@ -77,7 +77,7 @@ class ViewPageIT extends PageFixture {
                 .equals(browser.driver.executeScript("return document.querySelector('#stage img').naturalWidth")));
         assertThat(browser.find("#stage img").getDomAttribute("alt")).isEqualTo("sunset.png");
         int fittingWidth = browser.find("#stage img").getSize().getWidth();
-        browser.find("[aria-label='Zoom in']").click();
+        browser.clickOn("[aria-label='Zoom in']");
         assertThat(browser.find("#stage img").getSize().getWidth()).isEqualTo(fittingWidth * 3 / 2);
 
         String svg = "<svg xmlns='http://www.w3.org/2000/svg' width='90' height='90' onload='parent.ran = 1'>"
@@ -177,7 +177,7 @@ class ViewPageIT extends PageFixture {
             browser.open(proxy.uri("/view/#" + root));
             assertThat(browser.find("#name").getText()).isEqualTo("This file cannot be loaded now");
             proxy.inject((exchange, body) -> false);
-            browser.find("#again").click();
+            browser.clickOn("#again");
             browser.await("the file", () -> browser.find("#name").getText().equals("later.txt"));
         }
     }
@@ -194,7 +194,7 @@ class ViewPageIT extends PageFixture {
                         "one line that is far too long for a phone, and then some; ".repeat(40).getBytes(UTF_8)),
                 put("archive.zip", "application/zip", new byte[5_000]))) {
             view(root);
-            browser.find("summary").click();
+            browser.clickOn("summary");
             browser.screenshot("view-" + browser.find("#name").getText().replaceAll(".*\\.", "") + "-" + name + "-"
                     + scheme);
             assertThat(browser.driver.executeScript("return document.documentElement.scrollWidth - innerWidth"))

@@ -167,16 +167,16 @@ class DemoIT {
         browser.size(1280, 900);
         browser.open(URI.create(shown.link()));
         awaitText(browser, MAY_FAIL);
-        browser.find("nav a[href='#network']").click();
+        browser.clickOn("nav a[href='#network']");
         awaitText(browser, "up to date");
-        browser.find(".failover button").click();
+        browser.clickOn(".failover button");
         awaitText(browser, "Switch the primary?");
         new Select(browser.find("dialog[open] select")).selectByVisibleText(next.page().getAuthority());
-        browser.find("dialog[open] [type=submit]").click();
+        browser.clickOn("dialog[open] [type=submit]");
         awaitText(browser, next.page().getAuthority() + " is the primary now");
         awaitText(browser, "to hand over; " + next.page().getAuthority() + " took over");
         assertThat(browser.violations()).isEmpty();
-        browser.find("nav a[href='#overview']").click();
+        browser.clickOn("nav a[href='#overview']");
         awaitText(browser, "All failovers", MAY_FAIL);
     }
 

@@ -310,7 +310,7 @@ class CloudAccountsIT {
             browser.open(URI.create(url + "/account/#security"));
             assertThat(browser.violations()).isEmpty();
             browser.screenshot("sign-in-providers");
-            consent(browser, () -> browser.driver.findElement(By.linkText("Dropbox")).click());
+            consent(browser, () -> browser.click(By.linkText("Dropbox")));
             browser.await("the explanation", () -> text(browser).contains("No account here signs in"));
 
             browser.open(URI.create(url + "/account/#security"));
@@ -318,18 +318,18 @@ class CloudAccountsIT {
             browser.find("[name=name]").sendKeys(name);
             browser.find("[name=password]").sendKeys(PASSWORD + "\n");
             browser.await("the sign-in", () -> browser.find("#sign-out").isDisplayed());
-            browser.find("[href='#storage']").click();
+            browser.clickOn("[href='#storage']");
             browser.await("the Storage page", () -> browser.find("[aria-label^='Add storage']").isDisplayed());
-            browser.find("[aria-label^='Add storage']").click();
+            browser.clickOn("[aria-label^='Add storage']");
             browser.await("the hint", () -> text(browser).contains("can also sign you in"));
-            consent(browser, () -> browser.driver.findElement(By.xpath("//button[.='Dropbox']")).click());
+            consent(browser, () -> browser.click(By.xpath("//button[.='Dropbox']")));
             browser.await("the new store", () -> text(browser).contains("Dropbox · unused"));
             assertThat(storeNames(name)).hasSize(1);
 
             browser.driver.manage().deleteAllCookies();
             browser.driver.navigate().refresh();
             browser.await("the form", () -> text(browser).contains("Dropbox"));
-            consent(browser, () -> browser.driver.findElement(By.linkText("Dropbox")).click());
+            consent(browser, () -> browser.click(By.linkText("Dropbox")));
             browser.await("the sign-in", () -> text(browser).contains(name));
             assertThat(browser.driver.getCurrentUrl()).isEqualTo(url + "/account/#storage");
         }
@@ -375,7 +375,7 @@ class CloudAccountsIT {
     private static void consent(Browser browser, Runnable leave) {
         leave.run();
         browser.await("the consent page", () -> text(browser).equals("Allow"));
-        browser.find("a").click();
+        browser.clickOn("a");
     }
 
     private static String text(Browser browser) {
