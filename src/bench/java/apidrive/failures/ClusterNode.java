@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 
 import apidrive.app.launch.WarProcess;
 import apidrive.app.postgres.EmbeddedDatabase;
+import apidrive.common.job.Threads;
 import apidrive.testing.Ports;
 
 /**
@@ -147,7 +148,7 @@ final class ClusterNode {
         process.kill();
     }
 
-    /** Sends SIGKILL to each PostgreSQL process separately, because each has its own process group. */
+    /** Sends SIGKILL to each process of the PostgreSQL for chunks, because each has its own process group. */
     void killPostgres() throws Exception {
         Optional<ProcessHandle> postmaster = postmaster();
         if (postmaster.isPresent()) {
@@ -174,8 +175,9 @@ final class ClusterNode {
         process.signal("CONT");
     }
 
-    /** Deletes all data of the node, which must be stopped. */
+    /** Kills the node's PostgreSQL servers, and deletes all its data. The node must be stopped. */
     void wipe() throws IOException {
+        killAllServers();
         deleteRecursively(data());
     }
 
@@ -196,7 +198,7 @@ final class ClusterNode {
         if (process != null) {
             resume();
             process.close();
-            killPostgres();
+            killAllServers();
         }
     }
 
@@ -212,6 +214,27 @@ final class ClusterNode {
 
     private Path data() {
         return folder.resolve("data");
+    }
+
+    /** Kills the servers for chunks and for the directory, including processes that they start meanwhile. */
+    private void killAllServers() {
+        boolean haveEnded = Threads.await(END_TIMEOUT, Duration.ofMillis(POLL_MILLIS), () -> {
+            List<ProcessHandle> left = ProcessHandle.allProcesses().filter(this::worksInDataFolder).toList();
+            left.forEach(ProcessHandle::destroyForcibly);
+            return left.isEmpty();
+        });
+        if (!haveEnded) {
+            throw new IllegalStateException("the PostgreSQL servers of node " + number + " do not end");
+        }
+    }
+
+    private boolean worksInDataFolder(ProcessHandle one) {
+        try {
+            return Files.readSymbolicLink(Path.of("/proc", Long.toString(one.pid()), "cwd"))
+                    .startsWith(data().toRealPath());
+        } catch (IOException e) {
+            return false;  // the process has ended or belongs to another user, or there is no data folder
+        }
     }
 
     /** Finds the postmaster through its pid file, ignoring another process that has reused the id. */

@@ -19,7 +19,6 @@ final class DiskLost implements Fault {
     public String inject(Cluster cluster, RandomGenerator random, Duration hold) throws Exception {
         ClusterNode node = Fault.randomNode(cluster, random);
         node.kill();
-        node.killPostgres();
         node.wipe();
         Thread.sleep(hold.plus(Cluster.HEAL_DELAY).toMillis());
         node.start();

@@ -3,7 +3,7 @@ package apidrive.failures;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/** Kills all PostgreSQL processes of a node. The node may start a new server, and is restarted at the end. */
+/** Kills the PostgreSQL for a node's chunks. The node may start a new server, and is restarted at the end. */
 final class PostgresKilled implements Fault {
     @Override
     public String name() {
