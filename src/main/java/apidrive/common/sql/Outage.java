@@ -38,6 +38,7 @@ public final class Outage {
 
     /** Returns OUTCOME_UNKNOWN for a request that may have changed something. Clients see {@code detail}. */
     public static ProblemException unknownOutcome(String detail, Throwable cause) {
-        return Problem.OUTCOME_UNKNOWN.because(detail + "; check the result, or repeat the request", RETRY, cause);
+        return Problem.OUTCOME_UNKNOWN.because(detail + "; check the result later, or repeat the request", RETRY,
+                cause);
     }
 }
