@@ -219,7 +219,7 @@ final class ClusterNode {
     /** Kills the servers for chunks and for the directory, including processes that they start meanwhile. */
     private void killAllServers() {
         boolean haveEnded = Threads.await(END_TIMEOUT, Duration.ofMillis(POLL_MILLIS), () -> {
-            List<ProcessHandle> left = ProcessHandle.allProcesses().filter(this::worksInDataFolder).toList();
+            List<ProcessHandle> left = ProcessHandle.allProcesses().filter(this::usesDataFolder).toList();
             left.forEach(ProcessHandle::destroyForcibly);
             return left.isEmpty();
         });
@@ -228,10 +228,12 @@ final class ClusterNode {
         }
     }
 
-    private boolean worksInDataFolder(ProcessHandle one) {
+    /** A server works in its folder; {@code initdb} and {@code pg_ctl} only name it. */
+    private boolean usesDataFolder(ProcessHandle one) {
         try {
-            return Files.readSymbolicLink(Path.of("/proc", Long.toString(one.pid()), "cwd"))
-                    .startsWith(data().toRealPath());
+            return commandLine(one.pid()).contains(data() + "/")
+                    || Files.readSymbolicLink(Path.of("/proc", Long.toString(one.pid()), "cwd"))
+                            .startsWith(data().toRealPath());
         } catch (IOException e) {
             return false;  // the process has ended or belongs to another user, or there is no data folder
         }

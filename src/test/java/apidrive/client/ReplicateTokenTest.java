@@ -23,7 +23,7 @@ class ReplicateTokenTest {
     private static final int CHUNKS = 20;
     private static final String COUNT = "SELECT count(*) FROM apidrive.chunk";
     private static final Map<String, String> SETTINGS = Map.of("public-access", "read", "allow-private-peers", "true",
-            "gossip-period", "PT0.1S");
+            "gossip-period", "PT0.5S");
 
     @TempDir
     private Path folder;

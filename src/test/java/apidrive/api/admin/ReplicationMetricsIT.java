@@ -36,7 +36,7 @@ class ReplicationMetricsIT {
     @BeforeAll
     static void start() {
         network = TestNetwork.start(3,
-                Map.of("allow-private-peers", "true", "gossip-period", "PT0.1S", "pool", "6", "heal-delay", "PT1H"));
+                Map.of("allow-private-peers", "true", "gossip-period", "PT0.5S", "pool", "6", "heal-delay", "PT1H"));
         one = network.node(0);
         admin = adminSession(one);
         for (int i = 0; i < CHUNKS; i++) {
