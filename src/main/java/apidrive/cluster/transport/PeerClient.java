@@ -2,7 +2,6 @@ package apidrive.cluster.transport;
 
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -15,10 +14,8 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 
@@ -62,14 +59,11 @@ import org.slf4j.LoggerFactory;
 public final class PeerClient implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerClient.class);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration RESOLVE_TIMEOUT = Duration.ofSeconds(3);
-    private static final Duration DNS_CACHE_TTL = Duration.ofSeconds(30);
     private static final Duration WARNING_INTERVAL = Duration.ofMinutes(10);
     // servers close idle connections after 20 s (Tomcat) or more
     private static final TimeValue IDLE_TIMEOUT = TimeValue.ofSeconds(10);
     private static final Duration IDLE_CHECK = Duration.ofSeconds(5);
     private static final int MAX_HOSTS = 10_000;
-    private static final int RESOLVERS = 4;
     private static final int MAX_CONNECTIONS = 64;  // to one peer
     private static final int SOCKET_BUFFER = 65_536;  // a chunk takes only one or two reads
 
@@ -79,8 +73,7 @@ public final class PeerClient implements AutoCloseable {
     private final MinimalHttpAsyncClient client;
     private final PoolingAsyncClientConnectionManager connections;
     private final ScheduledThreadPoolExecutor timer;
-    private final ThreadPoolExecutor resolvers;
-    private final Cache<String, CompletableFuture<InetAddress[]>> resolved;
+    private final HostResolver hosts;
     /** How many milliseconds each peer's clock is ahead of this node's, according to its last refusal. */
     private final Cache<URI, Long> clockOffsets = Caffeine.newBuilder().maximumSize(MAX_HOSTS)
             .executor(Runnable::run).build();
@@ -96,13 +89,9 @@ public final class PeerClient implements AutoCloseable {
         this.metrics = new PeerMetrics(metrics);
         this.timer = new ScheduledThreadPoolExecutor(1, Threads.named("apidrive-peer-timer"));
         timer.setRemoveOnCancelPolicy(true);
-        this.resolvers = new ThreadPoolExecutor(RESOLVERS, RESOLVERS, IDLE_CHECK.toSeconds(), TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(), Threads.named("apidrive-peer-resolver"));
-        resolvers.allowCoreThreadTimeOut(true);
-        this.resolved = Caffeine.newBuilder().maximumSize(MAX_HOSTS).expireAfterWrite(DNS_CACHE_TTL)
-                .executor(Runnable::run).build();
+        this.hosts = new HostResolver(addresses, timer);
         this.connections = PoolingAsyncClientConnectionManagerBuilder.create()
-                .setDnsResolver(OutgoingHttp.checked(this::checkedAddresses))
+                .setDnsResolver(OutgoingHttp.checked(hosts::checkedAddresses))
                 .setTlsStrategy(OutgoingHttp.tls().setSslContext(tls).buildAsync())
                 .setDefaultTlsConfig(TlsConfig.custom().setVersionPolicy(HttpVersionPolicy.FORCE_HTTP_1)
                         .setHandshakeTimeout(Timeout.of(CONNECT_TIMEOUT)).build())
@@ -163,7 +152,7 @@ public final class PeerClient implements AutoCloseable {
             timeoutTask.cancel(false);
             measurement.finish(bytes, failure);
         });
-        resolve(PeerAddress.stripBrackets(peer.getHost())).whenComplete((known, failure) -> {
+        hosts.resolve(PeerAddress.stripBrackets(peer.getHost())).whenComplete((known, failure) -> {
             if (failure != null) {
                 answer.completeExceptionally(translate(peer, failure));
             } else if (!answer.isDone()) {
@@ -180,7 +169,7 @@ public final class PeerClient implements AutoCloseable {
     public boolean mayCall(URI url) {
         try {
             addresses.parse(url.toString());
-            resolve(PeerAddress.stripBrackets(url.getHost())).get();
+            hosts.resolve(PeerAddress.stripBrackets(url.getHost())).get();
             return true;
         } catch (PeerFailure refused) {
             return false;
@@ -199,7 +188,7 @@ public final class PeerClient implements AutoCloseable {
     @Override
     public void close() {
         timer.shutdownNow();
-        resolvers.shutdownNow();
+        hosts.close();
         connections.close(CloseMode.IMMEDIATE);
         client.close(CloseMode.GRACEFUL);
     }
@@ -214,43 +203,6 @@ public final class PeerClient implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new PeerFailure(PeerFailure.Kind.UNREACHABLE, "this thread was interrupted", e);
         }
-    }
-
-    /** Resolves a host. Concurrent callers share one look-up; results are cached briefly, failures are not. */
-    private CompletableFuture<InetAddress[]> resolve(String host) {
-        CompletableFuture<InetAddress[]> known = resolved.getIfPresent(host);
-        if (known != null) {
-            return known;
-        }
-        CompletableFuture<InetAddress[]> lookup = new CompletableFuture<>();
-        CompletableFuture<InetAddress[]> running = resolved.asMap().putIfAbsent(host, lookup);
-        if (running != null) {
-            return running;
-        }
-        Future<?> timeoutTask = timer.schedule(() ->
-                lookup.completeExceptionally(new PeerFailure(PeerFailure.Kind.UNREACHABLE,
-                "the name " + host + " was not resolved in time", null)), RESOLVE_TIMEOUT.toNanos(),
-                TimeUnit.NANOSECONDS);
-        lookup.whenComplete((found, failure) -> {
-            timeoutTask.cancel(false);
-            if (failure != null) {
-                resolved.asMap().remove(host, lookup);
-            }
-        });
-        resolvers.execute(() -> {
-            try {
-                lookup.complete(addresses.resolve(host));
-            } catch (RuntimeException failure) {
-                lookup.completeExceptionally(failure);
-            }
-        });
-        return lookup;
-    }
-
-    private InetAddress[] checkedAddresses(String host) {
-        CompletableFuture<InetAddress[]> known = resolved.getIfPresent(host);
-        InetAddress[] found = known == null || known.isCompletedExceptionally() ? null : known.getNow(null);
-        return found == null ? addresses.resolve(host) : found.clone();
     }
 
     private void exchange(Request request, boolean isFirstAttempt) {
