@@ -78,8 +78,8 @@ public final class UnconfirmedReads implements AutoCloseable {
 
     /**
      * Returns when all reads so far would survive a failover; runs no statement if the last transaction has written.
-     * Otherwise throws OUTCOME_UNKNOWN if this thread has committed a write, which clients must not simply repeat, and
-     * else DIRECTORY_UNAVAILABLE or {@link SqlFailure}.
+     * Otherwise throws OUTCOME_UNKNOWN if this thread has committed a write, and else DIRECTORY_UNAVAILABLE or
+     * {@link SqlFailure}.
      */
     public void confirm() {
         try {
