@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
@@ -121,8 +120,7 @@ public final class HifadhiSpace {
 
     /** Returns the caller with the additional rights of the link that {@link #sign} created. */
     public static Caller withSignature(Caller caller, String signature) {
-        return new Caller(caller.name(), caller.client(), caller.isAdministrator(), caller.account(), caller.secret(),
-                Stream.concat(caller.otherSubjects().stream(), Stream.of(Subjects.link(signature))).toList());
+        return caller.withSubject(Subjects.link(signature));
     }
 
     /** Creates the group and its space, unless they exist. */

@@ -22,17 +22,19 @@ import apidrive.directory.FilePath;
  * @param secret          the {@link Subjects#secret} subject, which proves which public files the caller uploaded
  * @param otherSubjects   the caller's subjects besides its account, groups and secret
  * @param lockTokens      the tokens of WebDAV locks that the request contains
+ * @param credential      id of the token, app password, access key or OAuth grant that the client sent; empty for a
+ *                        session
  */
 public record Caller(String name, String client, boolean isAdministrator, Optional<UUID> account,
-        Optional<String> secret, List<String> otherSubjects, Set<UUID> lockTokens) {
+        Optional<String> secret, List<String> otherSubjects, Set<UUID> lockTokens, Optional<UUID> credential) {
     private static final String ACCOUNT_AND_GROUPS = """
             SELECT unnest(account || ARRAY(SELECT group_id FROM directory.membership WHERE member = account))
               FROM directory.account WHERE account = ? AND NOT is_disabled""";
 
-    /** A caller without lock tokens. */
+    /** A caller without lock tokens and without a credential. */
     public Caller(String name, String client, boolean isAdministrator, Optional<UUID> account,
             Optional<String> secret, List<String> otherSubjects) {
-        this(name, client, isAdministrator, account, secret, otherSubjects, Set.of());
+        this(name, client, isAdministrator, account, secret, otherSubjects, Set.of(), Optional.empty());
     }
 
     /** A client of SOS or dtfc, which has rights in the spaces of these protocols only. */
@@ -45,7 +47,12 @@ public record Caller(String name, String client, boolean isAdministrator, Option
     }
 
     public Caller withLockTokens(Set<UUID> tokens) {
-        return new Caller(name, client, isAdministrator, account, secret, otherSubjects, tokens);
+        return new Caller(name, client, isAdministrator, account, secret, otherSubjects, tokens, credential);
+    }
+
+    public Caller withSubject(String subject) {
+        return new Caller(name, client, isAdministrator, account, secret,
+                Stream.concat(otherSubjects.stream(), Stream.of(subject)).toList(), lockTokens, credential);
     }
 
     /** The subjects under which the caller may have uploaded public files and objects; new uploads use the first. */

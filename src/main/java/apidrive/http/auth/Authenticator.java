@@ -5,6 +5,7 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 import apidrive.common.config.PublicAccess;
 import apidrive.common.problem.ProblemException;
@@ -174,7 +175,8 @@ public final class Authenticator {
         }
         return new Caller(identity.map(Identity::name).orElse(Subjects.EVERYBODY), client,
                 identity.filter(Identity::isAdministrator).isPresent(), identity.flatMap(Identity::account),
-                secret.filter(text -> isAdmitted).map(Subjects::secret), subjects);
+                secret.filter(text -> isAdmitted).map(Subjects::secret), subjects, Set.of(),
+                identity.flatMap(Identity::token));
     }
 
     private static PublicAccess needed(HttpServletRequest request) {
