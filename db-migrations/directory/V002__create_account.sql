@@ -13,7 +13,7 @@ CREATE TABLE directory.account (
 );
 
 COMMENT ON TABLE directory.account IS 'One row per account of a person, and per group';
-COMMENT ON COLUMN directory.account.account IS 'Random id; a new account with the name of a deleted one has another id';
+COMMENT ON COLUMN directory.account.account IS 'Random id; a new account with a deleted one''s name has another id';
 COMMENT ON COLUMN directory.account.name IS 'Name for signing in, and name of the space';
 COMMENT ON COLUMN directory.account.display_name IS 'Name that other people see';
 COMMENT ON COLUMN directory.account.email IS 'Address for signing in and for reset links, in lower case; not verified';
@@ -67,6 +67,12 @@ CREATE TABLE directory.credential (
     application uuid        REFERENCES directory.application ON DELETE CASCADE,
     scope       text,
     encrypted_secret text   CHECK (encrypted_secret IS NULL OR kind = 'access-key'),
+    access      text        NOT NULL DEFAULT 'all' CHECK (access IN ('read', 'add', 'all')),
+    folder_space text,
+    folder_path  text,
+    folder_entry bigint,
+    CHECK (num_nulls(folder_space, folder_path, folder_entry) IN (0, 3)),
+    CHECK (NOT administers OR access = 'all' AND folder_entry IS NULL),
     CHECK ((kind = 'grant') = (application IS NOT NULL AND scope IS NOT NULL AND NOT administers)),
     CHECK (account IS NOT NULL OR kind IN ('token', 'link')),
     CHECK (kind <> 'link' OR ends_at IS NOT NULL)
@@ -76,6 +82,8 @@ CREATE TABLE directory.credential (
 CREATE INDEX credential_by_account ON directory.credential (account);
 -- Finds the grants to delete when their application is deleted.
 CREATE INDEX credential_by_application ON directory.credential (application);
+-- Finds out whether a credential is limited to a folder, which S3 then keeps although it is empty.
+CREATE INDEX credential_by_folder ON directory.credential (folder_entry) WHERE folder_entry IS NOT NULL;
 
 COMMENT ON TABLE directory.credential IS
     'One row per password, token, app password, access key, single-use link, or grant to an application';
@@ -96,6 +104,12 @@ COMMENT ON COLUMN directory.credential.used_at IS 'Last use, to the minute; null
 COMMENT ON COLUMN directory.credential.ends_at IS 'When the credential stops working; null: never';
 COMMENT ON COLUMN directory.credential.application IS 'Application that was granted access; null: not a grant';
 COMMENT ON COLUMN directory.credential.scope IS 'What a grant allows, separated by spaces: read, write, groups';
+COMMENT ON COLUMN directory.credential.access IS 'What it may do with files: read; read and add; or all';
+COMMENT ON COLUMN directory.credential.folder_space IS
+    'Name of the space of the only folder in which the credential works; null: it is not limited to a folder';
+COMMENT ON COLUMN directory.credential.folder_path IS 'Path of that folder when the credential was created';
+COMMENT ON COLUMN directory.credential.folder_entry IS
+    'Entry of that folder; the credential works only while this entry has this path';
 
 CREATE TABLE directory.session (
     id         uuid        NOT NULL PRIMARY KEY,

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 import apidrive.api.accounts.AccountResource;
+import apidrive.api.accounts.CredentialResource;
 import apidrive.api.accounts.EncryptionResource;
 import apidrive.api.accounts.ShareResource;
 import apidrive.api.accounts.SignInResource;
@@ -28,6 +29,7 @@ import apidrive.directory.account.AccessTokens;
 import apidrive.directory.account.AccountKeys;
 import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Applications;
+import apidrive.directory.account.CredentialLimits;
 import apidrive.directory.account.Credentials;
 import apidrive.directory.account.Grants;
 import apidrive.directory.account.LoginThrottle;
@@ -118,8 +120,9 @@ final class AccessModule implements AutoCloseable {
                 new SignInResource(authenticator, accounts, passwords, sessions, credentials,
                         new AccessTokens(jwts, sessions), config.access().isRegistrationOpen()),
                 new ShareAdminResource(shares),
-                new AccountResource(authenticator, accounts, passwords, sessions, credentials, accessKeys(database),
-                        spaces, clock),
+                new AccountResource(authenticator, accounts, passwords, sessions, spaces),
+                new CredentialResource(authenticator, credentials, accessKeys(database),
+                        new CredentialLimits(database), clock),
                 new UnfinishedUploadResource(authenticator, new Multiparts(directory, database)),
                 new EncryptionResource(authenticator, new AccountKeys(database), new EncryptedSpaces(database)),
                 new ShareResource(authenticator, shares, accounts, config.url(), clock),

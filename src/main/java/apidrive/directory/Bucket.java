@@ -27,6 +27,19 @@ public record Bucket(int space, long entry, Versioning versioning) {
         return require(connection, PathLookup.find(connection, path(space, name), caller), right);
     }
 
+    /** Finds a bucket in which the caller may see the keys that begin with its {@link #keyPrefix}. */
+    public static Bucket requireVisible(Connection connection, String space, String name, Caller caller)
+            throws SQLException {
+        FilePath folder = path(space, name).resolve(keyPrefix(space, name, caller));
+        return require(connection, PathLookup.find(connection, folder, caller), Right.SEE);
+    }
+
+    /** Returns the path below the bucket of the folder to which the caller is limited; otherwise an empty text. */
+    public static String keyPrefix(String space, String name, Caller caller) {
+        return caller.limit().path().filter(path(space, name)::contains)
+                .map(folder -> folder.toString().substring(name.length() + 1)).orElse("");
+    }
+
     /** Returns the bucket of a path, and checks a right to the path. Throws BUCKET_NOT_FOUND and FORBIDDEN. */
     public static Bucket require(Connection connection, Found found, Right right) throws SQLException {
         if (found.entries().size() < 2 || !found.inherited().has(Right.SEE)) {

@@ -68,7 +68,8 @@ public final class PathLookup {
     public static Found find(Connection connection, FilePath path, Caller caller) throws SQLException {
         List<Step> steps = Sql.rows(connection, FIND,
                 row -> new Step(row.getInt(1), row.getLong(2), row.getInt(3), row.getBoolean(4), Rights.of(row)),
-                path.space(), connection.createArrayOf("text", path.keys().toArray()), caller.subjects(connection));
+                path.space(), connection.createArrayOf("text", path.keys().toArray()),
+                caller.withoutLimit().subjects(connection));
         if (steps.isEmpty()) {
             return new Found(0, path, List.of(0L), Rights.NONE, Rights.NONE);
         }
@@ -82,8 +83,9 @@ public final class PathLookup {
                 own = own.or(step.granted());
             }
         }
-        return new Found(steps.get(0).space(), path, steps.stream().map(Step::entry).distinct().toList(), inherited,
-                inherited.or(own));
+        List<Long> entries = steps.stream().map(Step::entry).distinct().toList();
+        return new Found(steps.get(0).space(), path, entries, caller.limit().within(path, entries, inherited),
+                caller.limit().at(path, entries, inherited.or(own)));
     }
 
     /** Finds a file or folder that the caller may see. Throws FILE_NOT_FOUND. */

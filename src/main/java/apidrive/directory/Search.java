@@ -112,7 +112,11 @@ public final class Search {
 
     /** Returns where to search, the caller's own space first. Does not check rights. */
     private static Set<FilePath> places(Connection connection, Caller caller) throws SQLException {
-        Array subjects = connection.createArrayOf("text", caller.accountAndGroups(connection).toArray());
+        if (caller.limit().path().isPresent()) {
+            return Set.of(caller.limit().path().get());
+        }
+        Array subjects =
+                connection.createArrayOf("text", caller.withoutLimit().accountAndGroups(connection).toArray());
         Set<FilePath> places = new LinkedHashSet<>(Sql.rows(connection, SPACES,
                 row -> FilePath.parse(row.getString(1), ""), subjects, caller.account().orElse(null)));
         places.addAll(Sql.rows(connection, SHARES, row -> Share.of(row).path(), subjects));

@@ -173,6 +173,7 @@ public final class Spaces {
 
     /** Changes a private space. Throws NOT_FOUND unless the caller is its owner, a member or an administrator. */
     public void configure(String name, SpaceSettings settings, Caller caller) {
+        caller.requireSignIn();
         database.run(connection -> {
             if (Sql.run(connection, CONFIGURE, settings.maxVersions(), settings.copies().orElse(null),
                     settings.isCompressed(), name, caller.isAdministrator(), caller.subjects(connection)) == 0) {

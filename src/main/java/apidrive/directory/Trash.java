@@ -79,9 +79,10 @@ public final class Trash {
 
     /**
      * Returns at most {@code limit} items with numbers above {@code after} that the caller may delete, ascending by
-     * number.
+     * number. Throws FORBIDDEN for a limited credential, because an item is in no folder.
      */
     public List<Item> items(String space, Caller caller, long after, int limit) {
+        caller.limit().requireNone();
         return database.inSnapshot(connection -> {
             Found top = PathLookup.find(connection, FilePath.parse(space, ""), caller);
             return Sql.rows(connection, ITEMS, row -> item(space, row), top.space(), directory.now(), after,

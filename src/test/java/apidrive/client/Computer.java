@@ -34,10 +34,10 @@ public record Computer(Path home) {
         return run.err();
     }
 
-    /** Returns the arguments for a subcommand of {@code encryption} with this password. */
+    /** Returns the arguments for a subcommand of {@code encryption} with this encryption password. */
     public Object[] encryption(String password, Object... arguments) {
-        return Stream.of(new Object[] {"encryption"}, arguments, new Object[] {"--password-file", file(password)})
-                .flatMap(Stream::of).toArray();
+        return Stream.of(new Object[] {"encryption"}, arguments, new Object[] {"--password-file", file(password),
+            "--login-password-file", file(PASSWORD)}).flatMap(Stream::of).toArray();
     }
 
     /** Runs a command that must succeed, and returns its warnings. */

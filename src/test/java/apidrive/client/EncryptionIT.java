@@ -345,7 +345,7 @@ class EncryptionIT {
         assertThat(List.of(stranger.status("DELETE", KEYS + "/spaces/empty"),
                 stranger.status("GET", KEYS + "/spaces/empty/members"))).containsOnly(404);
         assertThat(stranger.read(KEYS)).doesNotContain("empty");
-        ada.ok("encryption", "stop", empty);
+        ada.ok(ada.encryption(PASSWORD, "stop", empty));
         ada.ok("mkdir", empty + "folder");
         assertThat(adaOnTheWeb.read(FILES + "empty/")).contains("\"Name\":\"folder\"");
     }

@@ -1,5 +1,7 @@
 package apidrive.testing;
 
+import java.util.stream.Stream;
+
 import apidrive.app.TestNode;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
@@ -29,6 +31,20 @@ public final class TestAccounts {
     /** Returns the token in an invitation or reset link. */
     public static String tokenOf(Document link) {
         return link.text("Url").orElseThrow().split("#")[1];
+    }
+
+    /** Creates a credential of this kind, and returns its secret. {@code members} may limit or name it. */
+    public static String credential(TestClient browser, String kind, Object... members) {
+        return browser.ok("POST", "/api/drive/account/credentials",
+                Stream.concat(Stream.of("Kind", kind, "Name", "test"), Stream.of(members)).toArray())
+                .text("Secret").orElseThrow();
+    }
+
+    /** Returns a JWT of a new session of a person whom {@link #invite} created. */
+    public static String jwt(TestClient browser) {
+        String name = browser.ok("GET", "/api/drive/session").text("Account").orElseThrow();
+        return browser.signedOut().ok("POST", "/api/drive/jwt", "Name", name, "Password", PASSWORD)
+                .text("AccessToken").orElseThrow();
     }
 
     /** Creates an app password for the account that is signed in. */

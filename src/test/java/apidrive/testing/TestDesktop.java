@@ -46,11 +46,10 @@ public final class TestDesktop implements AutoCloseable {
      * @param options such as {@code "--zone", "home"}, or {@code "--size", "2MB"}
      */
     public static TestDesktop register(TestNode node, TestClient owner, Path folder, Object... options) {
-        return register(node, owner.ok("POST", "/api/drive/account/credentials", "Kind", "token", "Name", "member")
-                .text("Secret").orElseThrow(), folder, options);
+        return register(node, TestAccounts.jwt(owner), folder, options);
     }
 
-    /** Registers a member of 1 GB with a token. With an administrator's token, {@code "--shared"} is an option. */
+    /** Registers a member of 1 GB with a JWT, or with an administrator's token, which allows {@code --shared}. */
     public static TestDesktop register(TestNode node, String token, Path folder, Object... options) {
         try {
             Path tokenFile = Files.writeString(Files.createDirectories(folder).resolve("token"), token);

@@ -1,12 +1,9 @@
 package apidrive.api.accounts;
 
-import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.NOT_FOUND;
 
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 
 import apidrive.api.files.FileDocuments;
 import apidrive.common.wire.Document;
@@ -14,29 +11,24 @@ import apidrive.common.wire.DriveRequest;
 import apidrive.common.wire.Format;
 import apidrive.directory.SpaceSettings;
 import apidrive.directory.Spaces;
-import apidrive.directory.account.AccessKeys;
 import apidrive.directory.account.Accounts;
-import apidrive.directory.account.Audit;
-import apidrive.directory.account.Credential;
-import apidrive.directory.account.Credentials;
 import apidrive.directory.account.Identity;
 import apidrive.directory.account.Passwords;
 import apidrive.directory.account.Sessions;
-import apidrive.directory.secret.TokenText;
+import apidrive.directory.right.Caller;
 import apidrive.http.Fields;
 import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 
-/** The caller's own account: its spaces, password, credentials and sessions. */
+/** The caller's own account: its spaces, password and sessions. */
 @Path("/api/drive/account")
 @Produces(Format.JSON_TYPE)
 public final class AccountResource {
@@ -44,21 +36,15 @@ public final class AccountResource {
     private final Accounts accounts;
     private final Passwords passwords;
     private final Sessions sessions;
-    private final Credentials credentials;
-    private final AccessKeys accessKeys;
     private final Spaces spaces;
-    private final InstantSource clock;
 
     public AccountResource(Authenticator authenticator, Accounts accounts, Passwords passwords, Sessions sessions,
-            Credentials credentials, AccessKeys accessKeys, Spaces spaces, InstantSource clock) {
+            Spaces spaces) {
         this.authenticator = authenticator;
         this.accounts = accounts;
         this.passwords = passwords;
         this.sessions = sessions;
-        this.credentials = credentials;
-        this.accessKeys = accessKeys;
         this.spaces = spaces;
-        this.clock = clock;
     }
 
     @GET
@@ -85,6 +71,7 @@ public final class AccountResource {
     @Path("spaces/{name}")
     @Consumes(Format.JSON_TYPE)
     public void configure(@PathParam("name") String name, Document body, @Context HttpServletRequest request) {
+        Caller caller = authenticator.requireCaller(request).requireSignIn();
         SpaceSettings old = settings(name, authenticator.require(request));
         Fields fields = new Fields(body).only("MaxVersions", "Copies", "IsCompressed");
         int versions = fields.number("MaxVersions", 1, SpaceSettings.MAX_VERSIONS).map(Long::intValue)
@@ -92,8 +79,7 @@ public final class AccountResource {
         Optional<Integer> copies = fields.has("Copies")
                 ? fields.number("Copies", 1, DriveRequest.MAX_COPIES).map(Long::intValue) : old.copies();
         boolean isCompressed = fields.flag("IsCompressed").orElse(old.isCompressed());
-        spaces.configure(name, new SpaceSettings(versions, copies, isCompressed),
-                authenticator.requireCaller(request));
+        spaces.configure(name, new SpaceSettings(versions, copies, isCompressed), caller);
     }
 
     @PUT
@@ -101,50 +87,14 @@ public final class AccountResource {
     @Consumes(Format.JSON_TYPE)
     public void changePassword(Document body, @Context HttpServletRequest request) {
         Fields fields = new Fields(body);
-        passwords.change(signedIn(request), fields.required("OldPassword"), fields.required("Password"),
-                authenticator.client(request));
-    }
-
-    @GET
-    @Path("credentials")
-    public List<Document> credentials(@Context HttpServletRequest request) {
-        return credentials.list(signedIn(request).account()).stream().map(one -> new Document()
-                .with("Id", one.id().toString()).with("Kind", one.kind().text()).with("Name", one.name())
-                .with("CreatedAt", one.createdAt()).with("UsedAt", one.usedAt().orElse(null))
-                .with("EndsAt", one.endsAt().orElse(null))).toList();
-    }
-
-    /** Creates a token, an app password or an access key. Only this answer contains the secret. */
-    @POST
-    @Path("credentials")
-    @Consumes(Format.JSON_TYPE)
-    public Document createCredential(Document body, @Context HttpServletRequest request) {
-        Identity identity = signedIn(request);
-        Fields fields = new Fields(body);
-        Credential.Kind kind = Credential.Kind.parse(fields.required("Kind")).filter(Credential.Kind::isToken)
-                .orElseThrow(() -> MALFORMED.because("Kind must be token, app-password or access-key"));
-        Credential.Draft draft = new Credential.Draft(identity.account(), kind, fields.required("Name"),
-                kind == Credential.Kind.TOKEN, fields.future("EndsAt", clock.instant()));
-        Audit.Actor actor = authenticator.actor(identity, request);
-        UUID session = identity.requireSession();
-        TokenText secret = kind == Credential.Kind.ACCESS_KEY ? accessKeys.create(session, draft, actor)
-                : credentials.create(session, draft, actor);
-        return new Document().with("Id", secret.id().toString()).with("Kind", kind.text()).with("Name", draft.name())
-                .with("User", kind == Credential.Kind.ACCESS_KEY ? secret.id().toString() : identity.name())
-                .with("Secret", secret.text());
-    }
-
-    @DELETE
-    @Path("credentials/{id}")
-    public void revoke(@PathParam("id") String id, @Context HttpServletRequest request) {
-        Identity identity = signedIn(request);
-        credentials.revoke(identity.account(), Fields.id(id), authenticator.actor(identity, request));
+        passwords.change(authenticator.requireSession(request), fields.required("OldPassword"),
+                fields.required("Password"), authenticator.client(request));
     }
 
     @GET
     @Path("sessions")
     public List<Document> sessions(@Context HttpServletRequest request) {
-        Identity identity = signedIn(request);
+        Identity identity = authenticator.requireSession(request);
         return sessions.list(identity.requireAccount()).stream().map(one -> new Document()
                 .with("Id", one.id().toString()).with("Client", one.device().client())
                 .with("UserAgent", one.device().userAgent()).with("CreatedAt", one.createdAt())
@@ -155,7 +105,7 @@ public final class AccountResource {
     @DELETE
     @Path("sessions/{id}")
     public void endSession(@PathParam("id") String id, @Context HttpServletRequest request) {
-        Identity identity = signedIn(request);
+        Identity identity = authenticator.requireSession(request);
         if (!sessions.signOut(identity.account(), Fields.id(id), authenticator.actor(identity, request))) {
             throw NOT_FOUND.because("you have no session " + id);
         }
@@ -166,11 +116,5 @@ public final class AccountResource {
             throw NOT_FOUND.because("you have no space '" + space + "'");
         }
         return spaces.settings(space);
-    }
-
-    private Identity signedIn(HttpServletRequest request) {
-        Identity identity = authenticator.require(request);
-        identity.requireSession();
-        return identity;
     }
 }

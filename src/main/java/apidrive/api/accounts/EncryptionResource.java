@@ -39,22 +39,32 @@ public final class EncryptionResource {
         this.spaces = spaces;
     }
 
+    /** A limited credential gets no envelopes, against which its holder could try passwords. */
     @GET
     public Document keys(@Context HttpServletRequest request) {
-        UUID account = account(request);
+        Authenticator.admitLimited(request);
+        Identity identity = authenticator.require(request);
+        UUID account = identity.requireAccount();
+        if (identity.limit().isLimited()) {
+            return new Document().with("Account", identity.name()).with("Key", null).with("Spaces", spaces.of(account)
+                    .stream().filter(space -> identity.limit().path().stream()
+                            .allMatch(folder -> folder.space().equals(space.name())))
+                    .map(space -> new Document().with("Name", space.name()).with("KeyId", space.keyId())
+                            .with("Sender", null).with("Envelope", null)).toList());
+        }
         Document key = keys.find(account).map(found -> new Document().with("PublicKey", found.publicKey())
                 .with("ByPassword", found.byPassword()).with("ByRecoveryKey", found.byRecoveryKey())).orElse(null);
         List<Document> encrypted = spaces.of(account).stream().map(space -> new Document().with("Name", space.name())
                 .with("KeyId", space.keyId()).with("Sender", space.sender().orElse(null))
                 .with("Envelope", space.envelope().orElse(null))).toList();
-        return new Document().with("Account", actor(request).name()).with("Key", key).with("Spaces", encrypted);
+        return new Document().with("Account", identity.name()).with("Key", key).with("Spaces", encrypted);
     }
 
     @POST
     @Path("key")
     @Consumes(Format.JSON_TYPE)
     public void createKey(Document body, @Context HttpServletRequest request) {
-        UUID account = account(request);
+        UUID account = signedInAccount(request);
         Fields fields = new Fields(body).only("PublicKey", "ByPassword", "ByRecoveryKey");
         keys.create(account, new AccountKeys.Key(publicKey(fields), fields.bytes("ByPassword", 1, MAX_ENVELOPE_BYTES),
                 fields.bytes("ByRecoveryKey", 1, MAX_ENVELOPE_BYTES)), actor(request));
@@ -80,13 +90,13 @@ public final class EncryptionResource {
     @Path("spaces/{name}")
     @Consumes(Format.JSON_TYPE)
     public void start(@PathParam("name") String name, Document body, @Context HttpServletRequest request) {
-        spaces.start(name, account(request), envelope(body), actor(request));
+        spaces.start(name, signedInAccount(request), envelope(body), actor(request));
     }
 
     @DELETE
     @Path("spaces/{name}")
     public void stop(@PathParam("name") String name, @Context HttpServletRequest request) {
-        spaces.stop(name, account(request), actor(request));
+        spaces.stop(name, signedInAccount(request), actor(request));
     }
 
     @GET
@@ -102,7 +112,7 @@ public final class EncryptionResource {
     @Consumes(Format.JSON_TYPE)
     public void give(@PathParam("name") String name, @PathParam("member") String member, Document body,
             @Context HttpServletRequest request) {
-        spaces.give(name, account(request), member, envelope(body), actor(request));
+        spaces.give(name, signedInAccount(request), member, envelope(body), actor(request));
     }
 
     private static EncryptedSpaces.Envelope envelope(Document body) {
@@ -120,11 +130,9 @@ public final class EncryptionResource {
         return authenticator.require(request).requireAccount();
     }
 
-    /** A stolen token must not be able to destroy keys. */
+    /** A stolen token must not be able to destroy keys, or to choose the ones that the owner will use. */
     private UUID signedInAccount(HttpServletRequest request) {
-        Identity identity = authenticator.require(request);
-        identity.requireSession();
-        return identity.requireAccount();
+        return authenticator.requireSession(request).requireAccount();
     }
 
     private Audit.Actor actor(HttpServletRequest request) {

@@ -72,6 +72,7 @@ public final class SignInResource {
     @DELETE
     @Path("session")
     public Response signOut(@Context HttpServletRequest request) {
+        Authenticator.admitLimited(request);
         Identity identity = authenticator.require(request);
         if (identity.account().isEmpty()) {  // the session is on the node that the client called, not in the directory
             return Response.temporaryRedirect(URI.create("../admin/session")).build();
@@ -149,6 +150,7 @@ public final class SignInResource {
                 .with("AccountId", account.map(one -> one.id().toString()).orElse(null))
                 .with("DisplayName", account.map(Account::displayName).orElse(name))
                 .with("IsAdministrator", identity.filter(Identity::isAdministrator).isPresent())
+                .with("IsSession", identity.flatMap(Identity::session).isPresent())
                 .with("Csrf", identity.flatMap(one -> cookie).map(AuthHeaders::csrfToken).orElse(null))
                 .with("PublicAccess", authenticator.publicAccess().text())
                 .with("Registration", isRegistrationOpen);

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 import apidrive.common.config.ProtocolName;
+import apidrive.common.problem.ProblemException;
 import apidrive.directory.account.Identity;
 import apidrive.directory.dav.DeadProperties;
 import apidrive.directory.dav.Locks;
@@ -67,6 +68,7 @@ public final class DavProtocol implements Protocol {
     }
 
     private Answer authenticateAndDispatch(HttpServletRequest http) throws IOException {
+        Authenticator.admitLimited(http);
         Optional<Identity> identity = AuthHeaders.isSafe(http) ? authenticator.find(http)
                 : Optional.of(authenticator.require(http));
         Caller caller = authenticator.caller(http, identity, Optional.empty());
@@ -78,7 +80,11 @@ public final class DavProtocol implements Protocol {
             throw UNAUTHENTICATED.because("sign in with your name and an app password");
         }
         request.requireIfHeader();
-        return dispatch(request);
+        try {
+            return dispatch(request);
+        } catch (ProblemException e) {
+            throw caller.limit().explain(e);
+        }
     }
 
     private Answer dispatch(DavRequest request) throws IOException {

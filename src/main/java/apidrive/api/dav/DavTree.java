@@ -20,7 +20,8 @@ import apidrive.directory.share.Share;
 
 /**
  * The tree that one caller sees: a root with a folder for each space. A share appears at its real path. The folders
- * above it, which the caller may not see, are virtual: they contain only the way to the caller's shares.
+ * above it, which the caller may not see, are virtual: they contain only the way to the caller's shares. The folder
+ * of a limited credential appears in the same way, and nothing else does.
  */
 record DavTree(DavQueries queries, Caller caller) {
     /** The folder that contains the spaces. No space has an empty name. */
@@ -37,7 +38,7 @@ record DavTree(DavQueries queries, Caller caller) {
     /** Finds a visible file or folder, or a virtual folder. */
     Optional<Resource> find(FilePath path) {
         FilePath folder = path.asFolder();
-        return findVisible(path).or(() -> folder.equals(ROOT) || received().anyMatch(folder::contains)
+        return findVisible(path).or(() -> folder.equals(ROOT) || ways().anyMatch(folder::contains)
                 ? Optional.of(virtual(folder)) : Optional.empty());
     }
 
@@ -74,19 +75,27 @@ record DavTree(DavQueries queries, Caller caller) {
     }
 
     private Stream<FilePath> virtualChildren(FilePath folder) {
+        if (folder.equals(ROOT) && caller.limit().folder().isPresent()) {
+            return ways().map(path -> FilePath.parse(path.space(), ""));
+        }
         if (folder.equals(ROOT)) {
             List<String> spaces = new ArrayList<>(caller.account().map(queries.spaces()::of).orElse(List.of()));
-            received().map(FilePath::space).forEach(spaces::add);
+            ways().map(FilePath::space).forEach(spaces::add);
             spaces.add("public");
             return spaces.stream().map(space -> FilePath.parse(space, ""));
         }
-        return received().filter(path -> folder.contains(path) && !folder.equals(path))
+        return ways().filter(path -> folder.contains(path) && !folder.equals(path))
                 .map(path -> new FilePath(path.space(), path.keys().subList(0, folder.keys().size() + 1)));
     }
 
-    private Stream<FilePath> received() {
-        return Stream.iterate(queries.shares().received(caller, new UUID(0, 0)), page -> !page.isEmpty(),
-                        page -> queries.shares().received(caller, page.get(page.size() - 1).id()))
+    /** Returns the files and folders to which virtual folders lead. */
+    private Stream<FilePath> ways() {
+        if (caller.limit().folder().isPresent()) {
+            return caller.limit().path().flatMap(this::findVisible).map(Resource::path).stream();
+        }
+        Caller account = caller.withoutLimit();
+        return Stream.iterate(queries.shares().received(account, new UUID(0, 0)), page -> !page.isEmpty(),
+                        page -> queries.shares().received(account, page.get(page.size() - 1).id()))
                 .flatMap(List::stream).map(Share::path);
     }
 

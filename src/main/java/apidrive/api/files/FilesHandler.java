@@ -61,7 +61,7 @@ public final class FilesHandler extends FileRoutes {
             if (!isPublic && (e.problem() == FILE_NOT_FOUND || e.problem() == FORBIDDEN)) {
                 parts.authenticator().require(http);  // many clients send their password only after a 401
             }
-            throw e;
+            throw drive.caller().limit().explain(e);
         }
     }
 

@@ -38,6 +38,7 @@ public final class SearchResource {
     @GET
     public Document find(@QueryParam("q") @DefaultValue("") String text,
             @QueryParam("limit") @DefaultValue("50") String limit, @Context HttpServletRequest request) {
+        Authenticator.admitLimited(request);
         authenticator.requireSignInUnlessPublic(request);
         Caller caller = authenticator.caller(request, Optional.empty());
         int maxMatches = (int) FileRequest.number("limit", limit, MAX_LIMIT);

@@ -1,5 +1,6 @@
 package apidrive.api.objects;
 
+import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.UNSUPPORTED_MEDIA_TYPE;
 
@@ -10,6 +11,8 @@ import java.util.OptionalLong;
 
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.common.tree.Label;
+import apidrive.directory.FilePath;
+import apidrive.directory.right.CredentialLimit;
 import apidrive.http.HttpDate;
 import apidrive.http.UploadRequest;
 import apidrive.http.auth.AuthHeaders;
@@ -92,6 +95,7 @@ public final class UploadResource {
         }
         rateLimit.requireRemaining(request, ObjectWriter.chunks(Math.min(uploads.maxBytes(), length.orElse(0))));
         String metadata = Optional.ofNullable(request.getHeader(METADATA)).orElse("");
+        authenticator.find(request).ifPresent(identity -> requireAllowed(identity.limit(), metadata));
         NewUploader client = NewUploader.of(request, authenticator);
         String id = uploads.create(length, UploadMetadata.label(metadata), metadata,
                 ObjectResource.writeConcern(chunks, copies, ack), client.uploader());
@@ -145,6 +149,19 @@ public final class UploadResource {
     public Response delete(@PathParam("id") String id) {
         uploads.terminate(id);
         return Response.noContent().build();
+    }
+
+    /** A limited credential may upload only what it could then save as a file. */
+    private static void requireAllowed(CredentialLimit limit, String metadata) {
+        boolean mayBePublic = limit.path().stream().allMatch(FilePath::isPublic);
+        if (limit.access() == CredentialLimit.Access.READ) {
+            throw limit.refusal();
+        }
+        if (limit.isLimited()
+                && !(UploadMetadata.isTemporary(metadata) && (mayBePublic || UploadMetadata.isPrivate(metadata)))) {
+            throw FORBIDDEN.because("the upload of a limited credential lives at most a day, and is public only if "
+                    + "its folder is; send the key private in " + METADATA);
+        }
     }
 
     private Response capabilities() {

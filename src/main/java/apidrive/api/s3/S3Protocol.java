@@ -13,6 +13,7 @@ import apidrive.api.s3.request.S3Request;
 import apidrive.api.s3.request.Signatures;
 import apidrive.api.s3.request.VerifiedBody;
 import apidrive.common.config.ProtocolName;
+import apidrive.common.problem.ProblemException;
 import apidrive.directory.account.AccessKeys;
 import apidrive.directory.right.Caller;
 import apidrive.http.AbortedResponseFilter;
@@ -104,6 +105,15 @@ public final class S3Protocol implements Protocol {
         keys.recordUse(request.identity());
         Features.check(request);
         Caller caller = authenticator.caller(http, Optional.of(request.identity()), Optional.empty());
+        try {
+            dispatch(http, request, caller, response);
+        } catch (ProblemException e) {
+            throw caller.limit().explain(e);
+        }
+    }
+
+    private void dispatch(HttpServletRequest http, S3Request request, Caller caller, HandlerResponse response)
+            throws IOException {
         S3Call call = new S3Call(request, drives.of(caller, http), request.identity().name());
         if (request.parameter("tagging").isPresent()) {
             new Tagging(storage, call).answer(response);

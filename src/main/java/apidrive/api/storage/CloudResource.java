@@ -44,7 +44,7 @@ public final class CloudResource {
     @POST
     @Consumes(Format.JSON_TYPE)
     public Document add(Document body, @Context HttpServletRequest request) {
-        Caller caller = authenticator.requireAccountOrAdministrator(request);
+        Caller caller = authenticator.requireAccountOrAdministrator(request).requireSignIn();
         Fields fields = new Fields(body).only("Space", "IsShared", "Kind", "Name", "Zone", "Url", "Bucket", "Region",
                 "AccessKey", "SecretKey", "User", "Password");
         Optional<String> space = space(fields);
@@ -64,7 +64,7 @@ public final class CloudResource {
     @Path("{id}/credentials")
     @Consumes(Format.JSON_TYPE)
     public void replaceCredentials(@PathParam("id") String id, Document body, @Context HttpServletRequest request) {
-        Caller caller = authenticator.requireAccountOrAdministrator(request);
+        Caller caller = authenticator.requireAccountOrAdministrator(request).requireSignIn();
         Fields fields = new Fields(body).only("Space", "IsShared", "AccessKey", "SecretKey", "User", "Password");
         Optional<String> space = space(fields);
         UUID wanted = Fields.id(id);

@@ -15,7 +15,7 @@ import apidrive.common.net.DesktopUrl;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.account.Identity;
+import apidrive.directory.right.Caller;
 import apidrive.directory.store.StoreAddress;
 import apidrive.directory.store.Stores;
 import apidrive.http.Fields;
@@ -52,10 +52,7 @@ public final class DesktopResource {
     @POST
     @Consumes(Format.JSON_TYPE)
     public Document register(Document body, @Context HttpServletRequest request) {
-        Identity identity = authenticator.require(request);
-        if (!identity.isAdministrator()) {
-            identity.requireAccount();
-        }
+        Caller caller = authenticator.requireAccountOrAdministrator(request).requireSignIn();
         Fields fields = new Fields(body).only("Name", "Space", "IsShared", "Zone", "Client");
         DesktopClient client = DesktopClient.parse(fields.text("Client").orElse(DesktopClient.APIDRIVE.text()))
                 .orElseThrow(() -> MALFORMED.because("Client must be apidrive or cloudstrype"));
@@ -64,16 +61,16 @@ public final class DesktopResource {
         Stores.Draft draft =
                 new Stores.Draft(address, fields.required("Name"), fields.text("Zone").orElse(""), Map.of());
         List<String> servers = servers(client, request.getServerName());
-        stores.add(space(fields, identity), draft, authenticator.requireCaller(request));
+        stores.add(space(fields, caller), draft, caller);
         Document answer = new Document().with("Id", address.id().toString()).with("Name", draft.name())
                 .with("Client", client.text()).with("Guid", guid.toString()).with("Servers", servers);
         return client == DesktopClient.APIDRIVE ? answer.with("Fingerprint", fingerprint.get().toString())
                 : answer;
     }
 
-    private static Optional<String> space(Fields fields, Identity identity) {
+    private static Optional<String> space(Fields fields, Caller caller) {
         if (!fields.flag("IsShared").orElse(false)) {
-            return Optional.of(fields.text("Space").orElse(identity.name()));
+            return Optional.of(fields.text("Space").orElse(caller.name()));
         }
         if (fields.text("Space").isPresent()) {
             throw MALFORMED.because("a shared member serves all spaces, so it has no Space");

@@ -49,7 +49,7 @@ public final class SpaceStorageResource {
     @Path("policy")
     @Consumes(Format.JSON_TYPE)
     public Document setPolicy(@PathParam("space") String space, Document body, @Context HttpServletRequest request) {
-        Caller caller = authenticator.requireAccountOrAdministrator(request);
+        Caller caller = authenticator.requireAccountOrAdministrator(request).requireSignIn();
         storage.setPolicy(space, PolicyDocuments.read(body), caller);
         return StatusDocuments.space(space, storage.status(space, caller), caller);
     }
@@ -58,7 +58,7 @@ public final class SpaceStorageResource {
     @Path("stores/{id}")
     public void remove(@PathParam("space") String space, @PathParam("id") String id,
             @Context HttpServletRequest request) {
-        Caller caller = authenticator.requireAccountOrAdministrator(request);
+        Caller caller = authenticator.requireAccountOrAdministrator(request).requireSignIn();
         stores.remove(Optional.of(space), Fields.id(id), caller);
     }
 

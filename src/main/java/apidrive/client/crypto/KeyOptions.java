@@ -9,6 +9,8 @@ import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Prompt;
 import apidrive.client.login.Login;
 import apidrive.client.login.ServerOptions;
+import apidrive.client.login.SessionOptions;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -24,11 +26,19 @@ final class KeyOptions extends ServerOptions {
             + "password, if the command needs it; - reads it from standard input. Default: ask.")
     private String passwordFile;
 
+    @Mixin
+    private SessionOptions session;
+
     private ServerKeys keys;
     private AccountKey own;
 
     KeyRoutes routes() {
         return new KeyRoutes(authenticated());
+    }
+
+    /** Changes keys on the server, which needs the password with which the user logs in. */
+    void change(SessionOptions.Action action) throws InterruptedException {
+        session.run(authenticated(), action);
     }
 
     Keyring keyring() {

@@ -53,6 +53,11 @@ public record Keyring(ServerUrl server) {
         }
     }
 
+    /** Whether this computer knows that a space is encrypted. */
+    public boolean knows(String space) {
+        return Files.exists(file(space));
+    }
+
     /** Whether this computer knows an encrypted space of the server, locked or not. */
     public boolean knowsAnySpace() {
         if (Files.notExists(folder())) {

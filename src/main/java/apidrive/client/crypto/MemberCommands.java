@@ -67,7 +67,8 @@ final class MemberCommands {
                             name + " must choose an encryption password first"));
             requireFingerprint(fingerprint, publicKey, name);
             AccountKey own = options.unlockAccountKey();
-            options.routes().give(space.name(), options.acceptedKey(space), own, name, publicKey);
+            SpaceKey key = options.acceptedKey(space);
+            options.change(session -> new KeyRoutes(session).give(space.name(), key, own, name, publicKey));
             options.print("To accept the key, " + name + " needs your fingerprint:\n"
                     + AccountKey.fingerprint(own.publicKey()));
         }
@@ -90,7 +91,8 @@ final class MemberCommands {
             AccountKey own = options.unlockAccountKey();
             if (!Arrays.equals(sender, own.publicKey())) {  // otherwise another device has accepted it
                 requireFingerprint(fingerprint, sender, space.sender());
-                options.routes().give(space.name(), key, own, options.keys().account(), own.publicKey());
+                options.change(session -> new KeyRoutes(session)
+                        .give(space.name(), key, own, options.keys().account(), own.publicKey()));
             }
             options.keyring().store(space.name(), key);
             options.print("drive:@" + space.name() + "/ is unlocked.");

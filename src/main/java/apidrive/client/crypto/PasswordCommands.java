@@ -4,7 +4,6 @@ import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Prompt;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The subcommands of {@code encryption} for the key pair of an account. */
@@ -30,6 +29,10 @@ final class PasswordCommands {
                     Do not reuse the password with which you log in: the server sees that one.
                     """);
             String password = options.firstPassword();
+            options.change(session -> createKeyPair(new KeyRoutes(session), password));
+        }
+
+        private void createKeyPair(KeyRoutes routes, String password) throws InterruptedException {
             String recoveryKey = UnlockSecret.newRecoveryKey();
             AccountKey own = AccountKey.generate();
             // Printed first: the server may store the key pair although its answer is lost.
@@ -40,7 +43,7 @@ final class PasswordCommands {
 
                     Print it or write it down now, and keep it secret. It is not shown again.
                     """.formatted(options.keys().account(), options.server(), recoveryKey));
-            options.routes().createKeyPair(own, password, recoveryKey);
+            routes.createKeyPair(own, password, recoveryKey);
             options.print("Your encryption password is set. Your fingerprint, which is no secret, is\n"
                     + AccountKey.fingerprint(own.publicKey()));
         }
@@ -48,9 +51,6 @@ final class PasswordCommands {
 
     @Command(name = "password", description = "Changes your encryption password.")
     static final class Change extends KeyCommand {
-        @Mixin
-        private SessionOptions session;
-
         @Option(names = NEW_FILE, paramLabel = "FILE", description = NEW_FILE_HELP)
         private String newPasswordFile;
 
@@ -58,16 +58,13 @@ final class PasswordCommands {
         void run() throws InterruptedException {
             AccountKey own = options.unlockAccountKey();
             String password = KeyOptions.newPassword(NEW_FILE, newPasswordFile);
-            session.run(options, routes -> routes.changePassword(own, password));
+            options.change(session -> new KeyRoutes(session).changePassword(own, password));
             options.print(CHANGED);
         }
     }
 
     @Command(name = "recover", description = "Sets a new encryption password with your recovery key.")
     static final class Recover extends KeyCommand {
-        @Mixin
-        private SessionOptions session;
-
         @Option(names = "--recovery-key-file", paramLabel = "FILE",
                 description = "File whose first line is the recovery key. Default: ask.")
         private String recoveryKeyFile;
@@ -80,7 +77,7 @@ final class PasswordCommands {
             AccountKey own = options.keys().requireKeyPair()
                     .openByRecoveryKey(Prompt.secret("Recovery key", "--recovery-key-file", recoveryKeyFile));
             String password = KeyOptions.newPassword(NEW_FILE, newPasswordFile);
-            session.run(options, routes -> routes.changePassword(own, password));
+            options.change(session -> new KeyRoutes(session).changePassword(own, password));
             options.print(CHANGED);
         }
     }
@@ -88,12 +85,9 @@ final class PasswordCommands {
     @Command(name = "reset", description = {"Deletes your keys for all encrypted spaces, for good.",
         "Members must then give you the keys of their spaces again. Fails if only you have the key of a space."})
     static final class Reset extends KeyCommand {
-        @Mixin
-        private SessionOptions session;
-
         @Override
         void run() throws InterruptedException {
-            session.run(options, KeyRoutes::deleteKeyPair);
+            options.change(session -> new KeyRoutes(session).deleteKeyPair());
             options.print("Your keys are deleted from the server. To begin again, run apidrive encryption setup.");
         }
     }

@@ -23,7 +23,8 @@ final class SpaceCommands {
         void run() throws IOException, InterruptedException {
             String space = options.spaceName(path);
             SpaceKey key = SpaceKey.random();
-            options.routes().start(space, key, options.unlockAccountKey());
+            AccountKey own = options.unlockAccountKey();
+            options.change(session -> new KeyRoutes(session).start(space, key, own));
             options.keyring().store(space, key);
             options.print("drive:@" + space + "/ is encrypted, and unlocked on this computer.\nWithout your "
                     + "encryption password or your recovery key, you cannot get its files back.");
@@ -74,7 +75,7 @@ final class SpaceCommands {
         @Override
         void run() throws IOException, InterruptedException {
             String space = options.encryptedSpace(path).name();
-            options.routes().stop(space);
+            options.change(session -> new KeyRoutes(session).stop(space));
             options.keyring().forget(space);
             options.print("drive:@" + space + "/ is no longer encrypted. The server can read what you store there.");
         }

@@ -24,8 +24,8 @@ import picocli.CommandLine.Mixin;
 /** {@code member}: lends disk space until the process ends or its thread is interrupted. Killing it is safe. */
 @Command(name = "member", mixinStandardHelpOptions = true,
     description = {"Lends disk space of this computer to your drive, until you stop it.",
-        "The first start registers the member with your login, and saves its identity in DIR. Later starts need only "
-            + "--path and --size."})
+        "The first start asks for your password, registers the member, and saves its identity in DIR. Later starts "
+            + "need only --path and --size."})
 public final class DesktopCommand extends Subcommand {
     private static final String LOCK_FILE = "member.lock";
 

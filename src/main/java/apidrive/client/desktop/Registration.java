@@ -10,14 +10,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 
 import apidrive.client.http.NodeQuery;
 import apidrive.client.http.ServerUrl;
 import apidrive.client.login.Login;
+import apidrive.client.login.SessionOptions;
 import apidrive.client.login.TokenFile;
 import apidrive.common.net.DesktopUrl;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Finds the identity of a member: in its folder, in its settings, or by registering it. */
@@ -42,6 +45,9 @@ final class Registration {
     @Option(names = "--fingerprint", paramLabel = "HEX", description = "With ssl:// and a GUID: the fingerprint of "
             + "the server's key, from the answer to the registration.")
     private String fingerprint;
+
+    @Mixin
+    private SessionOptions session;
 
     /** Returns the identity. Saves a new one in the folder, unless the member acts as Cloudstrype's client. */
     DesktopIdentity identity(DesktopSettings settings, Path folder, PrintWriter out)
@@ -71,10 +77,12 @@ final class Registration {
     private DesktopIdentity register(ServerUrl server, String name, PrintWriter out) throws InterruptedException {
         String token = tokenFile != null ? TokenFile.read(tokenFile) : Login.at(server).map(Login::token)
                 .orElseThrow(() -> usage("run apidrive login " + server + " first, or use --token-file"));
-        Document answer = new NodeQuery(server, token).via(Login.nodes(server, out))
-                .send("POST", server.api("storage/members"), new Document()
-                        .with("Name", name).with("Space", space).with("IsShared", isShared).with("Zone", zone));
-        DesktopIdentity identity = DesktopIdentity.parse(answer, Optional.of(server), "the answer of " + server);
+        Document member = new Document().with("Name", name).with("Space", space).with("IsShared", isShared)
+                .with("Zone", zone);
+        AtomicReference<Document> answer = new AtomicReference<>();
+        session.runForStores(new NodeQuery(server, token).via(Login.nodes(server, out)),
+                query -> answer.set(query.send("POST", server.api("storage/members"), member)));
+        DesktopIdentity identity = DesktopIdentity.parse(answer.get(), Optional.of(server), "the answer of " + server);
         out.println("registered as '" + name + "' at " + server);
         return identity;
     }

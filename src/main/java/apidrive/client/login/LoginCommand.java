@@ -12,6 +12,7 @@ import apidrive.client.cli.Prompt;
 import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.UserFolders;
 import apidrive.client.crypto.Keyring;
+import apidrive.client.files.DrivePath;
 import apidrive.client.http.DriveNodes;
 import apidrive.client.http.Http;
 import apidrive.client.http.NodeQuery;
@@ -27,7 +28,8 @@ import picocli.CommandLine.Parameters;
     "Logs in to a server, so that other commands need no --server.",
     "Saves a token for this computer, but not your password. Replaces an earlier login."}, footer = {
     "  apidrive login https://drive.example.org",
-    "  apidrive login https://drive.example.org --user ada --password-file -"})
+    "  apidrive login https://drive.example.org --user ada --password-file -",
+    "  apidrive login https://drive.example.org --folder drive:/backups/ --access add"})
 public final class LoginCommand extends Subcommand {
     @Parameters(paramLabel = "URL", description = "The server, such as https://drive.example.org.")
     private ServerUrl server;
@@ -38,6 +40,14 @@ public final class LoginCommand extends Subcommand {
     @Option(names = "--password-file", paramLabel = "FILE", description = "File whose first line is your password; - "
             + "reads it from standard input. Default: ask for it.")
     private String passwordFile;
+
+    @Option(names = "--folder", paramLabel = "PATH", description = "Limits the token to a folder that exists, such as "
+            + "drive:/backups/ or drive:@team/.")
+    private String folder;
+
+    @Option(names = "--access", paramLabel = "LEVEL", description = "Limits the token: read; or add, which also adds "
+            + "files, but never overwrites, renames or deletes. Default: all.")
+    private String access;
 
     private DriveNodes nodes;
 
@@ -52,12 +62,13 @@ public final class LoginCommand extends Subcommand {
             throw new CommandFailure(ExitCode.USAGE, "you have encrypted spaces on " + server + ", so log in with the "
                     + "name of your account instead of your e-mail address");
         }
+        Document request = tokenRequest(name);
         Document credentials = new Document().with("Name", name).with("Password", Prompt.password(passwordFile));
         nodes = Login.nodes(server, err());
         Document session = new NodeQuery(server, Tokens.NONE).via(nodes).send("POST", server.api("jwt"), credentials);
         String jwt = member(session, "AccessToken");
         try {
-            save(createToken(jwt, name));
+            save(createToken(jwt, name, request));
         } finally {
             revoke(server, jwt, "the session that created the token");
         }
@@ -70,9 +81,27 @@ public final class LoginCommand extends Subcommand {
         return ExitCode.DONE;
     }
 
+    private Document tokenRequest(String name) {
+        Document request = new Document().with("Kind", "token").with("Name", "apidrive on " + computerName())
+                .with("Access", access);
+        if (folder == null) {
+            return request;
+        }
+        DrivePath path;
+        try {
+            path = DrivePath.parse(folder);
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailure(ExitCode.USAGE, e.getMessage());
+        }
+        if (!path.path().isEmpty() && new Keyring(server).knows(path.space().orElse(name))) {
+            throw new CommandFailure(ExitCode.USAGE, "the names in an encrypted space are secret, so --folder must "
+                    + "name the whole space");
+        }
+        return request.with("Space", path.space().orElse(null)).with("Path", path.path());
+    }
+
     /** Refuses a token for another account: {@code drive:/} would then be a space that may not be encrypted. */
-    private Login createToken(String jwt, String name) throws InterruptedException {
-        Document request = new Document().with("Kind", "token").with("Name", "apidrive on " + computerName());
+    private Login createToken(String jwt, String name, Document request) throws InterruptedException {
         Document token = new NodeQuery(server, jwt).via(nodes)
                 .send("POST", server.api("account/credentials"), request);
         Login login = new Login(server, member(token, "User"), member(token, "Secret"));
@@ -95,7 +124,8 @@ public final class LoginCommand extends Subcommand {
             revoke(server, login.token(), "the new token");
             throw new CommandFailure(ExitCode.FAILED, "the login cannot be saved: " + e);
         }
-        out().println("Logged in as " + login + ". drive:/ is your private space.");
+        out().println("Logged in as " + login + (folder == null ? ". drive:/ is your private space."
+                : ". Only " + folder + " is open to this computer."));
     }
 
     private void revoke(ServerUrl issuer, String token, String description) throws InterruptedException {

@@ -2,6 +2,7 @@ package apidrive.client.storage;
 
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Subcommand;
+import apidrive.client.login.SessionOptions;
 import apidrive.common.wire.Document;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -18,12 +19,17 @@ abstract class AddCloudCommand extends Subcommand {
     @Mixin
     private StoreOptions options;
 
+    @Mixin
+    private SessionOptions session;
+
     /** Returns the kind, address and credentials of the store. */
     abstract Document cloud();
 
     @Override
     public Integer call() throws InterruptedException {
-        options.add(cloud().with("Name", name).with("Zone", zone));
+        Document cloud = options.withOwner(cloud().with("Name", name).with("Zone", zone));
+        session.runForStores(options.authenticated(),
+                query -> query.send("POST", options.server().api("storage/clouds"), cloud));
         out().println("Added " + name + ". apidrive storage policy decides whether it is used.");
         return ExitCode.DONE;
     }

@@ -5,6 +5,7 @@ import java.util.regex.Pattern;
 
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Subcommand;
+import apidrive.client.login.SessionOptions;
 import apidrive.common.wire.Document;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,11 +45,14 @@ final class PolicyCommand extends Subcommand {
     @Mixin
     private SpaceOptions options;
 
+    @Mixin
+    private SessionOptions session;
+
     @Override
     public Integer call() throws InterruptedException {
         Document policy = layout().with("Location", location).with("MinBytes", minBytes).with("MinAge", minAge);
-        StatusText.printSpace(options.authenticated().send("PUT", options.spaceUrl("/policy"), policy),
-                out());
+        session.runForStores(options.authenticated(),
+                query -> StatusText.printSpace(query.send("PUT", options.spaceUrl("/policy"), policy), out()));
         return ExitCode.DONE;
     }
 

@@ -1,9 +1,11 @@
 package apidrive.client.storage;
 
+import java.net.URI;
 import java.util.Map;
 
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Subcommand;
+import apidrive.client.login.SessionOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -18,9 +20,13 @@ final class RemoveCommand extends Subcommand {
     @Mixin
     private StoreOptions options;
 
+    @Mixin
+    private SessionOptions session;
+
     @Override
     public Integer call() throws InterruptedException {
-        options.authenticated().delete(options.storeUrl(name, ""), Map.of());
+        URI store = options.storeUrl(name, "");
+        session.runForStores(options.authenticated(), query -> query.delete(store, Map.of()));
         out().println("Removing " + name + ". Keep it working until apidrive storage no longer "
                 + "lists it.");
         return ExitCode.DONE;

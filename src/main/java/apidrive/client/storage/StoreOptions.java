@@ -33,10 +33,9 @@ final class StoreOptions extends SpaceOptions {
         return authenticated().get(server().api(SHARED), answer -> Format.JSON.readDocuments(answer.body()));
     }
 
-    /** Adds a cloud store, which the server tests first. */
-    void add(Document cloud) throws InterruptedException {
-        authenticated().send("POST", server().api("storage/clouds"),
-                isShared() ? cloud.with("IsShared", true) : cloud.with("Space", space()));
+    /** Adds to a request whose store it is. */
+    Document withOwner(Document cloud) throws InterruptedException {
+        return isShared() ? cloud.with("IsShared", true) : cloud.with("Space", space());
     }
 
     /** Returns the URL of the store with this name, followed by {@code suffix}. Throws a {@link CommandFailure}. */

@@ -6,6 +6,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.directory.right.CredentialLimit;
+
 /**
  * A credential without its secret.
  *
@@ -17,7 +19,7 @@ public record Credential(UUID id, Kind kind, String name, Identity identity, Ins
         Optional<Instant> usedAt, Optional<Instant> endsAt) {
     /** The kinds of random secrets. */
     public enum Kind {
-        /** Has all rights of its account, including any administrator rights. */
+        /** Unless it is limited, has all rights of its account, including any administrator rights. */
         TOKEN,
         /** For programs that ask for a name and a password. Never allows administration. */
         APP_PASSWORD,
@@ -45,9 +47,14 @@ public record Credential(UUID id, Kind kind, String name, Identity identity, Ins
 
     /** A new credential. Without an account it belongs to the node. Throws MALFORMED for a bad name. */
     public record Draft(Optional<UUID> account, Kind kind, String name, boolean administers,
-            Optional<Instant> endsAt) {
+            Optional<Instant> endsAt, CredentialLimit limit) {
         public Draft {
             name = Account.label(name);
+        }
+
+        /** A credential without a limit. */
+        public Draft(Optional<UUID> account, Kind kind, String name, boolean administers, Optional<Instant> endsAt) {
+            this(account, kind, name, administers, endsAt, CredentialLimit.NONE);
         }
 
         /** A token of the node, which works until it is revoked. */

@@ -15,6 +15,8 @@ import java.util.UUID;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
+import apidrive.directory.FilePath;
+import apidrive.directory.right.CredentialLimit;
 import apidrive.directory.secret.TokenText;
 
 /**
@@ -24,12 +26,13 @@ import apidrive.directory.secret.TokenText;
 public final class Credentials {
     private static final int MAX_PER_ACCOUNT = 200;
     private static final String INSERT = """
-            INSERT INTO directory.credential (id, account, kind, name, hash, administers, ends_at)
-            VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO NOTHING""";
+            INSERT INTO directory.credential (id, account, kind, name, hash, administers, ends_at,
+                                              access, folder_space, folder_path, folder_entry)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?::bigint) ON CONFLICT (id) DO NOTHING""";
     private static final String SELECT = """
             SELECT id, kind, credential.name, COALESCE(account.name, credential.name) AS holder, account,
                    administers AND is_administrator IS NOT FALSE AS acts_as_administrator, credential.created_at,
-                   used_at, ends_at, hash, encrypted_secret
+                   used_at, ends_at, hash, encrypted_secret, access, folder_space, folder_path, folder_entry
               FROM directory.credential LEFT JOIN directory.account USING (account)
              WHERE kind <> 'password' AND is_disabled IS NOT TRUE AND (ends_at IS NULL OR ends_at > now())
             """;
@@ -59,8 +62,11 @@ public final class Credentials {
 
     /** Stores a credential with this secret, in the caller's transaction. Throws MALFORMED if its id is in use. */
     public static TokenText insert(Connection connection, TokenText text, Credential.Draft draft) throws SQLException {
+        CredentialLimit limit = draft.limit();
         if (Sql.run(connection, INSERT, text.id(), draft.account().orElse(null), draft.kind().text(), draft.name(),
-                text.hash(), draft.administers(), draft.endsAt().orElse(null)) == 0) {
+                text.hash(), draft.administers(), draft.endsAt().orElse(null), limit.access().text(),
+                limit.path().map(FilePath::space).orElse(null), limit.path().map(FilePath::toString).orElse(null),
+                limit.folder().map(CredentialLimit.Folder::entry).orElse(null)) == 0) {
             throw MALFORMED.because("this token exists already");
         }
         return text;
@@ -133,7 +139,7 @@ public final class Credentials {
         UUID id = row.getObject("id", UUID.class);
         Identity identity = new Identity(row.getString("holder"),
                 Optional.ofNullable(row.getObject("account", UUID.class)), row.getBoolean("acts_as_administrator"),
-                Optional.empty(), Optional.of(id));
+                Optional.empty(), Optional.of(id), CredentialLimits.read(row));
         return new Credential(id, Credential.Kind.parse(row.getString("kind")).orElseThrow(), row.getString("name"),
                 identity, Instants.instant(row, "created_at"), Instants.nullable(row, "used_at"),
                 Instants.nullable(row, "ends_at"));

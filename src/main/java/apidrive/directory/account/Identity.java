@@ -5,15 +5,24 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.directory.right.CredentialLimit;
+
 /**
  * An authenticated client.
  *
  * @param name    name of the account; without one, name of the node's token or link
  * @param session id of the session, if the client sent a cookie or a JWT
  * @param token   id of the credential, if the client sent a token, an app password or an access key
+ * @param limit   the limit of that credential
  */
 public record Identity(String name, Optional<UUID> account, boolean isAdministrator, Optional<UUID> session,
-        Optional<UUID> token) {
+        Optional<UUID> token, CredentialLimit limit) {
+    /** An identity with all rights of its account. */
+    public Identity(String name, Optional<UUID> account, boolean isAdministrator, Optional<UUID> session,
+            Optional<UUID> token) {
+        this(name, account, isAdministrator, session, token, CredentialLimit.NONE);
+    }
+
     /** An identity that another node has authenticated. */
     public Identity(String name, Optional<UUID> account, boolean isAdministrator) {
         this(name, account, isAdministrator, Optional.empty(), Optional.empty());

@@ -100,6 +100,9 @@ public final class Locks {
                     .find(connection, FilePath.parse(path.space(), ""), caller).rights().has(Right.CHANGE)) {
                 throw FORBIDDEN.because("the lock belongs to another account");
             }
+            if (caller.limit().isLimited() && !locks.isEmpty()) {  // it may belong to another program of the account
+                requireChange(change, locks.get(0).path(), caller);
+            }
             LockRows.delete(connection, space, locks);
             return !locks.isEmpty();
         });

@@ -1,5 +1,7 @@
 package apidrive.directory.right;
 
+import static apidrive.common.problem.Problem.FORBIDDEN;
+
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -24,9 +26,11 @@ import apidrive.directory.FilePath;
  * @param lockTokens      the tokens of WebDAV locks that the request contains
  * @param credential      id of the token, app password, access key or OAuth grant that the client sent; empty for a
  *                        session
+ * @param limit           the limit of that credential, which {@link apidrive.directory.PathLookup} applies
  */
 public record Caller(String name, String client, boolean isAdministrator, Optional<UUID> account,
-        Optional<String> secret, List<String> otherSubjects, Set<UUID> lockTokens, Optional<UUID> credential) {
+        Optional<String> secret, List<String> otherSubjects, Set<UUID> lockTokens, Optional<UUID> credential,
+        CredentialLimit limit) {
     private static final String ACCOUNT_AND_GROUPS = """
             SELECT unnest(account || ARRAY(SELECT group_id FROM directory.membership WHERE member = account))
               FROM directory.account WHERE account = ? AND NOT is_disabled""";
@@ -34,7 +38,8 @@ public record Caller(String name, String client, boolean isAdministrator, Option
     /** A caller without lock tokens and without a credential. */
     public Caller(String name, String client, boolean isAdministrator, Optional<UUID> account,
             Optional<String> secret, List<String> otherSubjects) {
-        this(name, client, isAdministrator, account, secret, otherSubjects, Set.of(), Optional.empty());
+        this(name, client, isAdministrator, account, secret, otherSubjects, Set.of(), Optional.empty(),
+                CredentialLimit.NONE);
     }
 
     /** A client of SOS or dtfc, which has rights in the spaces of these protocols only. */
@@ -47,12 +52,30 @@ public record Caller(String name, String client, boolean isAdministrator, Option
     }
 
     public Caller withLockTokens(Set<UUID> tokens) {
-        return new Caller(name, client, isAdministrator, account, secret, otherSubjects, tokens, credential);
+        return new Caller(name, client, isAdministrator, account, secret, otherSubjects, tokens, credential, limit);
     }
 
     public Caller withSubject(String subject) {
         return new Caller(name, client, isAdministrator, account, secret,
-                Stream.concat(otherSubjects.stream(), Stream.of(subject)).toList(), lockTokens, credential);
+                Stream.concat(otherSubjects.stream(), Stream.of(subject)).toList(), lockTokens, credential, limit);
+    }
+
+    /** Returns the caller with all rights of its account. The code that calls this must apply the limit itself. */
+    public Caller withoutLimit() {
+        return new Caller(name, client, isAdministrator, account, secret, otherSubjects, lockTokens, credential,
+                CredentialLimit.NONE);
+    }
+
+    /**
+     * Returns this caller, if it may decide about stores, storage policies and settings of spaces; otherwise throws
+     * FORBIDDEN. A stolen credential could move all files to the thief's store. An administrator's token is enough,
+     * because it can reset every password anyway.
+     */
+    public Caller requireSignIn() {
+        if (credential.isPresent() && !isAdministrator) {
+            throw FORBIDDEN.because("sign in with your password for this; a token, app password or key is not enough");
+        }
+        return this;
     }
 
     /** The subjects under which the caller may have uploaded public files and objects; new uploads use the first. */
@@ -60,17 +83,23 @@ public record Caller(String name, String client, boolean isAdministrator, Option
         return Stream.concat(account.map(Subjects::account).stream(), secret.stream()).toList();
     }
 
-    /** Returns all subjects of the caller. Groups are read now, because they can change during a long upload. */
+    /**
+     * Returns all subjects of the caller. Groups are read now, because they can change during a long upload. A limited
+     * credential has none, so a statement that knows nothing of limits gives it nothing.
+     */
     public Array subjects(Connection connection) throws SQLException {
+        if (limit.isLimited()) {
+            return connection.createArrayOf("text", new String[0]);
+        }
         List<String> subjects = new ArrayList<>(otherSubjects);
         secret.ifPresent(subjects::add);
         subjects.addAll(accountAndGroups(connection));
         return connection.createArrayOf("text", subjects.toArray());
     }
 
-    /** Returns the subjects of the caller's account and its groups; none if the account is disabled. */
+    /** Returns the subjects of the caller's account and its groups; none if it is disabled, or if limited. */
     public List<String> accountAndGroups(Connection connection) throws SQLException {
-        return account.isEmpty() ? List.of() : Sql.rows(connection, ACCOUNT_AND_GROUPS,
+        return account.isEmpty() || limit.isLimited() ? List.of() : Sql.rows(connection, ACCOUNT_AND_GROUPS,
                 row -> Subjects.account(row.getObject(1, UUID.class)), account.get());
     }
 

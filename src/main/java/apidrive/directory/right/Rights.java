@@ -60,6 +60,11 @@ public record Rights(Set<Right> granted) {
         }
     }
 
+    Rights and(Rights other) {
+        return other.granted.containsAll(granted) ? this
+                : new Rights(granted.stream().filter(other::has).collect(Collectors.toSet()));
+    }
+
     public Rights or(Rights other) {
         return new Rights(Stream.concat(granted.stream(), other.granted.stream()).collect(Collectors.toSet()));
     }

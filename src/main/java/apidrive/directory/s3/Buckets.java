@@ -22,7 +22,7 @@ public final class Buckets {
 
     private static final String ALL = """
             SELECT left(key, -1), created_at FROM directory.entry
-             WHERE space = ? AND parent = ? AND version IS NULL ORDER BY key""";
+             WHERE space = ? AND parent = ? AND version IS NULL AND entry = COALESCE(?::bigint, entry) ORDER BY key""";
     private static final String SET_VERSIONING =
             "UPDATE directory.entry SET versioning = ? WHERE space = ? AND entry = ?";
 
@@ -34,26 +34,33 @@ public final class Buckets {
         this.database = database;
     }
 
-    /** Returns the folders at the top of a space. */
+    /** Returns the folders at the top of a space; for a caller that is limited to a folder, the one on its path. */
     public List<Entry> list(String space, Caller caller) {
         return database.inSnapshot(connection -> {
-            PathLookup.Found top = PathLookup.require(connection, FilePath.parse(space, ""), caller);
+            PathLookup.Found start = PathLookup.require(connection,
+                    caller.limit().path().orElse(FilePath.parse(space, "")), caller);
+            Long only = start.path().isTop() ? null : start.entries().get(1);
             return Sql.rows(connection, ALL, row -> new Entry(row.getString(1), Instants.instant(row, 2),
-                    Optional.empty()), top.space(), top.last());
+                    Optional.empty()), start.space(), start.entries().get(0), only);
         });
     }
 
     public Bucket get(String space, String name, Caller caller) {
-        return database.inSnapshot(connection -> Bucket.require(connection, space, name, caller, Right.SEE));
+        return database.inSnapshot(connection -> Bucket.requireVisible(connection, space, name, caller));
     }
 
     /** Creates a bucket, unless it exists. */
     public void create(String space, String name, Caller caller) {
-        directory.createFolder(Bucket.path(space, name), caller);
+        if (Bucket.keyPrefix(space, name, caller).isEmpty()) {
+            directory.createFolder(Bucket.path(space, name), caller);
+        } else {
+            get(space, name, caller);  // many clients create the bucket before each upload
+        }
     }
 
-    /** Enables or suspends versioning, after all running changes of the space have ended. */
+    /** Enables or suspends versioning, after all running changes of the space have ended. Not for limited keys. */
     public void setVersioning(String space, String name, Caller caller, boolean isEnabled) {
+        caller.limit().requireNone();
         FilePath path = Bucket.path(space, name);
         Bucket.Versioning versioning = isEnabled ? Bucket.Versioning.ENABLED : Bucket.Versioning.SUSPENDED;
         directory.run(Action.CONFIGURE, path, caller, change -> {
@@ -68,6 +75,7 @@ public final class Buckets {
         FilePath path = Bucket.path(space, name);
         directory.run(Action.DELETE, path, caller, change -> {
             Bucket bucket = Bucket.require(change.connection(), space, name, caller, Right.DELETE);
+            PathLookup.find(change.connection(), path, caller).require(Right.DELETE);
             if (!new KeyWalk(change.connection(), bucket, new KeyQuery("", "", "", 1)).withDeleted().isEmpty()) {
                 throw FOLDER_NOT_EMPTY.because("the bucket still has objects, versions or delete markers");
             }

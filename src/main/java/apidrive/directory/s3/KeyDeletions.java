@@ -33,14 +33,15 @@ public final class KeyDeletions {
                    ?::bigint, ?::uuid, ?
               FROM (VALUES (?::integer, ?::bigint, ?::text)) AS given (space, bucket, key)""";
     /**
-     * Keeps a folder that a client has created, shared or annotated, or that was once a bucket with versioning. Keeps
-     * all folders of a key if one of them has a WebDAV lock.
+     * Keeps a folder that a client has created, shared or annotated, that was once a bucket with versioning, or to
+     * which a credential is limited. Keeps all folders of a key if one of them has a WebDAV lock.
      */
     private static final String DELETE_UNUSED_FOLDER = """
             DELETE FROM directory.entry AS folder
              WHERE space = ? AND entry = ? AND NOT is_explicit AND attributes IS NULL AND versioning IS NULL
                AND NOT EXISTS (SELECT FROM directory.entry WHERE space = folder.space AND parent = folder.entry)
                AND NOT EXISTS (SELECT FROM directory.right WHERE space = folder.space AND entry = folder.entry)
+               AND NOT EXISTS (SELECT FROM directory.credential WHERE folder_entry = folder.entry)
                AND NOT EXISTS (SELECT FROM directory.dead_properties
                                 WHERE space = folder.space AND entry = folder.entry)
                AND NOT EXISTS (SELECT FROM directory.lock

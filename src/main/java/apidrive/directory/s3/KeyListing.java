@@ -1,5 +1,6 @@
 package apidrive.directory.s3;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,11 @@ public final class KeyListing {
         }
     }
 
+    /** Reads the lines of a page, and one more if another page follows. */
+    private interface Lines<T> {
+        List<Line<T>> read(Connection connection, Bucket bucket, KeyQuery query) throws SQLException;
+    }
+
     private final Database database;
 
     public KeyListing(Database database) {
@@ -36,24 +42,21 @@ public final class KeyListing {
     }
 
     /** Returns a page of the current objects. */
-    public Page<Entry> objects(String space, String bucket, Caller caller, KeyQuery query) {
-        List<KeyWalk.Row> rows = database.inSnapshot(connection -> new KeyWalk(connection,
-                Bucket.require(connection, space, bucket, caller, Right.SEE), query).current());
-        return Page.of(rows.stream().map(row -> new Line<Entry>(row.listed().name(),
-                row.entry() == KeyHistory.NO_ENTRY ? Optional.empty() : Optional.of(row.listed()))).toList(),
-                query.limit());
+    public Page<Entry> objects(String space, String name, Caller caller, KeyQuery wanted) {
+        return page(space, name, caller, wanted, (connection, bucket, query) ->
+                new KeyWalk(connection, bucket, query).current().stream().map(row -> new Line<>(row.listed().name(),
+                        Optional.of(row.listed()).filter(any -> row.entry() != KeyHistory.NO_ENTRY))).toList());
     }
 
     /**
      * Returns a page of versions and delete markers; those of one key from the newest to the oldest.
      *
-     * @param afterId continues within the key {@code query.after()}: after this version, or, if it has been deleted,
+     * @param afterId continues within the key {@code wanted.after()}: after this version, or, if it has been deleted,
      *                at the newest one
      */
-    public Page<KeyVersion> versions(String space, String name, Caller caller, KeyQuery query,
+    public Page<KeyVersion> versions(String space, String name, Caller caller, KeyQuery wanted,
             Optional<String> afterId) {
-        return database.inSnapshot(connection -> {
-            Bucket bucket = Bucket.require(connection, space, name, caller, Right.SEE);
+        return page(space, name, caller, wanted, (connection, bucket, query) -> {
             List<Line<KeyVersion>> lines = new ArrayList<>();
             String after = query.after();
             if (afterId.isPresent() && after.startsWith(query.prefix()) && query.commonPrefix(after).isEmpty()) {
@@ -67,8 +70,28 @@ public final class KeyListing {
                     add(lines, new KeyHistory(connection, bucket, key.getKey(), key.getValue()), "", query.limit());
                 }
             }
-            return Page.of(lines, query.limit());
+            return lines;
         });
+    }
+
+    /** A caller that is limited to a folder in the bucket gets its keys, or the common prefix on the way to it. */
+    private <T> Page<T> page(String space, String name, Caller caller, KeyQuery wanted, Lines<T> lines) {
+        return Page.of(database.inSnapshot(connection -> {
+            Bucket bucket = Bucket.requireVisible(connection, space, name, caller);
+            String allowed = Bucket.keyPrefix(space, name, caller);
+            if (wanted.prefix().startsWith(allowed)) {
+                return lines.read(connection, bucket, wanted);
+            }
+            if (!allowed.startsWith(wanted.prefix())) {
+                throw caller.limit().refusal();
+            }
+            Optional<String> way = wanted.commonPrefix(allowed);
+            return way.isPresent()
+                    ? way.filter(common -> KeyQuery.ORDER.compare(common, wanted.after()) > 0).stream()
+                            .map(common -> new Line<T>(common, Optional.empty())).toList()
+                    : lines.read(connection, bucket,
+                            new KeyQuery(allowed, wanted.delimiter(), wanted.after(), wanted.limit()));
+        }), wanted.limit());
     }
 
     private static void add(List<Line<KeyVersion>> lines, KeyHistory history, String afterId, int limit)

@@ -144,7 +144,12 @@ public final class Keys {
         long entry = EntryRows.find(connection, folder.space(), folder.last(), path.key()).orElseThrow();
         UUID id = bucket.newVersionId();
         if (id == null && (!written.isNew() || bucket.versioning() == Bucket.Versioning.SUSPENDED)) {
-            new KeyHistory(connection, bucket, key.key(), entry).deleteNullVersion(change);
+            KeyHistory history = new KeyHistory(connection, bucket, key.key(), entry);
+            if (!folder.inherited().has(Right.CHANGE)
+                    && history.find(Optional.of(KeyVersion.NULL_ID)).flatMap(KeyHistory.Item::stored).isPresent()) {
+                folder.inherited().require(path, Right.CHANGE);  // the key is deleted, but this version would be lost
+            }
+            history.deleteNullVersion(change);
         }
         if (path.key().isEmpty()) {
             EntryRows.setExplicit(connection, folder.space(), folder.last(), false);

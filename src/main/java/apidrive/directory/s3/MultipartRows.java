@@ -14,6 +14,7 @@ import apidrive.common.sql.Sql;
 import apidrive.common.tree.Label;
 import apidrive.directory.Change;
 import apidrive.directory.FileRows;
+import apidrive.directory.right.Caller;
 
 /** Reads and changes rows of {@code multipart_upload}. The calling method owns the transaction. */
 public final class MultipartRows {
@@ -22,13 +23,14 @@ public final class MultipartRows {
 
     private static final String INSERT = """
             INSERT INTO directory.multipart_upload (space, upload, bucket, key, media_type, headers, metadata, tags,
-                                                   checksum_algorithm, is_full_checksum, created_at, ends_at)
-            VALUES (?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?::jsonb, ?, ?, ?, ?)""";
+                                                   checksum_algorithm, is_full_checksum, created_at, ends_at,
+                                                    credential)
+            VALUES (?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?::jsonb, ?, ?, ?, ?, ?::uuid)""";
     private static final String FIND = """
             SELECT name, bucket, key, media_type, headers::text, metadata::text, tags::text, checksum_algorithm,
                    is_full_checksum, entity_tag, version_id, checksum::text
               FROM directory.multipart_upload JOIN directory.space USING (space)
-             WHERE space = ? AND upload = ? AND ends_at > ?""";
+             WHERE space = ? AND upload = ? AND ends_at > ? AND (NOT ? OR credential = ?::uuid)""";
     private static final String RENEW =
             "UPDATE directory.multipart_upload SET ends_at = ? WHERE space = ? AND upload = ? AND ends_at > ?";
     private static final String EXPIRE =
@@ -43,7 +45,8 @@ public final class MultipartRows {
                    (SELECT sum(size) FROM directory.part WHERE space = listed.space AND upload = listed.upload),
                    listed.created_at, ends_at
               FROM directory.multipart_upload AS listed JOIN directory.space USING (space)
-             WHERE space = ? AND entity_tag IS NULL AND ends_at > ? ORDER BY listed.created_at""";
+             WHERE space = ? AND entity_tag IS NULL AND ends_at > ? AND (NOT ? OR credential = ?::uuid)
+             ORDER BY listed.created_at""";
     private static final String OF_SPACE = """
             SELECT space, upload, ends_at FROM directory.multipart_upload JOIN directory.space USING (space)
              WHERE name = ?""";
@@ -58,13 +61,13 @@ public final class MultipartRows {
                 settings.label().mediaType(), FileRows.json(settings.label().headers()),
                 FileRows.json(settings.metadata()), FileRows.json(settings.tags()),
                 settings.checksumAlgorithm().orElse(null), settings.isFullChecksum(), change.now(),
-                change.now().plus(LIFETIME));
+                change.now().plus(LIFETIME), change.caller().credential().orElse(null));
     }
 
     /** Returns an upload that has not expired. Throws UPLOAD_NOT_FOUND. */
-    static Multipart get(Connection connection, int space, UUID id, Instant now) throws SQLException {
-        return Sql.first(connection, FIND, row -> upload(row, space, id), space, id, now)
-                .orElseThrow(Multipart::notFound);
+    static Multipart get(Connection connection, int space, UUID id, Caller caller, Instant now) throws SQLException {
+        return Sql.first(connection, FIND, row -> upload(row, space, id), space, id, now,
+                caller.limit().isLimited(), caller.credential().orElse(null)).orElseThrow(Multipart::notFound);
     }
 
     /** Locks an upload until the transaction ends, and postpones its expiry. Throws UPLOAD_NOT_FOUND. */
@@ -72,7 +75,7 @@ public final class MultipartRows {
         if (Sql.run(change.connection(), RENEW, change.now().plus(LIFETIME), space, id, change.now()) == 0) {
             throw Multipart.notFound();
         }
-        return get(change.connection(), space, id, change.now());
+        return get(change.connection(), space, id, change.caller(), change.now());
     }
 
     /** Ends the uploads of a bucket now; {@link MultipartCleanupJob} then deletes them. */
@@ -89,10 +92,12 @@ public final class MultipartRows {
         return Sql.first(connection, COUNT, row -> row.getLong(1), space).orElseThrow();
     }
 
-    static List<Multipart.Summary> unfinished(Connection connection, int space, Instant now) throws SQLException {
+    static List<Multipart.Summary> unfinished(Connection connection, int space, Caller caller, Instant now)
+            throws SQLException {
         return Sql.rows(connection, UNFINISHED, row -> new Multipart.Summary(row.getObject(1, UUID.class),
                 new ObjectKey(row.getString(2), row.getString(3), row.getString(4)), row.getLong(5),
-                Instants.instant(row, 6), Instants.instant(row, 7)), space, now);
+                Instants.instant(row, 6), Instants.instant(row, 7)), space, now, caller.limit().isLimited(),
+                caller.credential().orElse(null));
     }
 
     /** Deletes a locked upload with the parts that it still has; returns the bytes that this frees. */

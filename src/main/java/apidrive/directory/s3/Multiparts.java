@@ -29,7 +29,8 @@ import apidrive.object.PartList;
 /**
  * The multipart uploads of private spaces. Each change is one transaction that locks the upload's row, so each part
  * either becomes a part of the file or is released, never both. The caller needs the rights to add and delete in the
- * whole space. Methods throw UPLOAD_NOT_FOUND, and the errors of {@link Keys}. Thread-safe.
+ * whole space; a limited credential has only the uploads that it started. Methods throw UPLOAD_NOT_FOUND, and the
+ * errors of {@link Keys}. Thread-safe.
  */
 public final class Multiparts {
     /** Unfinished uploads in a space. Limits the memory that their list needs. */
@@ -51,7 +52,8 @@ public final class Multiparts {
     public Multipart start(ObjectKey key, Caller caller, Multipart.Settings settings) {
         key.requireLength();
         return directory.change(Action.UPLOAD, key.path(), caller, change -> {
-            Bucket.require(change.connection(), key.space(), key.bucket(), caller, Right.ADD);
+            PathLookup.Found found = PathLookup.find(change.connection(), key.path(), caller);
+            Bucket.require(change.connection(), found, found.exists() ? Right.CHANGE : Right.ADD);
             int space = requireSpace(change.connection(), key.space(), caller);
             change.requireContent(settings.label(), settings.metadata());
             if (!settings.tags().isEmpty()) {
@@ -82,7 +84,8 @@ public final class Multiparts {
     /** Returns the unfinished uploads of a space, the oldest first. */
     public List<Multipart.Summary> unfinished(String space, Caller caller) {
         return database.inSnapshot(connection ->
-                MultipartRows.unfinished(connection, requireSpace(connection, space, caller), directory.now()));
+                MultipartRows.unfinished(connection, requireSpace(connection, space, caller), caller,
+                        directory.now()));
     }
 
     /** Returns the parts of an object in order; none if it does not exist or was not uploaded in parts. */
@@ -153,7 +156,7 @@ public final class Multiparts {
 
     private Multipart get(Connection connection, ObjectKey key, UUID id, Caller caller) throws SQLException {
         int space = requireSpace(connection, key.space(), caller);
-        Multipart upload = MultipartRows.get(connection, space, id, directory.now());
+        Multipart upload = MultipartRows.get(connection, space, id, caller, directory.now());
         if (!upload.key().equals(key)) {
             throw Multipart.notFound();
         }
@@ -166,7 +169,7 @@ public final class Multiparts {
 
     /** Checks the caller's rights, and returns the number of the space. */
     private static int requireSpace(Connection connection, String name, Caller caller) throws SQLException {
-        PathLookup.Found top = PathLookup.find(connection, FilePath.parse(name, ""), caller);
+        PathLookup.Found top = PathLookup.find(connection, FilePath.parse(name, ""), caller.withoutLimit());
         top.inherited().require(top.path(), Right.ADD, Right.DELETE);
         return top.space();
     }

@@ -125,6 +125,7 @@ public final class Shares {
 
     /** Returns a page of the shares in the caller's spaces and of those that it created, sorted by id. */
     public List<Share> given(Caller caller, UUID after) {
+        caller.limit().requireNone();
         UUID account = caller.account().orElse(null);
         return database.inTransactionByIndex(connection -> Sql.rows(connection, GIVEN, Share::of, after, account,
                 caller.isAdministrator(), account, account, PAGE));

@@ -67,6 +67,7 @@ public final class StoragePolicies {
      * and TOO_FEW_STORES.
      */
     public void set(String space, StoragePolicy policy, Caller caller) {
+        caller.requireSignIn();
         Layout layout = policy.layout();
         database.run(connection -> {
             int number = StoreRows.ownSpace(connection, space, caller);

@@ -25,7 +25,8 @@ import apidrive.directory.secret.MasterKey;
 /**
  * Adds, lists and removes the stores of users. A space is named by an {@code Optional}; empty means the shared stores,
  * which all spaces may use and only administrators manage. Methods throw NOT_FOUND unless the caller owns the space,
- * is in its group, or is an administrator. Thread-safe.
+ * is in its group, or is an administrator. Changes also {@linkplain Caller#requireSignIn need a sign-in}.
+ * Thread-safe.
  */
 public final class Stores implements StoreSecrets {
     private static final int MAX_PER_SPACE = 64;  // each store is checked regularly
@@ -104,7 +105,7 @@ public final class Stores implements StoreSecrets {
      */
     public void remove(Optional<String> space, UUID id, Caller caller) {
         database.run(connection -> {
-            Optional<Integer> owner = owner(connection, space, caller);
+            Optional<Integer> owner = owner(connection, space, caller.requireSignIn());
             if (owner.isPresent() && isOnlySignIn(connection, space.get(), owner.get(), id)) {
                 throw FORBIDDEN.because("this store is the only way to sign in to the account; ask an administrator "
                         + "for a password link first");
@@ -152,7 +153,7 @@ public final class Stores implements StoreSecrets {
     }
 
     public void add(Connection connection, Optional<String> space, Draft draft, Caller caller) throws SQLException {
-        Optional<Integer> owner = owner(connection, space, caller);
+        Optional<Integer> owner = owner(connection, space, caller.requireSignIn());
         if (StoreRows.ownedBy(connection, owner).size() >= MAX_PER_SPACE) {
             throw FORBIDDEN.because("a space can have at most " + MAX_PER_SPACE + " stores");
         }
@@ -167,7 +168,7 @@ public final class Stores implements StoreSecrets {
     public void replaceSecrets(Connection connection, Optional<String> space, UUID id, Map<String, String> secrets,
             Caller caller) throws SQLException {
         String name = Sql.first(connection, REPLACE_SECRETS, row -> row.getString(1), encrypt(secrets), id,
-                owner(connection, space, caller).orElse(null))
+                owner(connection, space, caller.requireSignIn()).orElse(null))
                 .orElseThrow(() -> NOT_FOUND.because("there is no such store"));
         audit(connection, caller, "change-store-credentials", space.orElse("all spaces") + " " + name);
     }

@@ -70,6 +70,9 @@ public final class AccessFilter extends HttpFilter {
         if (route.has(Route.Flag.NO_STORE)) {
             response.setHeader("Cache-Control", "no-store");
         }
+        if (route.has(Route.Flag.LIMITS)) {
+            Authenticator.admitLimited(request);
+        }
         if (route.needsAdministrator(request.getMethod())) {
             Identity identity = authenticator.requireAtOnce(request, AuthHeaders.isSafe(request));
             Caller caller = authenticator.caller(request, Optional.of(identity), Optional.empty());

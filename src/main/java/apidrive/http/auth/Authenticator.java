@@ -15,6 +15,7 @@ import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.Sessions;
 import apidrive.directory.connection.DirectoryConnection;
 import apidrive.directory.right.Caller;
+import apidrive.directory.right.CredentialLimit;
 import apidrive.directory.right.Subjects;
 import apidrive.http.limit.ClientAddressResolver;
 import apidrive.http.limit.ClientAddresses;
@@ -22,9 +23,12 @@ import jakarta.servlet.http.HttpServletRequest;
 
 /**
  * Authenticates requests. An invalid token causes UNAUTHENTICATED, and LOCKED_OUT after five failures. A session that
- * has ended is ignored. Thread-safe.
+ * has ended is ignored. A limited credential causes FORBIDDEN, unless the route has called {@link #admitLimited}.
+ * Thread-safe.
  */
 public final class Authenticator {
+    private static final String ADMITS_LIMITED = "apidrive.admits-limited";
+
     private final IdentitySource source;
     private final PublicAccess publicAccess;
     private final LoginThrottle throttle;
@@ -43,7 +47,12 @@ public final class Authenticator {
         this.addresses = addresses;
     }
 
-    /** Returns the client; empty if it is not signed in. */
+    /** Declares that the route of this request applies the limit of a credential, or reveals nothing beyond it. */
+    public static void admitLimited(HttpServletRequest request) {
+        request.setAttribute(ADMITS_LIMITED, true);
+    }
+
+    /** Returns the client, even if it is limited; empty if it is not signed in. */
     public Optional<Identity> find(HttpServletRequest request) {
         if (AuthHeaders.credential(request).isEmpty()) {
             return Optional.empty();
@@ -63,7 +72,14 @@ public final class Authenticator {
 
     /** Returns the client. Throws UNAUTHENTICATED if it is not signed in, and FORBIDDEN for a wrong CSRF token. */
     public Identity require(HttpServletRequest request) {
-        return find(request).orElseThrow(() -> signInFirst(request));
+        return admit(find(request).orElseThrow(() -> signInFirst(request)), request);
+    }
+
+    /** Returns the client. Throws like {@link #require} and {@link Identity#requireSession}. */
+    public Identity requireSession(HttpServletRequest request) {
+        Identity identity = require(request);
+        identity.requireSession();
+        return identity;
     }
 
     /**
@@ -75,8 +91,9 @@ public final class Authenticator {
     }
 
     void requireSignInUnlessPublic(HttpServletRequest request, PublicAccess needed) {
-        if (!publicAccess.includes(needed) && AuthHeaders.credential(request).filter(recent::isFresh).isEmpty()) {
-            requireAtOnce(request, true);
+        if (!publicAccess.includes(needed)) {
+            admit(AuthHeaders.credential(request).flatMap(recent::fresh).orElseGet(() -> requireAtOnce(request, true)),
+                    request);
         }
     }
 
@@ -90,7 +107,7 @@ public final class Authenticator {
             Optional<Identity> known = recent.before(directory.sinceLastUp(), credential)
                     .filter(identity -> mayBeStale).or(() -> nodeSessions.find(request));
             if (known.isPresent()) {
-                return known.get();
+                return admit(known.get(), request);
             }
             directory.requireUp();
         }
@@ -99,7 +116,7 @@ public final class Authenticator {
 
     /** Returns the client as a {@link Caller} for rights checks. {@code secret} identifies an anonymous uploader. */
     public Caller caller(HttpServletRequest request, Optional<String> secret) {
-        return caller(request, find(request), secret);
+        return caller(request, find(request).map(identity -> admit(identity, request)), secret);
     }
 
     /** Returns the signed-in client as a {@link Caller} for rights checks. Throws like {@link #require}. */
@@ -176,7 +193,14 @@ public final class Authenticator {
         return new Caller(identity.map(Identity::name).orElse(Subjects.EVERYBODY), client,
                 identity.filter(Identity::isAdministrator).isPresent(), identity.flatMap(Identity::account),
                 secret.filter(text -> isAdmitted).map(Subjects::secret), subjects, Set.of(),
-                identity.flatMap(Identity::token));
+                identity.flatMap(Identity::token), identity.map(Identity::limit).orElse(CredentialLimit.NONE));
+    }
+
+    private static Identity admit(Identity identity, HttpServletRequest request) {
+        if (request.getAttribute(ADMITS_LIMITED) == null) {
+            identity.limit().requireNone();
+        }
+        return identity;
     }
 
     private static PublicAccess needed(HttpServletRequest request) {

@@ -34,9 +34,9 @@ final class RecentClients {
                         () -> clients.invalidate(hash));
     }
 
-    /** Whether the directory accepted the credential within the last five seconds. */
-    boolean isFresh(String credential) {
-        return within(FRESH, credential).isPresent();
+    /** Returns the client, if the directory accepted the credential within the last five seconds. */
+    Optional<Identity> fresh(String credential) {
+        return within(FRESH, credential);
     }
 
     /** Returns a client that was accepted shortly before an outage of this length, and at most an hour ago. */

@@ -36,6 +36,8 @@ public record Route(String path, Server server, Callers callers, Threads threads
         POST_SIGNS_IN,
         /** Runs before its body arrives, to keep requests in order: a newer one ends the older one. */
         NO_PREFETCH,
+        /** Admits limited credentials. Protocols, and routes that share a row with others, declare it themselves. */
+        LIMITS,
         /** This protocol answers the requests that no other row covers. */
         FALLBACK
     }

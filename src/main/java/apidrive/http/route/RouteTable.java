@@ -26,14 +26,15 @@ public final class RouteTable {
         /api/drive/{store,chunk/*}                  handler   public   chunk    read     any-case
         /api/drive/retrieve                         handler   public   chunk    read     any-case post-reads
         /api/peer/*                                 handler   own      peer     none
-        /api/drive/files/*                          handler   own      client   read     directory
+        /api/drive/files/*                          handler   own      client   read     directory limits
         /s/*                                        handler   own      client   read     directory
         /api/drive/batch/{retrieve,renew}           jax-rs    public   client   read     any-case post-reads
         /api/drive/batch/store                      jax-rs    public   client   read     any-case
         /api/drive/object/*                         jax-rs    public   client   read     any-case
-        /api/drive/upload                           jax-rs    public   client   read     any-case directory
-        /api/drive/upload/*                         jax-rs    public   client   read     any-case no-prefetch directory
-        /api/drive/{slots,load,network,servers}     jax-rs    public   client   read     any-case
+        /api/drive/upload                           jax-rs    public   client   read     any-case directory limits
+        /api/drive/upload/*                         jax-rs    public   client   read     any-case no-prefetch \
+                                                                                         directory limits
+        /api/drive/{slots,load,network,servers}     jax-rs    public   client   read     any-case limits
         /api/drive/openapi.json                     jax-rs    all      client   read     any-case
         /api/drive/{session,jwt,registration}       jax-rs    own      client   read     any-case no-store directory
         /api/drive/{account/*,password-link/*}      jax-rs    own      client   read     any-case no-store directory

@@ -69,6 +69,9 @@ public record CloudstrypeProtocol(ProtocolName name, Pattern prefixes, List<Rout
             if (route.methods().contains(request.getMethod())) {
                 request.setAttribute(PATH, target.path());
                 Call call = new Call(request, target, path, authenticator);
+                if (route.admitsLimited()) {
+                    Authenticator.admitLimited(request);
+                }
                 if (route.needsSignIn()) {
                     call.identity();
                 }

@@ -85,7 +85,7 @@ final class HifadhiRequest {
 
     /** Whether this client may read public files. */
     boolean mayReadPublic() {
-        return isOpenToPublic() || authenticator.find(http).isPresent();
+        return isOpenToPublic() || authenticator.find(http).filter(one -> !one.limit().isLimited()).isPresent();
     }
 
     /** Whether another instance has passed this request on. It is not passed on again, which prevents loops. */

@@ -40,8 +40,13 @@ public final class UploadMetadata {
                 .or(() -> isPrivate(field) ? Optional.of(PRIVATE_LIFETIME) : Optional.empty());
     }
 
+    /** Whether the object lives no longer than a client needs to save it as a file. Throws MALFORMED. */
+    public static boolean isTemporary(String field) {
+        return lifetime(field).filter(time -> time.compareTo(PRIVATE_LIFETIME) <= 0).isPresent();
+    }
+
     /** Whether the header contains the key {@code private}, which asks the node to encrypt the bytes. */
-    static boolean isPrivate(String field) {
+    public static boolean isPrivate(String field) {
         return values(field).containsKey("private");
     }
 

@@ -107,7 +107,7 @@ class EncryptedPagesIT extends PageFixture {
         browser.click("Undo");
         browser.awaitText("1 folder · 4 files");
         computer.ok(computer.encryption("a second password", "password", "--new-password-file",
-                computer.file(PASSWORD), "--login-password-file", computer.file(TestAccounts.PASSWORD)));
+                computer.file(PASSWORD)));
 
         String damaged = FILES + "mara/" + "A".repeat(59) + node.database().texts("""
                 SELECT '.' || left(encode(key_id, 'hex'), 8) || '.e1/' FROM directory.space WHERE name = 'mara'""")

@@ -1,12 +1,14 @@
 package apidrive.api.s3;
 
 import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.credential;
 import static apidrive.testing.TestAccounts.invite;
 
 import java.util.UUID;
 
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
+import apidrive.directory.secret.TokenText;
 import apidrive.testing.TestClient;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -34,6 +36,16 @@ public final class TestS3 implements AutoCloseable {
 
     /** Returns a new client with this key for any node of the network. The caller closes it. */
     public S3Client clientOf(TestNode endpoint) {
+        return client(endpoint, key);
+    }
+
+    /** Returns a client with a new key; {@code limit} are members of its request. The caller closes it. */
+    S3Client limitedClient(Object... limit) {
+        String secret = credential(person, "access-key", limit);
+        return client(node, AwsBasicCredentials.create(TokenText.parse(secret).orElseThrow().id().toString(), secret));
+    }
+
+    private static S3Client client(TestNode endpoint, AwsBasicCredentials key) {
         return S3Client.builder().endpointOverride(endpoint.uri("/s3")).region(Region.US_EAST_1)
                 .forcePathStyle(true).credentialsProvider(StaticCredentialsProvider.create(key))
                 .overrideConfiguration(settings -> settings.retryStrategy(AwsRetryStrategy.doNotRetry())).build();

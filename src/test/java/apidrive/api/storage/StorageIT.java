@@ -1,6 +1,8 @@
 package apidrive.api.storage;
 
+import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.credential;
 import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.random;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The routes for policies and stores, and {@code apidrive storage}, with real buckets and WebDAV folders. */
 class StorageIT {
@@ -44,9 +47,11 @@ class StorageIT {
     private static TestBucket bucket;
     private static TestClient admin;
     private static TestClient ada;
+    private static Path loginPassword;
 
     @BeforeAll
-    static void start() {
+    static void start() throws IOException {
+        loginPassword = file(PASSWORD);
         node = TestNode.start(TestBucket.SETTINGS);
         bucket = new TestBucket(node);
         admin = administrator(node);
@@ -146,6 +151,24 @@ class StorageIT {
         assertThat(ada.read(STORAGE + "spaces/ada")).doesNotContain(store.toString());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"token", "app-password", "access-key"})
+    void a_stolen_credential_changes_no_store_policy_or_setting(String kind) {
+        TestClient owner = invite(admin, kind);
+        UUID store = bucket.addTo(owner, kind, "own");
+        TestClient thief = owner.signedOut().basic(credential(owner, kind));
+        String space = STORAGE + "spaces/" + kind;
+
+        assertThat(List.of(thief.json("POST", STORAGE + "clouds", bucket.request("Space", kind, "Name", "stolen")),
+                thief.json("POST", STORAGE + "members", "Name", "stolen"),
+                thief.json("DELETE", space + "/stores/" + store),
+                thief.json("PUT", space + "/policy", "Location", "clouds", "Copies", 1),
+                thief.json("PUT", "/api/drive/account/spaces/" + kind, "MaxVersions", 1),
+                thief.postJson("/api/v1/me/options/", "{\"raid_replicas\": 0}")))
+                .allMatch(reply -> reply.status() == 403 && reply.text().contains("sign in with your password"));
+        assertThat(thief.read(space)).contains("\"own\"", "\"Location\":\"servers\"");
+    }
+
     @Test
     void only_administrators_see_the_settings_and_errors_of_a_shared_store() {
         String id = admin.ok("POST", STORAGE + "clouds", bucket.request("IsShared", true, "Name", "common"))
@@ -214,7 +237,10 @@ class StorageIT {
     }
 
     private static Cli.Run run(Path token, Object... arguments) {
+        boolean isChange =
+                Stream.of("add-s3", "add-webdav", "policy", "remove").anyMatch(List.of(arguments)::contains);
         return Cli.run(Stream.of(List.of("storage"), List.of(arguments),
+                isChange ? List.of("--login-password-file", loginPassword) : List.of(),
                 List.of("--server", node.uri(""), "--token-file", token)).flatMap(List::stream).toArray());
     }
 

@@ -2,6 +2,7 @@ package apidrive.http.auth;
 
 import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.credential;
 import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.createLink;
@@ -15,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every right against every route and protocol. A route without a row in these tables fails a test. */
@@ -95,16 +98,15 @@ class RightsTableTest {
             write   | PUT object, POST object, DELETE object/{root}, POST upload, PATCH upload/{id}, DELETE upload/{id}
             write   | PUT files/{space}/{path}, POST files/{space}/{path}, DELETE files/{space}/{path}
             account | GET account, GET people, GET shares, POST shares, GET shares/received, DELETE shares/{id}
-            account | GET account/spaces/{name}, PUT account/spaces/{name}
-            account | POST storage/clouds, PUT storage/clouds/{id}/credentials
-            account | GET encryption, POST encryption/key
-            session | PUT encryption/key, DELETE encryption/key
-            account | PUT encryption/spaces/{name}, DELETE encryption/spaces/{name}
-            account | GET encryption/spaces/{name}/members, PUT encryption/spaces/{name}/members/{member}
-            account | GET account/uploads, DELETE account/uploads/{id}
-            account | POST storage/members
-            account | GET storage/spaces/{space}, PUT storage/spaces/{space}/policy
-            account | DELETE storage/spaces/{space}/stores/{id}, POST storage/spaces/{space}/stores/{id}/verify
+            account | GET account/spaces/{name}, GET account/uploads, DELETE account/uploads/{id}
+            account | GET encryption, GET encryption/spaces/{name}/members
+            session | POST encryption/key, PUT encryption/key, DELETE encryption/key
+            session | PUT encryption/spaces/{name}, DELETE encryption/spaces/{name}
+            session | PUT encryption/spaces/{name}/members/{member}
+            account | GET storage/spaces/{space}, POST storage/spaces/{space}/stores/{id}/verify
+            session | POST storage/clouds, PUT storage/clouds/{id}/credentials, POST storage/members
+            session | PUT storage/spaces/{space}/policy, DELETE storage/spaces/{space}/stores/{id}
+            session | PUT account/spaces/{name}
             admin   | GET storage/shared, DELETE storage/shared/{id}, POST storage/shared/{id}/verify
             session | PUT account/password, GET account/sessions, DELETE account/sessions/{id}
             session | GET account/credentials, POST account/credentials, DELETE account/credentials/{id}""");
@@ -153,7 +155,8 @@ class RightsTableTest {
                     account | GET ~tags/, POST ~tags/, GET ~tags/a/, PUT ~tags/a/, DELETE ~tags/a/
                     account | GET ~shares/, GET ~shares/received/, DELETE ~shares/{id}/
                     account | GET ~trash/, POST ~trash/1/restore/, DELETE ~trash/1/
-                    account | GET ~options/, POST ~options/, GET ~clouds/""".replace("~", "/api/v1/me/")),
+                    account | GET ~options/, GET ~clouds/
+                    session | POST ~options/""".replace("~", "/api/v1/me/")),
             ProtocolName.HIFADHI, rows("""
                     read | GET /hifadhi/, GET /api/v1/health, GET /api/v1/download/K@a, GET /api/v1/stream/K@a
                     key  | POST /api/v1/store, POST /api/v1/delete, GET /api/v1/shard_download/K@a
@@ -270,6 +273,34 @@ class RightsTableTest {
                 }
             });
         }
+    }
+
+    @Test
+    void only_the_routes_for_files_admit_a_limited_credential() {
+        Pattern forFiles = Pattern.compile("/api/drive/(files/|search|upload|slots|load|network|servers|encryption$)"
+                + "|/dav/|/api/(chunk|filesystem)/|/api/v1/me/(dirs|files|tags|trash)/(?!.*/share/)");
+        try (TestNode closed = TestNode.start(node.database(), Map.of("public-access", "none",
+                "hifadhi-instance-name", "K", "hifadhi-shard-key", "right"))) {
+            TestClient limited = guest.signedOut().basic(credential(guest, "token", "Space", "guest")).at(closed)
+                    .with("SHARD-KEY", "wrong");
+
+            assertThat(Stream.concat(routes(), PROTOCOLS.values().stream().flatMap(List::stream))
+                    .filter(row -> !row.needs().contains("secret") && !row.needs().contains("nothing"))
+                    .filter(row -> !forFiles.matcher(row.route()).lookingAt())
+                    .filter(row -> !List.of(401, 403).contains(limited.status(row.method(), row.example()))))
+                    .isEmpty();
+            assertThat(limited.status("GET", "/api/drive/servers")).isEqualTo(200);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"read,see read", "add,see read add", "all,see read add change delete"})
+    void a_limited_credential_has_exactly_the_rights_of_its_access(String access, String rights) {
+        Map.of(BY_PATH, FILES, BY_DAV, "/dav/").forEach((rows, url) -> {
+            String folder = copyOfTemplate();
+            TestClient limited = owner.signedOut().basic(credential(owner, "token", "Path", folder, "Access", access));
+            check(rows, List.of(rights.split(" ")), limited, url + "owner/" + folder, folder);
+        });
     }
 
     @Test

@@ -3,6 +3,7 @@ package apidrive.piece.cloud;
 import static apidrive.common.problem.Problem.STORE_FULL;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestAccounts.jwt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -234,11 +235,8 @@ class CloudStoresIT {
 
     @Test
     void the_documented_commands_work(@TempDir Path folder) throws Exception {
-        String token = ada.ok("POST", "/api/drive/account/credentials", "Kind", "token", "Name", "script")
-                .text("Secret").orElseThrow();
-
         DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL,
-                "url=%s token=%s endpoint=%s bucket=%s access_key=%s secret_key=%s".formatted(node.uri(""), token,
+                "url=%s jwt=%s endpoint=%s bucket=%s access_key=%s secret_key=%s".formatted(node.uri(""), jwt(ada),
                         bucket.url(), bucket.name(), bucket.s3().key().accessKeyId(), secret(bucket)),
                 DocumentedCommands.blocks("clouds.md").get(0));
 

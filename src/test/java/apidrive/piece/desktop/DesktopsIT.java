@@ -3,6 +3,7 @@ package apidrive.piece.desktop;
 import static apidrive.piece.desktop.Wire.STAT;
 import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestAccounts.jwt;
 import static apidrive.testing.TestFiles.FILES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -53,7 +54,6 @@ class DesktopsIT {
     private static TestNode node;
     private static TestClient administrator;
     private static TestClient ada;
-    private static String token;
 
     @TempDir
     private Path folder;
@@ -67,8 +67,6 @@ class DesktopsIT {
                 "member-key-file", keys.resolve("key.pem").toString()));
         administrator = TestAccounts.administrator(node);
         ada = invite(administrator, "ada");
-        token = ada.ok("POST", "/api/drive/account/credentials", "Kind", "token", "Name", "a").text("Secret")
-                .orElseThrow();
     }
 
     @AfterAll
@@ -146,7 +144,7 @@ class DesktopsIT {
     @Test
     void no_table_contains_a_guid() throws Exception {
         String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, "url=" + node.uri(""),
-                "token=" + token, DocumentedCommands.blocks("members.md").get(0));
+                "jwt=" + jwt(ada), DocumentedCommands.blocks("members.md").get(0));
         String guid = out.replaceFirst("(?s).*\"Guid\":\"([^\"]{36})\".*", "$1");
 
         assertThat(guid).hasSize(36);
@@ -212,7 +210,7 @@ class DesktopsIT {
         assertThat(Cli.run("member", "--server", node.uri(""), "--size", "1GB", "--path", disk).err())
                 .contains("run apidrive login");
         assertThat(Cli.run("login", node.uri(""), "--user", "ada", "--password-file", password).code()).isZero();
-        try (TestDesktop first = TestDesktop.restart(disk, "--zone", "home")) {
+        try (TestDesktop first = TestDesktop.restart(disk, "--zone", "home", "--login-password-file", password)) {
             assertThat(first.output()).contains("registered as '", " disk' at ", "lending 1.0 GiB in " + disk);
         }
         assertThat(Cli.run("logout").code()).isZero();
@@ -237,7 +235,7 @@ class DesktopsIT {
         Map<String, String> settings = TestDesktop.nodeSettings(
                 Map.of("member-tls-port", "" + port, "member-urls", TLS_URL + "," + url));
         TestNode second = TestNode.start(node.database(), settings);
-        try (TestDesktop member = TestDesktop.register(second, token, folder.resolve("everywhere"))) {
+        try (TestDesktop member = TestDesktop.register(second, ada, folder.resolve("everywhere"))) {
             try (second) {
                 member.await("connected to " + TLS_URL, 1).await("connected to " + url, 1);
             }

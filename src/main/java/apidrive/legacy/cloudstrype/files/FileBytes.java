@@ -36,7 +36,9 @@ record FileBytes(FilesParts parts) {
     EntryDetails uploadNamedLater(Call call, String space, Supplier<FilePath> path, UploadBody body)
             throws IOException {
         Drive drive = drive(call, body);
-        Destination<WrittenVersion> file = drive.fileIn(FilePath.parse(space, ""),
+        FilePath top = FilePath.parse(space, "");
+        FilePath folder = drive.caller().limit().path().filter(top::contains).orElse(top);
+        Destination<WrittenVersion> file = drive.fileIn(folder,
                 draft -> drive.commit(path.get(), draft, current -> body.checkFields()));
         drive.write(file, content(call, body, body.fileName().orElse("")));
         return parts.catalog().get(path.get(), call.caller());

@@ -25,14 +25,14 @@ public final class FilesProtocol {
         Route app = Route.open("GET", "/app",
                 call -> Answer.of(302).with("Location", call.request().getContextPath() + "/drive/"));
         List<Route> routes = Stream.of(
-                new ChunkRoutes(parts, transfers).routes(),
+                Route.admitLimited(new ChunkRoutes(parts, transfers).routes()),
                 new StoreChunkRoutes(parts, transfers, "array", Location.MEMBERS).routes(),
                 new StoreChunkRoutes(parts, transfers, "cloud", Location.CLOUDS).routes(),
-                new FilesystemRoutes(parts, locator, transfers).routes(),
-                new EntryRoutes(parts, locator, transfers).routes(),
-                new TagRoutes(parts.annotations(), parts.catalog(), locator).routes(),
+                Route.admitLimited(new FilesystemRoutes(parts, locator, transfers).routes()),
+                Route.admitLimited(new EntryRoutes(parts, locator, transfers).routes()),
+                Route.admitLimited(new TagRoutes(parts.annotations(), parts.catalog(), locator).routes()),
                 new ShareRoutes(parts, locator).routes(),
-                new TrashRoutes(parts, locator).routes(),
+                Route.admitLimited(new TrashRoutes(parts, locator).routes()),
                 new OptionRoutes(parts).routes(),
                 new StatisticsRoutes(parts).routes(),
                 List.of(app)).flatMap(List::stream).toList();

@@ -41,6 +41,7 @@ record OptionRoutes(FilesParts parts) {
     }
 
     private Answer save(Call call) {
+        call.caller().requireSignIn();
         Layout old = layout(call);
         Input input = Input.of(call);
         Optional<Integer> level = input.choice(LEVEL, List.of(STRIPE, MIRROR, PARITY));

@@ -1,0 +1,78 @@
+package apidrive.client.login;
+
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Prompt;
+import apidrive.client.http.NodeQuery;
+import apidrive.client.http.ServerUrl;
+import apidrive.client.http.Tokens;
+import apidrive.common.wire.Document;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The option of commands that change stores, policies or keys. The server refuses the saved token for that. */
+public final class SessionOptions {
+    private static final String OPTION = "--login-password-file";
+
+    /** Requests that need a session. */
+    @FunctionalInterface
+    public interface Action {
+        void run(NodeQuery session) throws InterruptedException;
+    }
+
+    @Option(names = OPTION, paramLabel = "FILE", description = "File whose first line is the password with which you "
+            + "log in, if the command needs it. Default: ask.")
+    private String passwordFile;
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
+
+    /** Runs the action like {@link #run}, but an administrator's token needs no password. */
+    public void runForStores(NodeQuery withToken, Action action) throws InterruptedException {
+        Document client = withToken.get(withToken.server().api("session"));
+        if (client.get("IsAdministrator", Boolean.class).orElse(false)) {
+            action.run(withToken);
+        } else {
+            run(withToken, client, action);
+        }
+    }
+
+    /** Signs in to the account of a token with its password, runs the action, and signs out. A JWT needs neither. */
+    public void run(NodeQuery withToken, Action action) throws InterruptedException {
+        run(withToken, withToken.get(withToken.server().api("session")), action);
+    }
+
+    private void run(NodeQuery withToken, Document client, Action action) throws InterruptedException {
+        if (client.get("IsSession", Boolean.class).orElse(false) || client.text("Account").isEmpty()) {
+            action.run(withToken);  // without an account, the server says what is missing
+            return;
+        }
+        NodeQuery session = signIn(withToken, client.text("Account").get());
+        try {
+            action.run(session);
+        } finally {
+            signOut(session);
+        }
+    }
+
+    private NodeQuery signIn(NodeQuery withToken, String account) throws InterruptedException {
+        ServerUrl server = withToken.server();
+        Document credentials = new Document().with("Name", account)
+                .with("Password", Prompt.secret("Password with which you log in", OPTION, passwordFile));
+        String jwt = new NodeQuery(server, Tokens.NONE, withToken.timeout(), withToken.nodes())
+                .send("POST", server.api("jwt"), credentials).text("AccessToken").filter(TokenFile::isValid)
+                .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, server + ": its answer has no usable session"));
+        NodeQuery session = new NodeQuery(server, jwt);
+        return withToken.nodes().map(session::via).orElse(session);
+    }
+
+    private void signOut(NodeQuery session) throws InterruptedException {
+        try {
+            session.revokeToken();
+        } catch (CommandFailure e) {
+            command.commandLine().getErr().println("apidrive: the session of this command is still valid; remove it "
+                    + "on your account page (" + e.getMessage() + ")");
+        }
+    }
+}
