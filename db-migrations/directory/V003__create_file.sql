@@ -13,6 +13,9 @@ CREATE TABLE directory.space (
     copies         integer          CHECK (copies BETWEEN 1 AND 8),
     compresses     boolean          NOT NULL DEFAULT false,
     earlier_copies integer[]        NOT NULL DEFAULT '{}',
+    row_limit      bigint           NOT NULL GENERATED ALWAYS AS (
+        CASE WHEN quota IS NOT NULL THEN GREATEST(16000000, LEAST(quota, 10000000000), quota / 50)
+             WHEN account IS NOT NULL THEN 10000000000 ELSE 1000000000 END) STORED,
     CHECK ((account IS NULL) = (name IN ('public', 'sos', 'dtfc'))),
     CHECK ((quota IS NULL) = (used IS NULL))
 );
@@ -30,6 +33,19 @@ COMMENT ON COLUMN directory.space.compresses IS 'Whether new files are compresse
 COMMENT ON COLUMN directory.space.quota IS 'Limit for the bytes of all contents; null: none';
 COMMENT ON COLUMN directory.space.used IS
     'Bytes of all contents; null without a quota, so that writers need not wait for this row';
+COMMENT ON COLUMN directory.space.row_limit IS 'Limit for the bytes of the rows of the space; follows the quota';
+
+-- The sum of the two columns is an estimate, so that few writers wait for this row.
+CREATE TABLE directory.row_usage (
+    space   integer NOT NULL PRIMARY KEY REFERENCES directory.space ON DELETE CASCADE,
+    counted bigint  NOT NULL DEFAULT 0,
+    added   bigint  NOT NULL
+) WITH (fillfactor = 50);
+
+COMMENT ON TABLE directory.row_usage IS 'One row per space that has been changed: the bytes that its rows take';
+COMMENT ON COLUMN directory.row_usage.space IS 'Number of the space';
+COMMENT ON COLUMN directory.row_usage.counted IS 'Result of the last count: 256 bytes for each row, and its texts';
+COMMENT ON COLUMN directory.row_usage.added IS 'Bytes of the rows that nodes have reported since then';
 
 -- A folder has a key that ends in a slash, so a file "a" and a folder "a/" can exist side by side, as S3 clients
 -- expect. Two folders in each space have no parent: "/", the top folder, and "trash/", which contains deleted files
@@ -149,6 +165,7 @@ CREATE TABLE directory.version (
     s3_id       uuid        DEFAULT gen_random_uuid(),
     s3_tags     jsonb       NOT NULL DEFAULT '{}',
     s3_checksum jsonb       NOT NULL DEFAULT '{}',
+    is_counted  boolean     NOT NULL DEFAULT true,
     PRIMARY KEY (space, entry, version),
     FOREIGN KEY (space, entry) REFERENCES directory.entry ON DELETE CASCADE,
     FOREIGN KEY (space, content) REFERENCES directory.content ON UPDATE CASCADE
@@ -172,6 +189,8 @@ COMMENT ON COLUMN directory.version.s3_id IS
     'Version id in S3; null: an S3 client wrote the version while versioning was not enabled';
 COMMENT ON COLUMN directory.version.s3_tags IS 'Tags that an S3 client gave: names and values';
 COMMENT ON COLUMN directory.version.s3_checksum IS 'Checksum that an S3 client sent, by the name of its algorithm';
+COMMENT ON COLUMN directory.version.is_counted IS
+    'Whether the version counts against max_versions; false: its writer had no right to delete the file';
 
 CREATE TABLE directory.right (
     space        integer          NOT NULL,
@@ -279,7 +298,7 @@ COMMENT ON COLUMN directory.deleted_key.bucket IS 'Number of the bucket''s folde
 COMMENT ON COLUMN directory.deleted_key.key IS 'Path below the bucket';
 COMMENT ON COLUMN directory.deleted_key.number IS 'Order of the rows of one key; the newest has the highest number';
 COMMENT ON COLUMN directory.deleted_key.entry IS 'The file in the trash; null: this row is a delete marker';
-COMMENT ON COLUMN directory.deleted_key.marker IS 'Version id of the marker; null: a file, or versioning was suspended';
+COMMENT ON COLUMN directory.deleted_key.marker IS 'Version id of the marker; null: a file, or suspended versioning';
 COMMENT ON COLUMN directory.deleted_key.deleted_at IS 'When the key was deleted';
 
 CREATE TABLE directory.change (
@@ -299,7 +318,7 @@ CREATE INDEX change_by_time ON directory.change USING brin (at);
 COMMENT ON TABLE directory.change IS 'One row per change of a file or folder: the audit log of the directory';
 COMMENT ON COLUMN directory.change.space IS 'Space that was changed';
 COMMENT ON COLUMN directory.change.number IS 'Number of the change';
-COMMENT ON COLUMN directory.change.at IS 'When the change was made; the row is deleted after a year';
+COMMENT ON COLUMN directory.change.at IS 'When the change was made; the row stays for at most a year';
 COMMENT ON COLUMN directory.change.actor IS 'Name of the account, token or protocol; link and its id; or everybody';
 COMMENT ON COLUMN directory.change.client IS 'Address of the client; for IPv6 its /64 network';
 COMMENT ON COLUMN directory.change.action IS

@@ -22,6 +22,7 @@ import apidrive.common.sql.Database;
 import apidrive.directory.CopyReportJob;
 import apidrive.directory.Directory;
 import apidrive.directory.Listing;
+import apidrive.directory.RowCountJob;
 import apidrive.directory.Trash;
 import apidrive.directory.TrashCleanupJob;
 import apidrive.directory.account.Accounts;
@@ -111,6 +112,7 @@ final class DriveModule implements AutoCloseable {
         JobLock lock = context.jobLock();
         jobs.add(lock.guard(new CopyReportJob(lock.database(), network.view(), storage.replication().copyReporter())));
         jobs.add(lock.guard(new TrashCleanupJob(lock.database(), config.directory().restoreWindow())));
+        jobs.add(lock.guard(new RowCountJob(lock.database())));
         jobs.add(lock.guard(new MultipartCleanupJob(lock.database(), config.directory().restoreWindow())));
         jobs.addAll(hifadhi.jobs());
     }

@@ -50,6 +50,7 @@ public final class Change {
     private final Instant now;
     private final Instant releaseAt;
     private final EncryptionRule encryption;
+    private final AddedRows rows = new AddedRows();
     private long addedBytes;
 
     /** Pins of deleted contents are released at {@code releaseAt}. */
@@ -83,6 +84,11 @@ public final class Change {
         addedBytes += bytes;
     }
 
+    /** The rows that this transaction adds. Code that inserts rows without this class counts them there. */
+    public AddedRows rows() {
+        return rows;
+    }
+
     public Instant releaseAt() {
         return releaseAt;
     }
@@ -91,6 +97,7 @@ public final class Change {
         requireContent(draft.object().label(), draft.metadata());
         FileRows.insertContent(connection, space, draft, now);
         addedBytes += draft.object().size();
+        rows.add(1);
     }
 
     /** Deletes a file with all its versions. */
@@ -117,6 +124,7 @@ public final class Change {
         EntryRows.move(connection, target.space(), target.entry(), trash,
                 target.entry() + (target.path().isFolder() ? "/" : ""));
         Sql.run(connection, INSERT_TRASH, target.space(), target.entry(), target.path().toString(), now, endsAt);
+        rows.add(1, target.path().toString());
     }
 
     /** Deletes one version. The newest of the others becomes the current one; without any, the file is deleted. */
@@ -130,6 +138,7 @@ public final class Change {
     /** Adds a row to the log of changes. */
     public void log(int space, Action action, String path) throws SQLException {
         ChangeTable.add(connection, space, caller, now, action.name().toLowerCase(Locale.ROOT), path);
+        rows.add(1, path);
     }
 
     public boolean allows(Action action) {
@@ -168,6 +177,7 @@ public final class Change {
                 return folder(path);  // another transaction created it meanwhile
             }
             entries.add(created.get());
+            rows.addEntry(path, key);
         }
         return new Found(found.space(), path, entries, found.inherited(),
                 caller.uploader(path) == null ? found.inherited() : Rights.ALL);
@@ -188,6 +198,7 @@ public final class Change {
             return target(path);  // another transaction deleted it meanwhile
         }
         LockRows.delete(connection, found.space(), LockRows.requireRemovable(connection, found.space(), path, caller));
+        rows.addDeletion(path);
         return new Target(found.space(), path, folder, found.last(), current(found.space(), locked.get(), path.name()),
                 found.rights(), found.inherited());
     }
@@ -208,7 +219,7 @@ public final class Change {
                 condition.require(current(folder.space(), existing.get(), key));
                 rights.require(folder.path(), Right.CHANGE);
                 requireUnlocked(folder.space(), folder.path().child(key));
-                return new WrittenVersion(replace(folder, existing.get(), draft), false);
+                return new WrittenVersion(replace(folder, existing.get(), draft, rights.has(Right.DELETE)), false);
             }
         }
         folder.require(Right.ADD);
@@ -218,8 +229,12 @@ public final class Change {
         Optional<Long> created = EntryRows.insertFile(connection, folder.space(), folder.last(),
                 existing.isPresent() ? freeName(folder, key) : key, caller.uploader(folder.path()),
                 version, caller.account());
-        return created.isPresent() ? new WrittenVersion(version, true)
-                : write(folder, key, draft, condition);  // another transaction created it meanwhile
+        if (created.isEmpty()) {
+            return write(folder, key, draft, condition);  // another transaction created it meanwhile
+        }
+        rows.addEntry(folder.path(), key);
+        rows.addVersion(version);
+        return new WrittenVersion(version, true);
     }
 
     private String freeName(Found folder, String name) throws SQLException {
@@ -250,11 +265,14 @@ public final class Change {
         }
     }
 
-    private FileVersion replace(Found folder, EntryRows.Locked file, VersionDraft draft) throws SQLException {
+    /** The version of a caller that may not delete pushes no other out of the history, neither now nor later. */
+    private FileVersion replace(Found folder, EntryRows.Locked file, VersionDraft draft, boolean mayDelete)
+            throws SQLException {
         FileVersion version = draft.version(file.version().orElseThrow() + 1, now);
-        FileRows.insertVersion(connection, folder.space(), file.entry(), version, caller.account());
+        FileRows.insertVersion(connection, folder.space(), file.entry(), version, caller.account(), mayDelete);
+        rows.addVersion(version);
         EntryRows.setVersion(connection, folder.space(), file.entry(), version);
-        if (Bucket.versioning(connection, folder) == Bucket.Versioning.NEVER) {
+        if (mayDelete && Bucket.versioning(connection, folder) == Bucket.Versioning.NEVER) {
             addedBytes -= FileRows.deleteOld(connection, folder.space(), file.entry(), releaseAt);
         }
         return version;

@@ -11,10 +11,14 @@ import apidrive.directory.right.Caller;
 /** The log of changes: one row of {@code change} for each change of a file or folder. */
 public final class ChangeTable {
     static final Duration RETENTION = Duration.ofDays(365);
+    /** The log of a private space keeps at least the time for which its trash keeps files. */
+    private static final Duration MIN_PRIVATE_RETENTION = Duration.ofDays(30);
+    private static final Duration MIN_PUBLIC_RETENTION = Duration.ofDays(1);
 
     private static final String INSERT = """
             INSERT INTO directory.change (space, at, actor, client, action, path) VALUES (?, ?, ?, ?::cidr, ?, ?)""";
     private static final String DELETE = "DELETE FROM directory.change WHERE at < ?";
+    private static final String DELETE_OF_SPACE = DELETE + " AND space = ?";
 
     private ChangeTable() {
     }
@@ -23,6 +27,12 @@ public final class ChangeTable {
     public static void add(Connection connection, int space, Caller caller, Instant now, String action,
             String path) throws SQLException {
         Sql.run(connection, INSERT, space, now, caller.name(), caller.client(), action, path);
+    }
+
+    /** Makes room in a space: deletes its rows that are older than 30 days, or in a public space than one day. */
+    static void shorten(Connection connection, int space, boolean isPublic, Instant now) throws SQLException {
+        Sql.run(connection, DELETE_OF_SPACE, now.minus(isPublic ? MIN_PUBLIC_RETENTION : MIN_PRIVATE_RETENTION),
+                space);
     }
 
     /** Deletes rows that are older than a year. */

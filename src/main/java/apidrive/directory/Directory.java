@@ -34,6 +34,7 @@ public final class Directory {
     private final InstantSource clock;
     private final Duration restoreWindow;
     private final Runnable beforeChange;
+    private final RowLimit rowLimit = new RowLimit();
 
     /** What a transaction does. */
     @FunctionalInterface
@@ -210,7 +211,10 @@ public final class Directory {
             change.requireUnlocked(folder.space(), folder.path());
             FolderRows.requireDepth(change.connection(), source.space(), source.entry(), from, newPath);
             EntryRows.move(change.connection(), folder.space(), source.entry(), folder.last(), newPath.key());
-        } else if (existing.get().entry() != source.entry()) {
+            change.rows().addName(newPath.key());
+        } else if (existing.get().entry() == source.entry()) {
+            return newPath;
+        } else {
             requireOverwrite(newPath, isOverwrite);
             source.require(Right.READ, Right.DELETE);
             change.write(folder, newPath.key(), VersionDraft.of(source.current().orElseThrow()),
@@ -278,6 +282,7 @@ public final class Directory {
             T result = work.on(change);
             change.require(action);
             Spaces.addUsed(connection, path.space(), change.addedBytes());
+            rowLimit.charge(change, path.space(), action);
             return result;
         });
     }

@@ -51,13 +51,14 @@ public final class FileRows {
                AND NOT EXISTS (SELECT FROM directory.part WHERE pin = ?)""";
     private static final String INSERT_VERSION = """
             INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata, modified_at,
-                                          modified_by)
-            VALUES (?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?::uuid)""";
+                                          modified_by, is_counted)
+            VALUES (?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?::uuid, ?)""";
     /** Counts rows, because S3 leaves gaps in the numbers. The version that an S3 write replaces does not count. */
     private static final String DELETE_OLD = """
             DELETE FROM directory.version
              WHERE space = ? AND entry = ?
                AND version < (SELECT version FROM directory.version WHERE space = ? AND entry = ? AND s3_id IS NOT NULL
+                                 AND is_counted
                                ORDER BY version DESC
                               OFFSET (SELECT max_versions - 1 FROM directory.space WHERE space.space = ?) LIMIT 1)
             RETURNING content""";
@@ -142,10 +143,10 @@ public final class FileRows {
     }
 
     static void insertVersion(Connection connection, int space, long entry, FileVersion version,
-            Optional<UUID> author) throws SQLException {
+            Optional<UUID> author, boolean isCounted) throws SQLException {
         Sql.run(connection, INSERT_VERSION, space, entry, version.number(), version.content(),
                 version.object().label().mediaType(), json(version.object().label().headers()),
-                json(version.metadata()), version.modifiedAt(), author.orElse(null));
+                json(version.metadata()), version.modifiedAt(), author.orElse(null), isCounted);
     }
 
     public static Map<String, String> metadata(String json) {

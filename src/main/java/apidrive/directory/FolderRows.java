@@ -33,7 +33,10 @@ final class FolderRows {
                  LIMIT 1) AS not_owned""";
     private static final String COUNT = BELOW + """
 
-            SELECT count(*) FROM (SELECT FROM below LIMIT ?) AS counted""";
+            SELECT count(*), count(version), sum(octet_length(key)),
+                   sum((SELECT octet_length(media_type) + pg_column_size(headers) + pg_column_size(metadata)
+                          FROM directory.version WHERE (space, entry, version) = (?, counted.entry, counted.version)))
+              FROM (SELECT * FROM below LIMIT ?) AS counted""";
     /** Finds out whether the tree below an entry is deeper than a limit. */
     private static final String DEEP = """
             WITH RECURSIVE below AS (
@@ -66,6 +69,10 @@ final class FolderRows {
             SELECT space, number, owner, false, true, true, true, true, true
               FROM given, numbered WHERE owner IS NOT NULL""";
 
+    /** The entries of a tree, the files among them, and the bytes of their texts. */
+    private record Size(long entries, long files, long textBytes) {
+    }
+
     private FolderRows() {
     }
 
@@ -89,16 +96,20 @@ final class FolderRows {
         }
     }
 
-    /** Copies a folder into another. Throws FILE_EXISTS and TOO_LARGE. */
+    /** Copies a folder into another. Throws FILE_EXISTS, TOO_LARGE and QUOTA_EXCEEDED. */
     static void copy(Change change, Found source, Found folder, FilePath to, Caller caller) throws SQLException {
         change.requireFree(folder, to);
-        long entries = queryLong(change.connection(), COUNT, source.space(), source.last(), source.space(),
-                MAX_COPIED + 1);
-        if (entries > MAX_COPIED) {
+        Size size = Sql.first(change.connection(), COUNT, row -> new Size(row.getLong(1), row.getLong(2),
+                RowUsage.NAME_COPIES * row.getLong(3) + row.getLong(4)),
+                source.space(), source.last(), source.space(), source.space(), MAX_COPIED + 1).orElseThrow();
+        if (size.entries() > MAX_COPIED) {
             throw TOO_LARGE.because("a folder with more than " + MAX_COPIED
                     + " files and folders must be copied in parts");
         }
         requireDepth(change.connection(), source.space(), source.last(), source.path(), to);
+        long rights = caller.uploader(to) == null ? 0 : size.entries();
+        change.rows().requireRoom(change.connection(), to.space(), size.entries() + size.files() + rights,
+                size.textBytes());
         Sql.run(change.connection(), COPY, source.space(), source.last(), source.space(), folder.space(),
                 folder.last(), to.key(), change.now(), caller.uploader(to), caller.account().orElse(null));
     }

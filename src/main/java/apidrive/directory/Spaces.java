@@ -54,7 +54,9 @@ public final class Spaces {
             WITH deleted AS (DELETE FROM directory.space WHERE name = ? RETURNING space)
             DELETE FROM directory.entry WHERE space = (SELECT space FROM deleted) AND parent IS NULL""";
     private static final String ROOM = """
-            SELECT GREATEST(0, quota - used) FROM directory.space WHERE name = ? AND quota IS NOT NULL""";
+            SELECT quota IS NULL, GREATEST(0, quota - used), %s
+              FROM directory.space LEFT JOIN directory.row_usage USING (space) WHERE name = ?"""
+            .formatted(RowUsage.COLUMNS);
     private static final String ADD_USED = """
             UPDATE directory.space SET used = used + ? WHERE name = ? AND quota IS NOT NULL RETURNING used > quota""";
     private static final String SET_QUOTA = """
@@ -91,7 +93,9 @@ public final class Spaces {
      */
     private static final String USAGE = """
             WITH RECURSIVE chosen AS (
-                SELECT space, quota, is_group FROM directory.space LEFT JOIN directory.account USING (account)
+                SELECT space, quota, is_group, %s
+                  FROM directory.space LEFT JOIN directory.account USING (account)
+                  LEFT JOIN directory.row_usage USING (space)
                  WHERE space.name = ?),
             trashed AS (
                 SELECT space, entry FROM chosen JOIN directory.trash USING (space)
@@ -105,14 +109,14 @@ public final class Spaces {
                   JOIN directory.entry USING (space, entry) LEFT JOIN trashed USING (space, entry)
                  GROUP BY content, size
                  UNION ALL SELECT size, 4 FROM chosen JOIN directory.part USING (space) WHERE upload IS NOT NULL)
-            SELECT is_group, quota, sums.*
+            SELECT is_group, quota, sums.*, row_bytes, row_limit
               FROM chosen, (SELECT sum(size) FILTER (WHERE use = 1), sum(size) FILTER (WHERE use = 2),
                                    sum(size) FILTER (WHERE use = 3), sum(size) FILTER (WHERE use = 4)
-                              FROM sizes) AS sums""";
+                              FROM sizes) AS sums""".formatted(RowUsage.COLUMNS);
 
     /** The quota of a space, and the bytes of its files, older versions, trash and unfinished uploads. */
     public record Usage(String name, boolean isGroup, Optional<Long> quota, long files, long versions, long trash,
-            long uploads) {
+            long uploads, RowUsage rows) {
         /** All bytes that count against the quota. */
         public long used() {
             return files + versions + trash + uploads;
@@ -135,7 +139,8 @@ public final class Spaces {
     public Usage usage(String name) {
         return scan(() -> database.first(USAGE, row ->
                 new Usage(name, row.getBoolean(1), Optional.ofNullable(row.getObject(2, Long.class)), row.getLong(3),
-                row.getLong(4), row.getLong(5), row.getLong(6)), name)).orElseThrow(() -> unknown(name));
+                row.getLong(4), row.getLong(5), row.getLong(6), RowUsage.of(row)), name))
+                .orElseThrow(() -> unknown(name));
     }
 
     /** Returns the name of the account's own space, then those of its groups. */
@@ -218,8 +223,14 @@ public final class Spaces {
         return Sql.first(connection, TRY_LOCK, row -> row.getBoolean(1), LOCK_CLASS, name).orElseThrow();
     }
 
+    /** Returns how many more bytes the quota allows. Throws QUOTA_EXCEEDED if the space has no room for rows. */
     public static long remainingQuota(Connection connection, String name) throws SQLException {
-        return Sql.first(connection, ROOM, row -> row.getLong(1), name).orElse(Long.MAX_VALUE);
+        return Sql.first(connection, ROOM, row -> {
+            if (RowUsage.of(row).isFull()) {
+                throw RowUsage.exceeded();
+            }
+            return row.getBoolean(1) ? Long.MAX_VALUE : row.getLong(2);
+        }, name).orElse(Long.MAX_VALUE);
     }
 
     /**

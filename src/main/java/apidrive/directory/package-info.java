@@ -12,6 +12,10 @@
  * that moves or deletes a folder takes it exclusively. So no file is added to a folder that is being deleted. Locking
  * the row of each folder in a path was rejected: it took a fifth of the time of writing a small file.
  *
+ * <p>The rows of a space have a limit in bytes, apart from its quota ({@link RowLimit}). Changes only add to an
+ * estimate, and {@link RowCountJob} corrects it. An exact counter was rejected: it needs triggers on fifteen tables,
+ * and further statements in each write.
+ *
  * <p>{@link PathLookup} finds a path together with the caller's rights, for all protocols. Rights only add up: there
  * are no denials. A {@link apidrive.directory.share.Share} belongs to its entry and moves with it. An entry that the
  * caller may not see gives the same answers as one that does not exist.

@@ -47,7 +47,8 @@ public final class FileDocuments {
         return new Document().with("Name", usage.name()).with("IsGroup", usage.isGroup())
                 .with("Quota", usage.quota().orElse(null))
                 .with("Used", usage.used()).with("Files", usage.files())
-                .with("Versions", usage.versions()).with("Trash", usage.trash()).with("Uploads", usage.uploads());
+                .with("Versions", usage.versions()).with("Trash", usage.trash()).with("Uploads", usage.uploads())
+                .with("RowBytes", usage.rows().bytes()).with("RowLimit", usage.rows().limit());
     }
 
     static Document item(Trash.Item item) {

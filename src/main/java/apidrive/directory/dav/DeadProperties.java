@@ -2,9 +2,11 @@ package apidrive.directory.dav;
 
 import static apidrive.common.problem.Problem.TOO_LARGE;
 
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 import apidrive.common.sql.Sql;
@@ -19,25 +21,24 @@ import apidrive.directory.PathLookup.Found;
 import apidrive.directory.Precondition;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
-import jakarta.ws.rs.DELETE;
-import jakarta.ws.rs.PATCH;
 
 /**
  * The properties that WebDAV clients set on a file or folder, and that the server only stores (RFC 4918 §4). They
  * are XML elements by name, and belong to all versions of a file. Thread-safe.
  */
 public final class DeadProperties {
-    private static final int MAX_BYTES = 16 * 1024;  // of one entry; they are not part of the quota
+    private static final int MAX_BYTES = 16 * 1024;  // of one entry
 
     private static final String LOCK_ENTRY = """
             SELECT entry FROM directory.entry WHERE space = ? AND entry = ? FOR NO KEY UPDATE""";
     private static final String PATCH = """
             INSERT INTO directory.dead_properties AS saved (space, entry, properties) VALUES (?, ?, ?::jsonb)
             ON CONFLICT (space, entry) DO UPDATE SET properties = (saved.properties - ?::text[]) || excluded.properties
+             WHERE saved.properties <> (saved.properties - ?::text[]) || excluded.properties
             RETURNING octet_length(properties::text)""";
     private static final String DELETE = "DELETE FROM directory.dead_properties WHERE space = ? AND entry = ?";
     /** Walks down the copy, and finds the original of each entry by its key. */
-    private static final String COPY = """
+    private static final String PAIRS = """
             WITH RECURSIVE pair (space, entry, copy_space, copy) AS (
                 SELECT ?::integer, ?::bigint, ?::integer, ?::bigint
                  UNION ALL
@@ -45,9 +46,17 @@ public final class DeadProperties {
                                      WHERE space = pair.space AND parent = pair.entry AND key = child.key),
                        child.space, child.entry
                   FROM pair JOIN directory.entry AS child ON child.space = copy_space AND child.parent = copy)
+            """;
+    private static final String SIZE = PAIRS + """
+            SELECT count(*), sum(pg_column_size(properties))
+              FROM pair JOIN directory.dead_properties USING (space, entry) HAVING count(*) > 0""";
+    private static final String COPY = PAIRS + """
             INSERT INTO directory.dead_properties (space, entry, properties)
             SELECT copy_space, copy, properties FROM pair JOIN directory.dead_properties USING (space, entry)
             ON CONFLICT DO NOTHING""";
+
+    private record Size(long rows, long bytes) {
+    }
 
     private final Directory directory;
 
@@ -68,11 +77,16 @@ public final class DeadProperties {
             Sql.run(connection, LOCK_ENTRY, found.space(), found.last());
             condition.require(Resources.version(connection, found));
             change.requireUnlocked(found.space(), path);
-            int bytes = Sql.first(connection, PATCH, row -> row.getInt(1), found.space(), found.last(),
-                    FileRows.json(set), connection.createArrayOf("text", removed.toArray())).orElseThrow();
-            if (bytes > MAX_BYTES) {
+            Array names = connection.createArrayOf("text", removed.toArray());
+            Optional<Integer> bytes = Sql.first(connection, PATCH, row -> row.getInt(1), found.space(), found.last(),
+                    FileRows.json(set), names, names);
+            if (bytes.isEmpty()) {
+                return;  // nothing has changed
+            }
+            if (bytes.get() > MAX_BYTES) {
                 throw TOO_LARGE.because("the properties of a file or folder have at most " + MAX_BYTES + " bytes");
             }
+            change.rows().add(1, FileRows.json(set));
             change.log(found.space(), Action.ANNOTATE, path.toString());
         });
     }
@@ -97,6 +111,11 @@ public final class DeadProperties {
         Found original = FileLookup.requireRead(connection, from, change.caller());
         Found copy = PathLookup.require(connection, to, change.caller());
         Sql.run(connection, DELETE, copy.space(), copy.last());
-        Sql.run(connection, COPY, original.space(), original.last(), copy.space(), copy.last());
+        Object[] pair = {original.space(), original.last(), copy.space(), copy.last()};
+        Optional<Size> size = Sql.first(connection, SIZE, row -> new Size(row.getLong(1), row.getLong(2)), pair);
+        if (size.isPresent()) {
+            change.rows().requireRoom(connection, to.space(), size.get().rows(), size.get().bytes());
+            Sql.run(connection, COPY, pair);
+        }
     }
 }

@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -23,6 +24,7 @@ import apidrive.directory.FilePath;
 import apidrive.directory.PathLookup;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
+import com.google.common.collect.Sets;
 
 /**
  * Changes the tags and attributes of files and folders, which {@link Catalog} reads. Each space has its own list of
@@ -77,14 +79,20 @@ public final class Annotations {
             // Tags are created in sorted order, which avoids deadlocks.
             Set<String> tags = new TreeSet<>(
                     Sql.rows(connection, DETACH, row -> row.getString(1), found.space(), found.last()));
+            Set<String> oldTags = Set.copyOf(tags);
+            String oldJson = json(attributes);
             edit.apply(tags, attributes);
             if (tags.size() > MAX_TAGS_OF_ENTRY) {
                 throw MALFORMED.because("a file or folder has at most " + MAX_TAGS_OF_ENTRY + " tags");
             }
             create(connection, found.space(), tags);
             Sql.run(connection, ATTACH, found.space(), found.last(), connection.createArrayOf("text", tags.toArray()));
-            Sql.run(connection, SET_ATTRIBUTES, json(attributes), found.space(), found.last());
-            change.log(found.space(), Action.ANNOTATE, path.toString());
+            String json = json(attributes);
+            if (!tags.equals(oldTags) || !Objects.equals(json, oldJson)) {
+                Sql.run(connection, SET_ATTRIBUTES, json, found.space(), found.last());
+                change.rows().add(2 * Sets.difference(tags, oldTags).size(), Objects.toString(json, ""));
+                change.log(found.space(), Action.ANNOTATE, path.toString());
+            }
         });
     }
 
@@ -98,8 +106,10 @@ public final class Annotations {
     public void createTag(String space, String tag, Caller caller) {
         directory.run(Action.TAG, FilePath.parse(space, ""), caller, change -> {
             int spaceId = requireChange(change, space, caller);
-            create(change.connection(), spaceId, Set.of(tag));
-            change.log(spaceId, Action.TAG, "→ " + tag);
+            if (create(change.connection(), spaceId, Set.of(tag))) {
+                change.rows().add(1);
+                change.log(spaceId, Action.TAG, "→ " + tag);
+            }
         });
     }
 
@@ -111,8 +121,9 @@ public final class Annotations {
             if (!from.equals(to) && tags(change.connection(), spaceId).contains(to)) {
                 throw MALFORMED.because("the tag '" + to + "' exists already");
             }
-            Sql.run(change.connection(), RENAME, to, spaceId, from);
-            change.log(spaceId, Action.TAG, from + " → " + to);
+            if (!from.equals(to) && Sql.run(change.connection(), RENAME, to, spaceId, from) > 0) {
+                change.log(spaceId, Action.TAG, from + " → " + to);
+            }
         });
     }
 
@@ -120,8 +131,9 @@ public final class Annotations {
     public void deleteTag(String space, String tag, Caller caller) {
         directory.run(Action.RETAG, FilePath.parse(space, ""), caller, change -> {
             int spaceId = requireChange(change, space, caller);
-            Sql.run(change.connection(), DELETE, spaceId, tag);
-            change.log(spaceId, Action.TAG, tag + " →");
+            if (Sql.run(change.connection(), DELETE, spaceId, tag) > 0) {
+                change.log(spaceId, Action.TAG, tag + " →");
+            }
         });
     }
 
@@ -136,13 +148,15 @@ public final class Annotations {
         return Sql.rows(connection, TAGS, row -> row.getString(1), space);
     }
 
-    private static void create(Connection connection, int space, Set<String> tags) throws SQLException {
+    /** Returns whether any of the tags is new. */
+    private static boolean create(Connection connection, int space, Set<String> tags) throws SQLException {
         tags.forEach(Annotations::requireName);
         int added = Sql.run(connection, CREATE, space, connection.createArrayOf("text", tags.toArray()));
         if (added > 0
                 && Sql.first(connection, COUNT, row -> row.getLong(1), space).orElseThrow() > MAX_TAGS_OF_SPACE) {
             throw MALFORMED.because("a space has at most " + MAX_TAGS_OF_SPACE + " tags");
         }
+        return added > 0;
     }
 
     private static void requireName(String tag) {

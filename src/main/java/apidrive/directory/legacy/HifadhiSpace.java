@@ -153,6 +153,8 @@ public final class HifadhiSpace {
                 deleteExisting(change, folder, target);
                 isNew = false;
             }
+            change.rows().addEntry(folder.path(), path.key());
+            change.rows().addVersion(version);
             change.log(folder.space(), Action.WRITE, path.toString());
             if (target.isPublic()) {
                 change.require(Action.SHARE);

@@ -65,8 +65,10 @@ public final class Buckets {
         Bucket.Versioning versioning = isEnabled ? Bucket.Versioning.ENABLED : Bucket.Versioning.SUSPENDED;
         directory.run(Action.CONFIGURE, path, caller, change -> {
             Bucket bucket = Bucket.require(change.connection(), space, name, caller, Right.CHANGE);
-            Sql.run(change.connection(), SET_VERSIONING, versioning.name(), bucket.space(), bucket.entry());
-            change.log(bucket.space(), Action.CONFIGURE, path.toString());
+            if (bucket.versioning() != versioning) {
+                Sql.run(change.connection(), SET_VERSIONING, versioning.name(), bucket.space(), bucket.entry());
+                change.log(bucket.space(), Action.CONFIGURE, path.toString());
+            }
         });
     }
 

@@ -97,6 +97,7 @@ public final class KeyDeletions {
             deleteVersion(change, key, history, item.get());
         }
         deleteUnusedFolders(change.connection(), found);
+        change.rows().addDeletion(found.path());
         change.log(found.space(), Action.DELETE, found.path().toString());
         return marker;
     }
@@ -123,6 +124,7 @@ public final class KeyDeletions {
     private static void insert(Change change, KeyHistory history, Long file, UUID marker) throws SQLException {
         Sql.run(change.connection(), INSERT, file, marker, change.now(), history.bucket().space(),
                 history.bucket().entry(), history.key());
+        change.rows().addDeletedKey(history.key());
     }
 
     /** Deletes a version or marker. If the next version becomes the latest and is in the trash, restores its file. */

@@ -121,7 +121,11 @@ public final class Keys {
             Optional<KeyHistory.Item> found = history.find(Optional.of(versionId));
             int number = requireFile(key, found).number();
             int space = history.bucket().space();
+            if (tags.equals(found.orElseThrow().version().attributes().tags())) {
+                return;
+            }
             Sql.run(change.connection(), SET_TAGS, FileRows.json(tags), space, found.orElseThrow().entry(), number);
+            change.rows().add(0, FileRows.json(tags));
             change.log(space, Action.ANNOTATE, key.path().toString());
         });
     }
@@ -144,18 +148,18 @@ public final class Keys {
         long entry = EntryRows.find(connection, folder.space(), folder.last(), path.key()).orElseThrow();
         UUID id = bucket.newVersionId();
         if (id == null && (!written.isNew() || bucket.versioning() == Bucket.Versioning.SUSPENDED)) {
-            KeyHistory history = new KeyHistory(connection, bucket, key.key(), entry);
-            if (!folder.inherited().has(Right.CHANGE)
-                    && history.find(Optional.of(KeyVersion.NULL_ID)).flatMap(KeyHistory.Item::stored).isPresent()) {
-                folder.inherited().require(path, Right.CHANGE);  // the key is deleted, but this version would be lost
+            if (folder.inherited().has(Right.DELETE)) {
+                new KeyHistory(connection, bucket, key.key(), entry).deleteNullVersion(change);
+            } else {
+                id = UUID.randomUUID();  // the old version stays, and keeps the id null
             }
-            history.deleteNullVersion(change);
         }
         if (path.key().isEmpty()) {
             EntryRows.setExplicit(connection, folder.space(), folder.last(), false);
         }
         Sql.run(connection, SET_ATTRIBUTES, id, FileRows.json(attributes.tags()), FileRows.json(attributes.checksum()),
                 folder.space(), entry, written.version().number());
+        change.rows().add(0, FileRows.json(attributes.tags()));
         change.log(folder.space(), Action.WRITE, path.toString());
         return new KeyVersion(bucket, KeyVersion.id(id), true, false, change.now(), Optional.of(written.version()),
                 attributes);

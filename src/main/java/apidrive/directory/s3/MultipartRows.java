@@ -62,6 +62,8 @@ public final class MultipartRows {
                 FileRows.json(settings.metadata()), FileRows.json(settings.tags()),
                 settings.checksumAlgorithm().orElse(null), settings.isFullChecksum(), change.now(),
                 change.now().plus(LIFETIME), change.caller().credential().orElse(null));
+        change.rows().add(1, upload.key().bucket(), upload.key().key(), FileRows.json(settings.label().headers()),
+                FileRows.json(settings.metadata()), FileRows.json(settings.tags()));
     }
 
     /** Returns an upload that has not expired. Throws UPLOAD_NOT_FOUND. */

@@ -71,6 +71,7 @@ final class PartRows {
             throw FileRows.pinInUse();
         }
         change.addBytes(part.size() - freed);
+        change.rows().add(1);
     }
 
     /** Moves parts to a content, which counts their bytes from now on. Deletes the other parts of the upload. */

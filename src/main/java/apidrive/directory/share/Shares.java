@@ -203,6 +203,7 @@ public final class Shares {
                 link.flatMap(Share.Link::passwordHash).orElse(null),
                 link.flatMap(Share.Link::maxDownloads).orElse(null));
         Share share = Sql.first(connection, BY_ID, Share::of, id).orElseThrow();
+        change.rows().add(2, link.map(Share.Link::encryptedSecret).orElse(""));
         change.log(found.space(), Action.SHARE, describe(share));
         return share;
     }

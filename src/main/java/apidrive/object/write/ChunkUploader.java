@@ -42,6 +42,7 @@ public final class ChunkUploader implements ChunkSink {
     private final Runnable admission;
     private final UUID pin;
     private final Deque<PendingChunk> inFlight = new ArrayDeque<>();
+    private boolean hasSentAny;
     private boolean hasStoredAny;
 
     /** All chunks get {@code pin}. {@code admission} runs before each, and throws if the client exceeds a limit. */
@@ -55,6 +56,7 @@ public final class ChunkUploader implements ChunkSink {
     @Override
     public void put(Chunk chunk, Optional<StoredObject> object) {
         admission.run();
+        hasSentAny = true;
         if (inFlight.size() == MAX_IN_FLIGHT) {
             await(inFlight.remove());
         }
@@ -67,6 +69,11 @@ public final class ChunkUploader implements ChunkSink {
         while (!inFlight.isEmpty()) {
             await(inFlight.remove());
         }
+    }
+
+    /** Whether any chunk may have the pin. */
+    boolean hasSentAny() {
+        return hasSentAny;
     }
 
     /** Waits until the chunks that are being sent are stored or have failed. */

@@ -58,6 +58,16 @@ class LinksTest {
     }
 
     @Test
+    void a_link_that_may_only_change_destroys_no_version() {
+        ada.write(FILES + "ada/history", "the original");
+        String link = createLink(ada, "ada/history", "Rights", List.of("change"));
+
+        IntStream.range(0, 12).forEach(i -> stranger.write(link, ""));
+
+        assertThat(ada.read(FILES + "ada/history?version=1")).isEqualTo("the original");
+    }
+
+    @Test
     void a_link_shows_nothing_outside_its_folder() {
         ada.write(FILES + "ada/hidden/shown/a", "inside");
         ada.write(FILES + "ada/hidden/b", "outside");

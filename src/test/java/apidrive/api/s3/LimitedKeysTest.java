@@ -128,9 +128,10 @@ class LimitedKeysTest {
         owner.deleteObject(delete -> delete.bucket(bucket).key("secret"));
         setVersioning(owner, "Suspended");
         try (S3Client key = s3.limitedClient("Access", "add")) {
-            put(key, "new");
+            put(key, "secret");
 
-            assertRefused(403, () -> put(key, "secret"));
+            assertThat(owner.listObjectVersions(list -> list.bucket(bucket).prefix("secret")).versions())
+                    .hasSize(2).anyMatch(version -> version.versionId().equals("null") && !version.isLatest());
         }
     }
 

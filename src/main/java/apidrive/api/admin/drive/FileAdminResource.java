@@ -15,6 +15,7 @@ import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.Listing;
 import apidrive.directory.Precondition;
+import apidrive.directory.RowUsage;
 import apidrive.directory.account.Audit;
 import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
@@ -33,9 +34,14 @@ import jakarta.ws.rs.core.Context;
 public final class FileAdminResource {
     private static final String NAMES = "SELECT name FROM directory.space ORDER BY name";
     private static final String USAGE = "SELECT name, files, bytes, in_trash FROM apidrive_view.spaces ORDER BY name";
-    private static final String QUOTAS = "SELECT name, quota FROM directory.space WHERE quota IS NOT NULL";
+    private static final String LIMITS = """
+            SELECT name, quota, %s FROM directory.space LEFT JOIN directory.row_usage USING (space)"""
+            .formatted(RowUsage.COLUMNS);
 
     private record Usage(String name, long files, long bytes, long inTrash) {
+    }
+
+    private record Limits(String name, Long quota, RowUsage rows) {
     }
 
     private final Database database;
@@ -64,11 +70,15 @@ public final class FileAdminResource {
     @GET
     @Path("spaces")
     public List<Document> usage() {
-        Map<String, Long> quotas = database.rows(QUOTAS, row -> Map.entry(row.getString(1), row.getLong(2)))
-                .stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-        return usage.result().stream().map(space -> new Document().with("Name", space.name())
-                .with("Files", space.files()).with("Bytes", space.bytes()).with("InTrash", space.inTrash())
-                .with("Quota", quotas.get(space.name()))).toList();
+        Map<String, Limits> all = database.rows(LIMITS, row ->
+                new Limits(row.getString(1), row.getObject(2, Long.class), RowUsage.of(row)))
+                .stream().collect(Collectors.toMap(Limits::name, limits -> limits));
+        return usage.result().stream().filter(space -> all.containsKey(space.name())).map(space -> {
+            Limits limits = all.get(space.name());
+            return new Document().with("Name", space.name()).with("Files", space.files()).with("Bytes", space.bytes())
+                    .with("InTrash", space.inTrash()).with("Quota", limits.quota())
+                    .with("RowBytes", limits.rows().bytes()).with("RowLimit", limits.rows().limit());
+        }).toList();
     }
 
     /** Returns a page of the folder {@code path}. An empty path is the top folder; other paths end in a slash. */

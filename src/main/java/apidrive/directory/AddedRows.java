@@ -1,0 +1,79 @@
+package apidrive.directory;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+
+import apidrive.common.tree.Label;
+
+/**
+ * The cost of the rows that one {@link Change} adds, by the rules of {@link RowCountJob}. {@link RowLimit} charges it
+ * to the space. For one thread.
+ */
+public final class AddedRows {
+    /** Up to this length of its folder's path, deleting an entry logs about as many bytes as the entry had. */
+    private static final int SHORT_PATH_BYTES = 256;
+
+    private long bytes;
+    private boolean needsReserve;
+
+    /** Counts rows, and texts in new or existing rows. */
+    public void add(int rows, String... texts) {
+        bytes += (long) rows * RowUsage.ROW_BYTES;
+        for (String text : texts) {
+            bytes += length(text);
+        }
+    }
+
+    /**
+     * Counts many rows before they are written. Throws QUOTA_EXCEEDED unless the space has room for them, and for the
+     * rows counted so far.
+     */
+    public void requireRoom(Connection connection, String space, long rows, long textBytes) throws SQLException {
+        bytes += rows * RowUsage.ROW_BYTES + textBytes;
+        RowUsage usage = RowUsage.find(connection, space);
+        if (usage.bytes() + bytes > usage.limit()) {
+            throw RowUsage.exceeded();
+        }
+    }
+
+    /** Notes that this change deletes a file or folder. With a long path, that can add more than it frees. */
+    public void addDeletion(FilePath path) {
+        needsReserve |= length(path.parent().toString()) > SHORT_PATH_BYTES;
+    }
+
+    /** Counts the row of an S3 delete marker, or of the file that it hides. A marker frees nothing. */
+    public void addDeletedKey(String key) {
+        add(1, key, key);  // the key is also in an index
+        needsReserve = true;
+    }
+
+    /** Counts a new file or folder. In a public space, it also gets a row with the rights of its uploader. */
+    public void addEntry(FilePath folder, String key) {
+        add(folder.isPublic() ? 2 : 1);
+        addName(key);
+    }
+
+    public void addVersion(FileVersion version) {
+        Label label = version.object().label();
+        add(1, label.mediaType(), FileRows.json(label.headers()), FileRows.json(version.metadata()));
+    }
+
+    void addName(String key) {
+        bytes += (long) RowUsage.NAME_COPIES * length(key);
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    /** Whether this change, although it deletes, could be repeated until the space is far above its limit. */
+    boolean needsReserve() {
+        return needsReserve;
+    }
+
+    private static int length(String text) {
+        return text.getBytes(UTF_8).length;
+    }
+}

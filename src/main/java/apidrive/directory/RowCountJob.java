@@ -1,0 +1,132 @@
+package apidrive.directory;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import apidrive.common.job.Job;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+
+/**
+ * Corrects the {@link RowUsage} of spaces, one in each step. It counts a space soon if the estimate has grown by an
+ * eighth or is near the limit, otherwise now and then, and never while it is small. Before that, it shortens the log
+ * of a space that has used three quarters of its limit.
+ */
+public final class RowCountJob implements Job {
+    private static final Duration IDLE = Duration.ofSeconds(2);
+    private static final Duration LONG_REST = Duration.ofMinutes(10);
+    // Pauses are multiples of the time that a count took, so that large spaces do not keep the database busy.
+    private static final int PAUSE_FACTOR = 4;
+    private static final int SHORT_REST_FACTOR = 20;
+    private static final int LONG_REST_FACTOR = 1_000;
+
+    private static final String CANDIDATES = """
+            SELECT space, account IS NULL, counted + added >= row_limit * 0.75, is_urgent
+              FROM directory.space JOIN directory.row_usage USING (space),
+                   LATERAL (SELECT added > counted / 8 + 1e6 OR counted + added >= row_limit * 0.9 AS is_urgent) AS a
+             WHERE is_urgent OR counted + added > row_limit / 16""";
+    private static final String NO_TIMEOUT = "SET LOCAL statement_timeout = 0";
+    /**
+     * Reads the reported bytes in the same snapshot as the rows. The pieces after the first stripe of a content do
+     * not count, because the quota limits them.
+     */
+    private static final String COUNT = """
+            SELECT added, (SELECT COALESCE(sum(%d + texts), 0) FROM (
+                           SELECT space, %d * octet_length(key) + COALESCE(pg_column_size(attributes), 0) AS texts
+                             FROM directory.entry
+                 UNION ALL SELECT space, octet_length(media_type) + pg_column_size(headers) + pg_column_size(metadata)
+                                  + pg_column_size(s3_tags) FROM directory.version
+                 UNION ALL SELECT space, 0 FROM directory.content
+                 UNION ALL SELECT space, octet_length(path) FROM directory.change
+                 UNION ALL SELECT space, octet_length(path) FROM directory.trash
+                 UNION ALL SELECT space, 2 * octet_length(key) FROM directory.deleted_key
+                 UNION ALL SELECT space, 0 FROM directory.right
+                 UNION ALL SELECT space, COALESCE(octet_length(secret), 0) FROM directory.share
+                 UNION ALL SELECT space, 0 FROM directory.tag
+                 UNION ALL SELECT space, 0 FROM directory.entry_tag
+                 UNION ALL SELECT space, pg_column_size(properties) FROM directory.dead_properties
+                 UNION ALL SELECT space, octet_length(bucket) + octet_length(key) + pg_column_size(headers)
+                                  + pg_column_size(metadata) + pg_column_size(tags) FROM directory.multipart_upload
+                 UNION ALL SELECT space, 0 FROM directory.part
+                 UNION ALL SELECT space, 0 FROM directory.piece_set
+                 UNION ALL SELECT space, 0 FROM directory.piece WHERE stripe = 0) AS counted WHERE space = ?)
+              FROM directory.row_usage WHERE space = ?""".formatted(RowUsage.ROW_BYTES, RowUsage.NAME_COPIES);
+    private static final String SAVE = """
+            UPDATE directory.row_usage SET counted = ?, added = added - ?
+             WHERE space = ? AND (counted <> ? OR added <> 0)""";
+
+    private record Candidate(int space, boolean isPublic, boolean isTight, boolean isUrgent) {
+    }
+
+    private record Count(long added, long bytes) {
+    }
+
+    private record LastCount(Instant at, Duration took) {
+        static final LastCount NEVER = new LastCount(Instant.MIN, Duration.ZERO);
+
+        Instant nextAt(boolean isUrgent) {
+            return at.plus(isUrgent ? IDLE.plus(took.multipliedBy(SHORT_REST_FACTOR))
+                    : LONG_REST.plus(took.multipliedBy(LONG_REST_FACTOR)));
+        }
+    }
+
+    private final Database database;
+    private final Map<Integer, LastCount> lastCounts = new HashMap<>();
+
+    public RowCountJob(Database database) {
+        this.database = database;
+    }
+
+    @Override
+    public String name() {
+        return "rows";
+    }
+
+    @Override
+    public String description() {
+        return "Counts the rows of spaces that have grown, or are near their limit";
+    }
+
+    @Override
+    public Duration step(Instant now) {
+        List<Candidate> candidates = database.rows(CANDIDATES, row ->
+                new Candidate(row.getInt(1), row.getBoolean(2), row.getBoolean(3), row.getBoolean(4)));
+        Optional<Candidate> due = candidates.stream().filter(space -> !nextAt(space).isAfter(now))
+                .min(Comparator.comparing(this::nextAt));
+        if (due.isEmpty()) {
+            return IDLE;
+        }
+        Candidate space = due.get();
+        long start = System.nanoTime();
+        database.inTransactionByIndex(connection -> count(connection, space, now));
+        Duration took = Duration.ofNanos(System.nanoTime() - start);
+        lastCounts.put(space.space(), new LastCount(now, took));
+        return took.multipliedBy(PAUSE_FACTOR);
+    }
+
+    private Instant nextAt(Candidate space) {
+        return lastCounts.getOrDefault(space.space(), LastCount.NEVER).nextAt(space.isUrgent());
+    }
+
+    /** Returns false if the space has been deleted. */
+    private static boolean count(Connection connection, Candidate candidate, Instant now) throws SQLException {
+        int space = candidate.space();
+        Sql.run(connection, NO_TIMEOUT);
+        if (candidate.isTight()) {
+            ChangeTable.shorten(connection, space, candidate.isPublic(), now);
+        }
+        Optional<Count> count =
+                Sql.first(connection, COUNT, row -> new Count(row.getLong(1), row.getLong(2)), space, space);
+        if (count.isPresent()) {
+            Sql.run(connection, SAVE, count.get().bytes(), count.get().added(), space, count.get().bytes());
+        }
+        return count.isPresent();
+    }
+}

@@ -1,0 +1,57 @@
+package apidrive.directory;
+
+import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Sql;
+
+/**
+ * The bytes that the rows of a space take in the directory, and their limit. {@code bytes} is an estimate: the last
+ * count of {@link RowCountJob}, plus the rows that nodes have reported since. Deletions lower it at the next count.
+ */
+public record RowUsage(long bytes, long limit) {
+
+    /** The cost of a row without its texts: about what its other columns and its index entries take on disk. */
+    static final int ROW_BYTES = 256;
+    /** The name of an entry is also stored in lower case, and in an index. */
+    static final int NAME_COPIES = 3;
+    /** The columns that {@link #of} reads, for a query on {@code directory.space LEFT JOIN directory.row_usage}. */
+    public static final String COLUMNS = "COALESCE(counted + added, 0) AS row_bytes, row_limit";
+
+    private static final String FIND = """
+            SELECT %s FROM directory.space LEFT JOIN directory.row_usage USING (space) WHERE name = ?"""
+            .formatted(COLUMNS);
+    private static final String ADD = """
+            INSERT INTO directory.row_usage AS old (space, added) SELECT space, ? FROM directory.space WHERE name = ?
+                ON CONFLICT (space) DO UPDATE SET added = old.added + excluded.added
+            RETURNING counted + added AS row_bytes,
+                      (SELECT row_limit FROM directory.space WHERE space.space = old.space)""";
+
+    public static RowUsage of(ResultSet row) throws SQLException {
+        return new RowUsage(row.getLong("row_bytes"), row.getLong("row_limit"));
+    }
+
+    static RowUsage find(Connection connection, String space) throws SQLException {
+        return Sql.first(connection, FIND, RowUsage::of, space).orElseThrow();
+    }
+
+    /** Adds to the estimate, and returns the new one. Locks the row of the estimate until the transaction ends. */
+    static RowUsage add(Connection connection, String space, long bytes) throws SQLException {
+        return Sql.first(connection, ADD, RowUsage::of, bytes, space).orElseThrow();
+    }
+
+    /** The error has no figures, because it also reaches the users of links. */
+    static ProblemException exceeded() {
+        return QUOTA_EXCEEDED.because("the space has too many files, folders, versions and shares, or too many "
+                + "changes in the last 30 days; delete files and empty the trash, or ask an administrator for a "
+                + "larger quota");
+    }
+
+    boolean isFull() {
+        return bytes >= limit;
+    }
+}

@@ -1,0 +1,335 @@
+package apidrive.directory;
+
+import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+
+import apidrive.cluster.replication.SmallNetwork;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Database;
+import apidrive.common.tree.Label;
+import apidrive.common.tree.ObjectDigests;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.Digest;
+import apidrive.directory.account.Accounts;
+import apidrive.directory.account.Audit;
+import apidrive.directory.dav.DavCopyOrMove;
+import apidrive.directory.dav.DeadProperties;
+import apidrive.directory.legacy.Annotations;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Right;
+import apidrive.directory.right.Rights;
+import apidrive.directory.s3.Buckets;
+import apidrive.directory.s3.KeyAttributes;
+import apidrive.directory.s3.KeyDeletions;
+import apidrive.directory.s3.Keys;
+import apidrive.directory.s3.Multipart;
+import apidrive.directory.s3.Multiparts;
+import apidrive.directory.s3.ObjectKey;
+import apidrive.directory.secret.MasterKey;
+import apidrive.directory.share.Shares;
+import apidrive.object.ContentEncoding;
+import apidrive.object.ContentKey;
+import apidrive.testing.TestClient;
+import apidrive.testing.TestDatabase;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The limit on the rows of a space with a quota of 1,000 bytes. Runs without a node. */
+class RowLimitTest {
+    private static final long LIMIT = 16_000_000;
+    private static final long STEP = 65_536;
+    private static final Audit.Actor ADMIN = new Audit.Actor("test", null);
+    private static final ObjectKey KEY = new ObjectKey("ada", "bucket", "key");
+    private static final KeyAttributes NO_TAGS = new KeyAttributes(Map.of(), Map.of());
+    private static final String BYTES = "SELECT counted + added FROM directory.row_usage";
+    private static final String LOG_ROWS = "SELECT count(*) FROM directory.change";
+
+    private final TestDatabase database = TestDatabase.migrated();
+    private final Database runner = new Database(database.runner());
+    private final Random random = new Random(1);
+    private Instant now = Instant.parse("2026-01-01T12:00:00Z");
+    private final Directory directory = newNode();
+    private final Trash trash = new Trash(directory, runner);
+    private final Spaces spaces = new Spaces(runner);
+    private final Keys keys = new Keys(directory, runner);
+    private final Buckets buckets = new Buckets(directory, runner);
+    private final DeadProperties properties = new DeadProperties(directory);
+    private final Annotations annotations = new Annotations(directory, runner);
+    private Caller ada;
+
+    @BeforeEach
+    void createSpace() {
+        UUID account = new Accounts(runner)
+                .create(Accounts.Draft.person("ada", Optional.empty(), Optional.empty()), ADMIN).id();
+        ada = new Caller("ada", "127.0.0.1/32", false, Optional.of(account), Optional.empty(), List.of());
+        spaces.setQuota("ada", Optional.of(1_000L), ADMIN);
+        buckets.create("ada", "bucket", ada);
+    }
+
+    @AfterEach
+    void close() {
+        database.close();
+    }
+
+    @Test
+    void refuses_a_copy_that_does_not_fit_before_it_writes() {
+        long before = database.number("SELECT pg_database_size(current_database())");
+        directory.put(path("0/" + noise(1_000)), ada, Precondition.NONE, draft(Map.of("a", noise(4_000))));
+
+        int doublings = repeatUntilRefused(i -> {
+            directory.copy(path(i + "/"), Optional.empty(), path((i + 1) + "/a/"), ada, Precondition.NONE, false);
+            directory.move(path(i + "/"), path((i + 1) + "/b/"), ada, Precondition.NONE, false);
+        });
+
+        assertThat(doublings).isEqualTo(10);
+        assertThat(database.number("SELECT last_value - (SELECT max(entry) FROM directory.entry) "
+                + "FROM directory.entry_entry_seq")).as("entries that were rolled back").isLessThan(2);
+        assertThat(database.number("SELECT pg_database_size(current_database())") - before).isLessThan(LIMIT);
+    }
+
+    @Test
+    void refuses_a_copy_whose_properties_do_not_fit() {
+        put("folder/file");
+        properties.patch(path("folder/file"), ada, Precondition.NONE, Set.of(), Map.of("a", noise(15_000)));
+        setCounted(LIMIT - 10_000);
+
+        assertRefused(new DavCopyOrMove(directory, ada, path("folder/"), path("copy/"), Optional.empty(),
+                Precondition.NONE, Precondition.NONE)::copy);
+    }
+
+    @Test
+    void charges_each_kind_of_row_about_what_the_count_finds() {
+        Shares shares = new Shares(directory, runner, new MasterKey(new byte[32]));
+        Multiparts uploads = new Multiparts(directory, runner);
+        Multipart.Settings settings =
+                new Multipart.Settings(Label.NONE, Map.of("a", noise(1_000)), Map.of(), Optional.empty(), false);
+        Multipart upload = uploads.start(KEY, ada, settings);
+        buckets.setVersioning("ada", "bucket", ada, true);
+        Map<String, IntConsumer> kinds = Map.of(
+                "folders", i -> directory.createFolder(path(noise(200) + "/"), ada),
+                "trash", i -> trash.add(put(noise(200)), ada, Precondition.NONE),
+                "versions", i -> keys.put(KEY, ada, draft(Map.of("a", noise(500))),
+                        new KeyAttributes(Map.of("b", noise(200)), Map.of()), Precondition.NONE),
+                "markers", i -> deleteKey(new ObjectKey("ada", "bucket", noise(500)), Optional.empty()),
+                "links", i -> shares.createLink(new Shares.Grant(path("bucket/"), new Rights(Set.of(Right.READ)),
+                        Optional.empty()), Optional.empty(), Optional.empty(), ada),
+                "properties", i -> properties.patch(put("p" + i), ada, Precondition.NONE, Set.of(),
+                        Map.of("a", noise(2_000))),
+                "tags", i -> annotations.edit(put("t" + i), ada, (tags, attributes) -> {
+                    tags.addAll(List.of(noise(9), noise(9)));
+                    attributes.put("a", noise(1_000));
+                }),
+                "uploads", i -> uploads.start(KEY, ada, settings),
+                "parts", i -> uploads.putPart(upload, ada, i + 1, draft(Map.of()), Map.of()));
+
+        kinds.forEach((kind, add) -> {
+            report();
+            long before = count();
+            IntStream.range(0, 5).forEach(add);
+            report();
+            long charged = database.number(BYTES) - before;
+
+            assertThat((double) charged / (count() - before)).as(kind).isBetween(0.9, 1.5);
+        });
+    }
+
+    @Test
+    void concurrent_writers_on_three_nodes_stop_near_the_limit() {
+        List<Directory> nodes = List.of(newNode(), newNode(), newNode());
+        long room = 500_000;
+        setCounted(LIMIT - room);
+
+        TestClient.concurrently(9, writer -> repeatUntilRefused(i ->
+                nodes.get(writer % 3).createFolder(path(noise(1_000) + "/"), ada)));
+
+        assertThat(count()).isBetween(room - STEP, room + 3 * 3 * STEP);
+    }
+
+    @Test
+    void a_full_space_can_be_emptied_and_is_then_writable() {
+        List.of("trashed", "deleted", "folder/file", "bucket/key").forEach(this::put);
+        setCounted(LIMIT);
+        assertRefused(() -> directory.requirePut(path("new"), ada, Precondition.NONE));
+
+        Directory node = newNode();
+        Trash itsTrash = new Trash(node, runner);
+        itsTrash.add(path("trashed"), ada, Precondition.NONE);
+        itsTrash.restore("ada", trash.items("ada", ada, 0, 1).get(0).number(), ada);
+        itsTrash.add(path("trashed"), ada, Precondition.NONE);
+        itsTrash.delete("ada", trash.items("ada", ada, 0, 1).get(0).number(), ada);
+        node.delete(path("deleted"), ada, Precondition.NONE, false);
+        node.delete(path("folder/"), ada, Precondition.NONE, true);
+        new KeyDeletions(node).delete(List.of(new KeyDeletions.Deletion(KEY, Optional.empty(), any -> { })), ada);
+        assertRefused(() -> node.createFolder(path("new/"), ada));
+
+        count();
+        assertThat(node.createFolder(path("new/"), ada)).isTrue();
+    }
+
+    @Test
+    void deletions_that_add_more_than_they_free_stop_at_twice_the_limit() {
+        String folder = noise(1_000) + "/";
+        put(folder + "file");
+        buckets.setVersioning("ada", "bucket", ada, true);
+        keys.put(KEY, ada, draft(Map.of()), NO_TAGS, Precondition.NONE);
+        setCounted(2 * LIMIT);
+
+        assertThat(repeatUntilRefused(i -> deleteKey(KEY, Optional.empty()))).isLessThan(100);
+        assertRefused(() -> trash.add(path(folder + "file"), ada, Precondition.NONE));
+
+        trash.add(path(folder), ada, Precondition.NONE);
+        deleteKey(KEY, Optional.of(keys.find(KEY, Optional.empty(), ada).orElseThrow().id()));
+    }
+
+    @Test
+    void a_larger_quota_lifts_the_limit_at_once() {
+        setCounted(LIMIT);
+        repeatUntilRefused(i -> put(noise(1_000)));
+
+        spaces.setQuota("ada", Optional.of(2_000_000_000L), ADMIN);
+
+        put("fits");
+        assertThat(spaces.usage("ada").rows().limit()).isEqualTo(2_000_000_000L);
+    }
+
+    @Test
+    void a_million_small_files_fit_into_a_quota_of_two_gigabytes() {
+        long before = count();
+        IntStream.range(0, 100).forEach(i -> put("pictures/2026/holidays/IMG_" + (1_000 + i) + ".jpeg"));
+
+        assertThat((count() - before) * 10_000).isLessThan(1_300_000_000L);
+    }
+
+    @Test
+    void a_tight_space_loses_only_log_rows_older_than_thirty_days() {
+        now = now.plusSeconds(1);
+        put("younger");
+        now = now.plus(Duration.ofDays(30));
+
+        setCounted(LIMIT / 2);
+        new RowCountJob(runner).step(now);
+        assertThat(database.number(LOG_ROWS)).isEqualTo(2);
+
+        setCounted(LIMIT * 3 / 4);
+        new RowCountJob(runner).step(now);
+        assertThat(database.texts("SELECT path FROM directory.change")).containsExactly("younger");
+    }
+
+    @Test
+    void a_change_that_changes_nothing_is_not_logged() {
+        keys.put(KEY, ada, draft(Map.of()), NO_TAGS, Precondition.NONE);
+        Runnable changes = () -> {
+            directory.move(KEY.path(), KEY.path(), ada, Precondition.NONE, true);
+            buckets.setVersioning("ada", "bucket", ada, true);
+            keys.setTags(KEY, "null", ada, Map.of("a", "b"));
+            properties.patch(KEY.path(), ada, Precondition.NONE, Set.of("c"), Map.of("a", "b"));
+            annotations.edit(KEY.path(), ada, (tags, attributes) -> attributes.put("a", "b"));
+            annotations.createTag("ada", "b", ada);
+            annotations.renameTag("ada", "b", "b", ada);
+            annotations.deleteTag("ada", "c", ada);
+        };
+        changes.run();
+        long rows = database.number(LOG_ROWS);
+
+        changes.run();
+
+        assertThat(database.number(LOG_ROWS)).isEqualTo(rows);
+    }
+
+    @Test
+    void a_writer_without_the_right_to_delete_pushes_no_version_out() {
+        keys.put(KEY, ada, draft(Map.of("by", "ada")), NO_TAGS, Precondition.NONE);
+        new Shares(directory, runner, new MasterKey(new byte[32])).create(new Shares.Grant(path("bucket/"),
+                new Rights(Set.of(Right.SEE, Right.CHANGE)), Optional.empty()), "everybody", ada);
+        Caller guest = Caller.ofSubject("guest", "127.0.0.1/32", "everybody");
+
+        for (int i = 0; i < 12; i++) {
+            directory.put(KEY.path(), guest, Precondition.NONE, draft(Map.of()));
+            keys.put(KEY, guest, draft(Map.of()), NO_TAGS, Precondition.NONE);
+        }
+        put("bucket/key");
+
+        assertThat(database.number("SELECT count(*) FROM directory.version")).isEqualTo(26);
+        IntStream.range(0, 9).forEach(i -> put("bucket/key"));
+        assertThat(database.number("SELECT count(*) FROM directory.version")).isEqualTo(10);
+    }
+
+    private Directory newNode() {
+        return new Directory(runner, () -> SmallNetwork.SELF, () -> now, Duration.ZERO, () -> { });
+    }
+
+    /** Stands for rows that would take long to write. */
+    private void setCounted(long bytes) {
+        database.execute("UPDATE directory.row_usage SET added = 0, counted = " + bytes);
+    }
+
+    /** Makes the node report what it has added up. */
+    private void report() {
+        directory.run(Action.WRITE, path(""), ada, change -> change.rows().add(0, "x".repeat((int) STEP)));
+        database.execute("UPDATE directory.row_usage SET added = added - " + STEP);
+    }
+
+    private long count() {
+        setCounted(LIMIT / 2);
+        new RowCountJob(runner).step(now);
+        return database.number(BYTES);
+    }
+
+    /** Returns how often the change succeeded. */
+    private static int repeatUntilRefused(IntConsumer change) {
+        for (int i = 0; i < 500; i++) {
+            try {
+                change.accept(i);
+            } catch (ProblemException e) {
+                assertThat(e.problem()).as(e.detail()).isEqualTo(QUOTA_EXCEEDED);
+                return i;
+            }
+        }
+        throw new AssertionError("no change was refused");
+    }
+
+    private static void assertRefused(Runnable change) {
+        assertThatThrownBy(change::run).matches(QUOTA_EXCEEDED::matches);
+    }
+
+    private void deleteKey(ObjectKey key, Optional<String> version) {
+        new KeyDeletions(directory).delete(List.of(new KeyDeletions.Deletion(key, version, any -> { })), ada);
+    }
+
+    private FilePath put(String path) {
+        directory.put(path(path), ada, Precondition.NONE, draft(Map.of()));
+        return path(path);
+    }
+
+    private VersionDraft draft(Map<String, String> metadata) {
+        ObjectDigests digests = new ObjectDigests("0".repeat(40), "0".repeat(64), "0".repeat(128));
+        ContentEncoding encoding = new ContentEncoding(ContentKey.random(), false);
+        return new VersionDraft(directory.newPin(), new StoredObject(Digest.of(new byte[0]), 0, digests, Label.NONE),
+                Optional.of(new PrivateContent(encoding, "0".repeat(32), Optional.empty())), metadata);
+    }
+
+    /** Returns text that PostgreSQL cannot compress. */
+    private String noise(int length) {
+        byte[] bytes = new byte[length];
+        random.nextBytes(bytes);
+        return Base64.getUrlEncoder().encodeToString(bytes).substring(0, length);
+    }
+
+    private static FilePath path(String path) {
+        return FilePath.parse("ada", path);
+    }
+}
