@@ -5,6 +5,8 @@ GRANT SELECT ON directory.flyway_schema_history TO "${runner}";
 GRANT SELECT, INSERT, UPDATE ON directory.identity TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.heartbeat TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.join_token TO "${runner}";
+GRANT SELECT, UPDATE ON directory.policy TO "${runner}";
+GRANT SELECT, INSERT, DELETE ON directory.policy_setting TO "${runner}";
 GRANT SELECT, INSERT ON directory.saved_master_key TO "${runner}";
 GRANT SELECT, INSERT, UPDATE ON directory.full_node TO "${runner}";
 GRANT SELECT, UPDATE, DELETE ON directory.backup_restore TO "${runner}";

@@ -17,7 +17,6 @@ import apidrive.api.admin.drive.ShareAdminResource;
 import apidrive.api.files.SearchResource;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.ProtocolName;
-import apidrive.common.config.PublicAccess;
 import apidrive.common.sql.Database;
 import apidrive.directory.Directory;
 import apidrive.directory.EncryptedSpaces;
@@ -35,6 +34,7 @@ import apidrive.directory.account.Grants;
 import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.Passwords;
 import apidrive.directory.account.Sessions;
+import apidrive.directory.policy.Policies;
 import apidrive.directory.s3.Multiparts;
 import apidrive.directory.secret.JwtSigner;
 import apidrive.directory.secret.MasterKey;
@@ -64,6 +64,7 @@ final class AccessModule implements AutoCloseable {
     private static final Pattern CLOUDSTRYPE_PATHS =
             Pattern.compile("/api/auth/|/api/rest-auth/|/oauth2/|/api/v1/me/?(\\.\\w+)?\\z");
 
+    private final PolicyModule policy;
     private final Spaces spaces;
     private final NodeConfig config;
     private final InstantSource clock;
@@ -73,7 +74,8 @@ final class AccessModule implements AutoCloseable {
     private final Grants grants;
     private final Optional<Mailer> mailer;
 
-    AccessModule(NodeContext context, ClientAddresses addresses) {
+    AccessModule(NodeContext context, ClientAddresses addresses, PolicyModule policy) {
+        this.policy = policy;
         this.spaces = context.spaces();
         Database directory = context.directoryDatabase();
         this.config = context.config();
@@ -82,9 +84,8 @@ final class AccessModule implements AutoCloseable {
         this.jwts = masterKey.signer("access tokens", clock);
         this.grants = new Grants(directory, masterKey.signer("application tokens", clock));
         this.mailer = config.access().smtp().map(Mailer::new);
-        PublicAccess publicAccess = config.access().publicAccess();
         IdentitySource identities = IdentitySource.of(directory, jwts).or(new ApplicationTokens(grants));
-        this.authenticator = new Authenticator(identities, publicAccess, new LoginThrottle(directory, clock),
+        this.authenticator = new Authenticator(identities, policies(), new LoginThrottle(directory, clock),
                 addresses, context.directory().connection(), new NodeSessions(context.database()));
     }
 
@@ -105,6 +106,10 @@ final class AccessModule implements AutoCloseable {
         return masterKey.signer("provider sign-in", clock);
     }
 
+    Policies policies() {
+        return policy.policies();
+    }
+
     Authenticator authenticator() {
         return authenticator;
     }
@@ -118,7 +123,7 @@ final class AccessModule implements AutoCloseable {
         Shares shares = shares(directory, database);
         return List.of(
                 new SignInResource(authenticator, accounts, passwords, sessions, credentials,
-                        new AccessTokens(jwts, sessions), config.access().isRegistrationOpen()),
+                        new AccessTokens(jwts, sessions)),
                 new ShareAdminResource(shares),
                 new AccountResource(authenticator, accounts, passwords, sessions, spaces),
                 new CredentialResource(authenticator, credentials, accessKeys(database),
@@ -127,7 +132,8 @@ final class AccessModule implements AutoCloseable {
                 new EncryptionResource(authenticator, new AccountKeys(database), new EncryptedSpaces(database)),
                 new ShareResource(authenticator, shares, accounts, config.url(), clock),
                 new SearchResource(authenticator, new Search(database)),
-                new AccountAdminResource(accounts, passwords, spaces, config.url()));
+                policy.resource(),
+                new AccountAdminResource(accounts, passwords, spaces, policy.stored(), config.url()));
     }
 
     /** Cloudstrype's routes for accounts and applications. {@code database} is the directory's database. */
@@ -140,7 +146,7 @@ final class AccessModule implements AutoCloseable {
         AccountMail mail = new AccountMail(mailer, accounts, passwords, new LoginThrottle(database, clock),
                 config.url());
         AuthParts auth = new AuthParts(authenticator, accounts, passwords, sessions, credentials,
-                new AccessTokens(jwts, sessions), new Listing(database), mail, config.access().isRegistrationOpen());
+                new AccessTokens(jwts, sessions), new Listing(database), mail);
         List<Route> routes = new ArrayList<>(new AuthRoutes(auth).routes());
         routes.addAll(new ApplicationRoutes(applications, credentials).routes());
         routes.addAll(new ConsentRoutes(applications, grants).routes());

@@ -67,6 +67,7 @@ public final class Node implements AutoCloseable {
     private final ClientTraffic traffic;
     private final ChunkModule chunks;
     private final MembershipModule network;
+    private final PolicyModule policy;
     private final AccessModule access;
     private final ReplicationModule replication;
     private final ObjectModule objects;
@@ -115,7 +116,8 @@ public final class Node implements AutoCloseable {
         this.keys = new KeyModule(context, network.membership().table());
         this.wipedDisk = new WipedDiskFilter(context, network.client().signer(), traffic.metrics());
         Readiness readiness = createReadiness();
-        this.access = new AccessModule(context, traffic.addresses());
+        this.policy = new PolicyModule(context, network);
+        this.access = new AccessModule(context, traffic.addresses(), policy);
         this.replication = new ReplicationModule(context, chunks, network);
         this.objects = new ObjectModule(context, replication.chunks(), network, traffic, access.authenticator());
         StorageModules storage = new StorageModules(chunks, network, replication, objects);
@@ -207,6 +209,7 @@ public final class Node implements AutoCloseable {
         } else {
             context.directory().connection().startAsStorageNode(new ServingNodes(network.view()));
         }
+        policy.start(jobs);
         chunks.start(jobs);
         jobs.start(traffic.quota());
         jobs.start(new ClockJob(context.clock(), context.leaseClock()));
@@ -272,6 +275,7 @@ public final class Node implements AutoCloseable {
         List<PeerRoute> peerRoutes = new ArrayList<>(replication.routes());
         peerRoutes.addAll(objects.routes());
         peerRoutes.addAll(keys.routes());
+        peerRoutes.addAll(policy.routes());
         peerRoutes.addAll(stores.peerRoutes());
         if (network.isClosed()) {
             peerRoutes.add(replication.copyReporter());

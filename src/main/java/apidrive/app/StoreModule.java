@@ -105,7 +105,7 @@ final class StoreModule implements AutoCloseable {
         Database directory = context.directoryDatabase();
         ProviderSignIn signIn = new ProviderSignIn(access.authenticator(), clouds,
                 new CloudAccounts(directory, stores, context.clock()), new Sessions(directory),
-                new LoginThrottle(directory, context.clock()), config.access().isRegistrationOpen());
+                new LoginThrottle(directory, context.clock()));
         return List.of(new CloudResource(access.authenticator(), stores, clouds),
                 new ProviderListResource(clouds.providers(), config.url()),
                 new ProviderSignInResource(signIn, stores, access.providerSignInSigner(), config.url()));

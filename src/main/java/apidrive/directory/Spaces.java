@@ -39,7 +39,11 @@ public final class Spaces {
     private static final String LOCK_SHARED = LOCK.replace("xact_lock", "xact_lock_shared");
     private static final String TRY_LOCK = "SELECT pg_try_advisory_xact_lock_shared(?, hashtext(?))";
     private static final String CREATE = """
-            WITH created AS (INSERT INTO directory.space (name, account) VALUES (?, ?) RETURNING space),
+            WITH created AS (
+                INSERT INTO directory.space (name, account, quota, used)
+                SELECT ?, account, default_quota, default_quota * 0
+                  FROM directory.account LEFT JOIN directory.policy ON NOT is_group WHERE account = ?
+                RETURNING space),
             top AS (
                 INSERT INTO directory.entry (space, key, modified_at)
                 SELECT space, key, now() FROM created, (VALUES ('/'), ('trash/')) AS folder (key)
@@ -190,7 +194,7 @@ public final class Spaces {
         });
     }
 
-    /** Creates the private space of an account or group, which gets all rights to it. */
+    /** Creates the private space of an account or group, which gets all rights. A person gets the default quota. */
     public static void create(Connection connection, String name, UUID account) throws SQLException {
         Sql.run(connection, CREATE, name, account, Subjects.account(account));
     }

@@ -66,6 +66,10 @@ public record Fields(Document document) {
                 MALFORMED.because(name + " must be " + (min == max ? "" : min + " to ") + max + " bytes in base64"));
     }
 
+    public Optional<Document> object(String name) {
+        return typed(name, document.get(name, Document.class), "an object");
+    }
+
     public Optional<List<String>> texts(String name) {
         return typed(name, document.get(name, List.class), "a list")
                 .map(values -> ((List<?>) values).stream().map(String::valueOf).toList());

@@ -41,17 +41,15 @@ public final class SignInResource {
     private final Sessions sessions;
     private final Credentials credentials;
     private final AccessTokens jwts;
-    private final boolean isRegistrationOpen;
 
     public SignInResource(Authenticator authenticator, Accounts accounts, Passwords passwords, Sessions sessions,
-            Credentials credentials, AccessTokens jwts, boolean isRegistrationOpen) {
+            Credentials credentials, AccessTokens jwts) {
         this.authenticator = authenticator;
         this.accounts = accounts;
         this.passwords = passwords;
         this.sessions = sessions;
         this.credentials = credentials;
         this.jwts = jwts;
-        this.isRegistrationOpen = isRegistrationOpen;
     }
 
     /** Returns who is signed in, and what clients may do without signing in. */
@@ -101,7 +99,7 @@ public final class SignInResource {
     @Path("registration")
     @Consumes(Format.JSON_TYPE)
     public Response register(Document body, @Context HttpServletRequest request) {
-        if (!isRegistrationOpen) {
+        if (!authenticator.policy().isRegistrationOpen()) {
             throw FORBIDDEN.because("you need an invitation to create an account here; ask an administrator");
         }
         Fields fields = new Fields(body);
@@ -153,6 +151,6 @@ public final class SignInResource {
                 .with("IsSession", identity.flatMap(Identity::session).isPresent())
                 .with("Csrf", identity.flatMap(one -> cookie).map(AuthHeaders::csrfToken).orElse(null))
                 .with("PublicAccess", authenticator.publicAccess().text())
-                .with("Registration", isRegistrationOpen);
+                .with("Registration", authenticator.policy().isRegistrationOpen());
     }
 }

@@ -18,13 +18,9 @@ import apidrive.piece.cloud.Clouds;
 import apidrive.piece.cloud.Grant;
 import jakarta.servlet.http.HttpServletRequest;
 
-/**
- * Turns the code from a provider into a store, a session, or a new account with both.
- *
- * @param isRegistrationOpen whether a visitor with an unknown provider account gets an account
- */
+/** Turns the code from a provider into a store, a session, or a new account with both. */
 public record ProviderSignIn(Authenticator authenticator, Clouds clouds, CloudAccounts accounts, Sessions sessions,
-        LoginThrottle throttle, boolean isRegistrationOpen) {
+        LoginThrottle throttle) {
     /** Connects the provider account for the session that began the request. Throws UNAUTHENTICATED if it ended. */
     void connect(PendingSignIn pending, String code, HttpServletRequest request) {
         UUID id = pending.session().orElseThrow();
@@ -67,7 +63,7 @@ public record ProviderSignIn(Authenticator authenticator, Clouds clouds, CloudAc
     }
 
     private Sessions.Opened register(Grant grant, Sessions.Device device) {
-        if (!isRegistrationOpen) {
+        if (!authenticator.policy().isRegistrationOpen()) {
             throw FORBIDDEN.because("no account here signs in with this " + grant.provider().title()
                     + " account; sign in with your password first, then connect it");
         }

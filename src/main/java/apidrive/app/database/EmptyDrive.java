@@ -10,7 +10,8 @@ public final class EmptyDrive {
                 OR EXISTS (SELECT FROM directory.upload) OR EXISTS (SELECT FROM directory.multipart_upload)""";
     private static final String KNOWS_DRIVE = "SELECT FROM apidrive.known_directory";
     private static final String HAS_PEERS = "SELECT FROM apidrive.peer WHERE id <> (SELECT id FROM apidrive.node)";
-    private static final String FORGET = "DELETE FROM apidrive.known_directory";
+    private static final String FORGET = """
+            WITH policy AS (DELETE FROM apidrive.known_policy) DELETE FROM apidrive.known_directory""";
 
     private EmptyDrive() {
     }

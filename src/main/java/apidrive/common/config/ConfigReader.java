@@ -13,7 +13,6 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -107,12 +106,14 @@ public final class ConfigReader {
     }
 
     private NodeConfig.Access access(Path data) {
-        PublicAccess access = Arrays.stream(PublicAccess.values())
-                .filter(one -> one.text().equals(values.text(PUBLIC_ACCESS))).findFirst()
-                .orElseGet(() -> values.reject(PUBLIC_ACCESS, "must be write, read or none", PublicAccess.WRITE));
-        values.rejectIfOpen(PUBLIC_ACCESS, access == PublicAccess.NONE, "lets any node read all chunks");
-        return new NodeConfig.Access(access, values.flag(REGISTRATION), keyFile(MASTER_KEY_FILE, data, "master.key"),
-                smtp(),
+        Optional<PublicAccess> access = values.optionalText(PUBLIC_ACCESS,
+                text -> PublicAccess.parse(text).isPresent(), "must be write, read or none")
+                .flatMap(PublicAccess::parse);
+        values.rejectIfOpen(PUBLIC_ACCESS, access.equals(Optional.of(PublicAccess.NONE)),
+                "lets any node read all chunks");
+        Optional<Boolean> registration =
+                values.text(REGISTRATION).isEmpty() ? Optional.empty() : Optional.of(values.flag(REGISTRATION));
+        return new NodeConfig.Access(access, registration, keyFile(MASTER_KEY_FILE, data, "master.key"), smtp(),
                 origins());
     }
 

@@ -80,9 +80,12 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
             Duration storeRepairDelay) {
     }
 
-    /** The file {@code masterKeyFile} does not exist on a storage node. */
-    public record Access(PublicAccess publicAccess, boolean isRegistrationOpen, Path masterKeyFile,
-            Optional<Smtp> smtp, Set<String> corsOrigins) {
+    /**
+     * The first two values override the policy of the drive if they are present. The file {@code masterKeyFile} does
+     * not exist on a storage node.
+     */
+    public record Access(Optional<PublicAccess> publicAccess, Optional<Boolean> isRegistrationOpen,
+            Path masterKeyFile, Optional<Smtp> smtp, Set<String> corsOrigins) {
     }
 
     /** A mail server. The URL has a host, a port, and perhaps a user. {@link #toString()} hides the password. */
@@ -124,7 +127,7 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
     /**
      * The protocols for clients of other systems.
      *
-     * @param open      the protocols of every port that is not in {@code ports}
+     * @param open      the protocols of every port that is not in {@code ports}, as far as the policy allows
      * @param ports     dedicated ports, which serve only the given protocols
      * @param sosStrict whether an SOS id of 40 hexadecimal digits must be the SHA-1 of the bytes
      * @param s3Domain  the host name of S3 with virtual hosts, in lower case

@@ -2,6 +2,7 @@ package apidrive.common.config;
 
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -10,6 +11,9 @@ import java.util.stream.Collectors;
 /** The protocols for clients of other systems, in the order in which they are matched against a request. */
 public enum ProtocolName {
     SOS_UPLOAD, SOS_DOWNLOAD, SOS_BLOB, HIFADHI, CLOUDSTRYPE_AUTH, CLOUDSTRYPE_FILES, DAV, S3, DTFC;
+
+    /** The {@linkplain #system systems} whose protocols administrators turn on and off. */
+    public static final List<String> OLDER_SYSTEMS = List.of("sos", "dtfc", "hifadhi", "cloudstrype");
 
     private static final String SEPARATOR = "-";
 

@@ -35,7 +35,8 @@ final class ProtocolSettingsReader {
     }
 
     NodeConfig.Protocols protocols(URI url, int port) {
-        Set<ProtocolName> open = EnumSet.noneOf(ProtocolName.class);
+        Set<ProtocolName> open = values.text(PROTOCOLS).isEmpty() ? EnumSet.allOf(ProtocolName.class)
+                : EnumSet.noneOf(ProtocolName.class);
         if (!values.text(PROTOCOLS).equals(NONE)) {
             values.list(PROTOCOLS).forEach(text -> open.addAll(named(PROTOCOLS, text)));
         }

@@ -62,10 +62,9 @@ public enum Setting {
     DOWNLOADS("64", "Concurrent downloads of files and objects, 1 to 10000; each uses a server thread; further "
             + "requests wait"),
     UPLOAD_LIFETIME("P1D", "How long a resumable upload is kept after its last request, PT1S to P366D"),
-    PROTOCOLS("dav,s3,sos,dtfc,hifadhi,cloudstrype",
-            "Protocols of other systems on all ports except those in PORT_PROTOCOLS, "
+    PROTOCOLS("", "Protocols of other systems on all ports except those in PORT_PROTOCOLS, "
             + "comma-separated: dav, s3, sos (or sos-upload, sos-download, sos-blob), dtfc, hifadhi, cloudstrype (or "
-            + "cloudstrype-auth, cloudstrype-files); or none"),
+            + "cloudstrype-auth, cloudstrype-files); or none; empty: dav, s3 and those chosen on the admin page"),
     PORT_PROTOCOLS("", "Ports dedicated to a protocol, such as 9991=sos-upload,9992=sos-download,3001=sos-blob; list "
             + "a port twice for two protocols; `serve` listens on them, Tomcat and Jetty need connectors for them"),
     S3_DOMAIN("", "Host name for S3 with virtual hosts, such as s3.example.org: this name and "
@@ -102,11 +101,12 @@ public enum Setting {
     MEMBER_CERTIFICATE_FILE("", "PEM file with the certificate chain that Cloudstrype's array client gets on "
             + "MEMBER_TLS_PORT; empty: a self-signed certificate"),
     MEMBER_KEY_FILE("", "PEM file with the unencrypted PKCS #8 key of MEMBER_CERTIFICATE_FILE"),
-    PUBLIC_ACCESS("write", "What clients may do without signing in, in all protocols: write (add and read public "
-            + "files), read, or none; shared links always work"),
+    PUBLIC_ACCESS("", "What clients may do without signing in, in all protocols: write (add and read public "
+            + "files), read, or none; shared links always work; empty: as chosen on the admin page, at first write"),
     CORS_ORIGINS("", "Origins whose pages may write, such as https://app.example.org, comma-separated, "
             + "or * for all; any origin may read public files"),
-    REGISTRATION("false", "Whether people can create their own accounts, without an invitation"),
+    REGISTRATION("", "Whether people can create their own accounts, without an invitation; empty: as chosen on the "
+            + "admin page, at first false"),
     MASTER_KEY_FILE("", "File with the key that encrypts stored secrets and signs JWTs, the same on all full nodes; "
             + "a new drive creates it; empty: DATA/master.key"),
     SMTP_URL("", "Mail server for reset links and welcome e-mails: smtps://USER@HOST:465, or "

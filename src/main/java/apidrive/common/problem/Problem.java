@@ -41,6 +41,7 @@ public enum Problem {
     ID_TAKEN(409, "The id belongs to other bytes"),
     FILE_EXISTS(409, "A file or folder of this name exists"),
     JOB_ELSEWHERE(409, "Another server runs this job"),
+    FIXED_BY_SETTING(409, "A setting of a server decides this"),
     SWITCH_REFUSED(409, "The primary of the directory was not switched"),
     NAME_TAKEN(409, "The name is in use"),
     NO_MEMBER_PORT(409, "The server has no port for this desktop member"),

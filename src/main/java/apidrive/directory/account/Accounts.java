@@ -109,7 +109,8 @@ public final class Accounts {
         return database.inTransaction(connection -> create(connection, draft, actor));
     }
 
-    static Account create(Connection connection, Draft draft, Audit.Actor actor) throws SQLException {
+    /** Creates an account or group in the caller's transaction. Throws MALFORMED and NAME_TAKEN. */
+    public static Account create(Connection connection, Draft draft, Audit.Actor actor) throws SQLException {
         String name = Account.parseName(draft.name()).orElseThrow(() -> MALFORMED.because(
                 "a name has 1 to 64 letters (a-z), digits, dots, hyphens or underscores, and begins with a letter or "
                         + "digit"));

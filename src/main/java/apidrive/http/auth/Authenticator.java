@@ -14,6 +14,8 @@ import apidrive.directory.account.Identity;
 import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.Sessions;
 import apidrive.directory.connection.DirectoryConnection;
+import apidrive.directory.policy.DrivePolicy;
+import apidrive.directory.policy.Policies;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.CredentialLimit;
 import apidrive.directory.right.Subjects;
@@ -30,19 +32,19 @@ public final class Authenticator {
     private static final String ADMITS_LIMITED = "apidrive.admits-limited";
 
     private final IdentitySource source;
-    private final PublicAccess publicAccess;
+    private final Policies policies;
     private final LoginThrottle throttle;
     private final ClientAddresses addresses;
     private final DirectoryConnection directory;
     private final NodeSessions nodeSessions;
     private final RecentClients recent = new RecentClients();
 
-    public Authenticator(IdentitySource source, PublicAccess publicAccess, LoginThrottle throttle,
+    public Authenticator(IdentitySource source, Policies policies, LoginThrottle throttle,
             ClientAddresses addresses, DirectoryConnection directory, NodeSessions nodeSessions) {
         this.source = source.or(nodeSessions);
         this.directory = directory;
         this.nodeSessions = nodeSessions;
-        this.publicAccess = publicAccess;
+        this.policies = policies;
         this.throttle = throttle;
         this.addresses = addresses;
     }
@@ -91,7 +93,7 @@ public final class Authenticator {
     }
 
     void requireSignInUnlessPublic(HttpServletRequest request, PublicAccess needed) {
-        if (!publicAccess.includes(needed)) {
+        if (!publicAccess().includes(needed)) {
             admit(AuthHeaders.credential(request).flatMap(recent::fresh).orElseGet(() -> requireAtOnce(request, true)),
                     request);
         }
@@ -135,7 +137,12 @@ public final class Authenticator {
 
     /** Returns what anonymous clients may do. */
     public PublicAccess publicAccess() {
-        return publicAccess;
+        return policy().publicAccess();
+    }
+
+    /** Returns who may use the drive now. Never waits for the directory. */
+    public DrivePolicy policy() {
+        return policies.current();
     }
 
     /** The address of the client, as {@link ClientAddresses#client} writes it. */
@@ -182,7 +189,7 @@ public final class Authenticator {
     public Caller caller(HttpServletRequest request, Optional<Identity> identity, Optional<String> secret) {
         String client = client(request);
         String address = Subjects.address(client);
-        boolean isAdmitted = identity.isPresent() || publicAccess.includes(needed(request));
+        boolean isAdmitted = identity.isPresent() || publicAccess().includes(needed(request));
         List<String> subjects = new ArrayList<>();
         if (isAdmitted) {
             subjects.add(Subjects.EVERYBODY);

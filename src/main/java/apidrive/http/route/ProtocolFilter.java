@@ -9,12 +9,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.ProtocolName;
 import apidrive.common.config.PublicAccess;
+import apidrive.directory.policy.DrivePolicy;
 import apidrive.http.Answer;
 import apidrive.http.ProblemAnswers;
 import apidrive.http.RequestMetrics;
@@ -40,8 +42,8 @@ public final class ProtocolFilter extends HttpFilter {
         }
     }
 
-    private final transient ProtocolGroup shared;
-    private final transient Optional<Protocol> fallback;
+    private final transient List<Protocol> open;
+    private final transient Map<List<String>, ProtocolGroup> sharedByOlderProtocols = new ConcurrentHashMap<>();
     private final transient Predicate<HttpServletRequest> wantsPage;
     private final transient Map<Integer, ProtocolGroup> ports = new HashMap<>();
     private final transient Map<String, ProtocolGroup> domains = new HashMap<>();
@@ -49,15 +51,13 @@ public final class ProtocolFilter extends HttpFilter {
     private final transient RequestMetrics requestMetrics;
 
     /**
-     * Serves the {@code protocols} that the settings enable, on their configured ports. If no protocol claims a
-     * request and it has no row, the fallback protocol answers it. If {@code wantsPage} accepts it, it gets the
-     * 404 page instead.
+     * Serves the {@code protocols} that the settings and the policy enable; a dedicated port needs only the settings.
+     * If no protocol claims a request and it has no row, the fallback protocol answers it. If {@code wantsPage}
+     * accepts it, it gets the 404 page instead.
      */
     public ProtocolFilter(Collection<Protocol> protocols, NodeConfig.Protocols settings,
             Predicate<HttpServletRequest> wantsPage, Authenticator authenticator, RequestMetrics requestMetrics) {
-        this.shared = new ProtocolGroup(select(protocols, settings.open()));
-        this.fallback = shared.protocols().stream()
-                .filter(protocol -> RouteTable.of(protocol.name()).has(Route.Flag.FALLBACK)).findFirst();
+        this.open = select(protocols, settings.open());
         this.wantsPage = wantsPage;
         settings.domains().forEach((domain, name) ->
                 domains.put("." + domain, new ProtocolGroup(select(protocols, Set.of(name)))));
@@ -95,7 +95,7 @@ public final class ProtocolFilter extends HttpFilter {
     private Optional<Match> match(HttpServletRequest request) {
         String path = RequestPath.of(request);
         ProtocolGroup dedicated = ports.getOrDefault(request.getLocalPort(), ofDomain(request));
-        return dedicated == null ? match(shared, request.getMethod(), path).or(() -> fallbackMatch(request, path))
+        return dedicated == null ? match(shared(), request.getMethod(), path).or(() -> fallbackMatch(request, path))
                 : match(dedicated, request.getMethod(), path)
                         .or(() -> Optional.of(new Match(last(dedicated.protocols()), path)));
     }
@@ -127,7 +127,16 @@ public final class ProtocolFilter extends HttpFilter {
 
     private Optional<Match> fallbackMatch(HttpServletRequest request, String path) {
         return RouteTable.find(path) != RouteTable.UNKNOWN || wantsPage.test(request) ? Optional.empty()
-                : fallback.map(protocol -> new Match(protocol, path));
+                : shared().protocols().stream()
+                        .filter(protocol -> RouteTable.of(protocol.name()).has(Route.Flag.FALLBACK)).findFirst()
+                        .map(protocol -> new Match(protocol, path));
+    }
+
+    /** Returns the protocols of the ports that are not dedicated. */
+    private ProtocolGroup shared() {
+        DrivePolicy policy = authenticator.policy();
+        return sharedByOlderProtocols.computeIfAbsent(policy.olderProtocols(), systems ->
+                new ProtocolGroup(open.stream().filter(protocol -> policy.serves(protocol.name())).toList()));
     }
 
     /** Finds the protocol; empty if the path has no protocol's prefix, and no protocol claims it. */

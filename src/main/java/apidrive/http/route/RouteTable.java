@@ -50,6 +50,7 @@ public final class RouteTable {
         /api/admin/{files/*,sos/*,store-problems}   jax-rs    admin    admin    none     no-store directory
         /api/admin/{dtfc/*,hifadhi/*}               jax-rs    admin    admin    none     no-store directory
         /api/admin/{join-tokens,master-key/*}       jax-rs    admin    admin    none     no-store directory
+        /api/admin/policy                           jax-rs    admin    admin    none     no-store directory
         /api/admin/backup/*                         jax-rs    admin    admin    none     no-store directory
         /api/admin/network/release                  jax-rs    admin    admin    none     no-store directory
         /api/admin/{network/*,node,slots,settings}  jax-rs    admin    admin    none     no-store

@@ -139,6 +139,8 @@ class AdminAnswersTest {
         done(done, admin.delete("network/servers/" + dead.id()));
         done(done, admin.post("join-tokens"));
         done(done, admin.get("master-key"));
+        done(done, admin.get("policy"));
+        done(done, admin.json("PUT", "policy", "DefaultQuota", null));
         done(done, admin.post("master-key/saved"));
         done(done, admin.get("audit"));
         done(done, admin.delete("session"));

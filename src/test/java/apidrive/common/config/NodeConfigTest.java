@@ -54,8 +54,8 @@ class NodeConfigTest {
                 Set.of(ProtocolName.values()), Map.of(), true, Optional.empty(),
                 new NodeConfig.Dtfc(false, false, 32, List.of(), Optional.empty(), Optional.empty())));
         assertThat(config.access())
-                .isEqualTo(new NodeConfig.Access(PublicAccess.WRITE, false, config.data().resolve("master.key"),
-                        Optional.empty(), Set.of()));
+                .isEqualTo(new NodeConfig.Access(Optional.empty(), Optional.empty(),
+                        config.data().resolve("master.key"), Optional.empty(), Set.of()));
         assertThat(config.clients().rateChunks()).isEqualTo(1_000_000);
         assertThat(config.clients().ratePeriod()).isEqualTo(Duration.ofDays(1));
         assertThat(config.clients().trustedProxies()).isEmpty();

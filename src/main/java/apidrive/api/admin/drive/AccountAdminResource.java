@@ -12,7 +12,9 @@ import apidrive.common.wire.Format;
 import apidrive.directory.Spaces;
 import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
+import apidrive.directory.account.Audit;
 import apidrive.directory.account.Passwords;
+import apidrive.directory.policy.DirectoryPolicy;
 import apidrive.http.Fields;
 import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
@@ -33,13 +35,16 @@ public final class AccountAdminResource {
     private final Accounts accounts;
     private final Passwords passwords;
     private final Spaces spaces;
+    private final DirectoryPolicy policy;
     private final URI url;
 
     /** Invitations and reset links begin with {@code url}. */
-    public AccountAdminResource(Accounts accounts, Passwords passwords, Spaces spaces, URI url) {
+    public AccountAdminResource(Accounts accounts, Passwords passwords, Spaces spaces, DirectoryPolicy policy,
+            URI url) {
         this.accounts = accounts;
         this.passwords = passwords;
         this.spaces = spaces;
+        this.policy = policy;
         this.url = url;
     }
 
@@ -53,15 +58,17 @@ public final class AccountAdminResource {
                 .with("CreatedAt", account.createdAt())).toList();
     }
 
-    /** Creates a group, or an account and its invitation. */
+    /** Creates a group, or an account and its invitation. Changes the {@code Policy} in the same transaction. */
     @POST
     @Path("accounts")
     @Consumes(Format.JSON_TYPE)
     public Document create(Document body, @Context HttpServletRequest request) {
         Fields fields = new Fields(body);
-        Account account = accounts.create(new Accounts.Draft(fields.required("Name"), fields.text("DisplayName"),
-                fields.flag("IsGroup").orElse(false), fields.flag("IsAdministrator").orElse(false), Optional.empty()),
-                AccessFilter.actor(request));
+        Accounts.Draft draft = new Accounts.Draft(fields.required("Name"), fields.text("DisplayName"),
+                fields.flag("IsGroup").orElse(false), fields.flag("IsAdministrator").orElse(false), Optional.empty());
+        Audit.Actor actor = AccessFilter.actor(request);
+        Account account = policy.change(PolicyResource.changes(fields.object("Policy").orElseGet(Document::new)),
+                actor, connection -> Accounts.create(connection, draft, actor));
         return account.isGroup() ? new Document().with("Name", account.name()).with("Url", null).with("EndsAt", null)
                 : passwordLink(account.name(), request);
     }

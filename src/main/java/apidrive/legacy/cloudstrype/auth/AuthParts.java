@@ -10,5 +10,5 @@ import apidrive.http.auth.Authenticator;
 
 /** The parts of a node that the routes of this package use. */
 public record AuthParts(Authenticator authenticator, Accounts accounts, Passwords passwords, Sessions sessions,
-        Credentials credentials, AccessTokens tokens, Listing listing, AccountMail mail, boolean isRegistrationOpen) {
+        Credentials credentials, AccessTokens tokens, Listing listing, AccountMail mail) {
 }

@@ -47,7 +47,7 @@ record UserRoutes(AuthParts parts) {
         call.requireSameOrigin();
         boolean isAdministrator = parts.authenticator().find(call.request()).filter(Identity::isAdministrator)
                 .isPresent();
-        if (!isAdministrator && !parts.isRegistrationOpen()) {
+        if (!isAdministrator && !parts.authenticator().policy().isRegistrationOpen()) {
             throw FORBIDDEN.because("you need an invitation to create an account here; ask an administrator");
         }
         Input input = Input.of(call);

@@ -1,0 +1,34 @@
+-- Who may use the drive. A new drive is open to all; the administrator who creates the first account chooses.
+
+CREATE TABLE directory.policy (
+    only_one              boolean NOT NULL PRIMARY KEY DEFAULT true CHECK (only_one),
+    public_access         text    NOT NULL DEFAULT 'write' CHECK (public_access IN ('none', 'read', 'write')),
+    older_protocols       text[]  NOT NULL DEFAULT '{sos,dtfc,hifadhi,cloudstrype}',
+    is_registration_open  boolean NOT NULL DEFAULT false,
+    default_quota         bigint  CHECK (default_quota >= 0),
+    may_people_add_stores boolean NOT NULL DEFAULT false
+);
+
+COMMENT ON TABLE directory.policy IS 'One row: what administrators have chosen for all nodes of the drive';
+COMMENT ON COLUMN directory.policy.only_one IS 'Always true, so that the table has at most one row';
+COMMENT ON COLUMN directory.policy.public_access IS 'What clients may do without signing in';
+COMMENT ON COLUMN directory.policy.older_protocols IS 'The older systems whose protocols are on';
+COMMENT ON COLUMN directory.policy.is_registration_open IS 'Whether people can create their own accounts';
+COMMENT ON COLUMN directory.policy.default_quota IS 'Quota of new accounts, in bytes; null: none';
+COMMENT ON COLUMN directory.policy.may_people_add_stores IS
+    'Whether accounts that are not administrators can add clouds and desktop members';
+
+INSERT INTO directory.policy DEFAULT VALUES;
+
+CREATE TABLE directory.policy_setting (
+    node     uuid  NOT NULL,
+    member   text  NOT NULL,
+    override jsonb NOT NULL,
+    PRIMARY KEY (node, member)
+);
+
+COMMENT ON TABLE directory.policy_setting IS
+    'One row per setting of a full node that overrides the policy; all nodes follow it, and of several the strictest';
+COMMENT ON COLUMN directory.policy_setting.node IS 'Id of the node that has the setting';
+COMMENT ON COLUMN directory.policy_setting.member IS 'What it overrides, as /api/admin/policy names it';
+COMMENT ON COLUMN directory.policy_setting.override IS 'An object with that member and its value';

@@ -1,0 +1,63 @@
+package apidrive.app;
+
+import apidrive.api.admin.drive.PolicyResource;
+import apidrive.app.keys.NodeKeys;
+import apidrive.cluster.transport.PeerRoute;
+import apidrive.common.job.JobRunner;
+import apidrive.directory.connection.DirectoryConnection;
+import apidrive.directory.connection.ServingNodes;
+import apidrive.directory.policy.DirectoryPolicy;
+import apidrive.directory.policy.Policies;
+import apidrive.directory.policy.PolicyJob;
+import apidrive.directory.policy.PolicyRoute;
+import java.net.URI;
+import java.util.List;
+
+/** The part of a node that knows who may use the drive. */
+final class PolicyModule {
+    private final NodeContext context;
+    private final MembershipModule network;
+    private final DirectoryConnection connection;
+    private final Policies policies;
+    private final DirectoryPolicy stored;
+
+    PolicyModule(NodeContext context, MembershipModule network) {
+        this.context = context;
+        this.network = network;
+        this.connection = context.directory().connection();
+        this.policies = new Policies(context.database(), network.view().self(), context.config(),
+                NodeKeys.startsDrive(context.config()));
+        this.stored = new DirectoryPolicy(context.directoryDatabase(), policies, network.view());
+    }
+
+    Policies policies() {
+        return policies;
+    }
+
+    DirectoryPolicy stored() {
+        return stored;
+    }
+
+    Object resource() {
+        return new PolicyResource(stored, !network.isClosed());
+    }
+
+    List<PeerRoute> routes() {
+        return network.isClosed() ? List.of(new PolicyRoute(policies, connection)) : List.of();
+    }
+
+    /** Returns after one attempt to learn the policy, so that the first request finds it. */
+    void start(JobRunner jobs) {
+        PolicyJob job = new PolicyJob(policies, stored, connection, network.client(), this::peers);
+        job.step(context.clock().instant());
+        jobs.start(job);
+    }
+
+    private List<URI> peers() {
+        if (!network.isClosed()) {
+            return List.of();
+        }
+        List<URI> fullNodes = new ServingNodes(network.view()).urls().stream().map(URI::create).toList();
+        return fullNodes.isEmpty() ? network.membership().contacts() : fullNodes;
+    }
+}

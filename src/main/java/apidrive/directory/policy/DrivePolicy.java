@@ -1,0 +1,101 @@
+package apidrive.directory.policy;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+
+import apidrive.common.config.ProtocolName;
+import apidrive.common.config.PublicAccess;
+import apidrive.common.wire.Document;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Who may use a drive, and how.
+ *
+ * @param isClaimed          whether the drive has an account
+ * @param publicAccess       what clients may do without signing in
+ * @param olderProtocols     those of {@link ProtocolName#OLDER_SYSTEMS} that are on, in that order
+ * @param isRegistrationOpen whether people can create their own accounts
+ * @param defaultQuota       the quota of new accounts in bytes; empty for none
+ * @param mayPeopleAddStores whether accounts that are not administrators can add clouds and desktop members
+ */
+public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<String> olderProtocols,
+        boolean isRegistrationOpen, Optional<Long> defaultQuota, boolean mayPeopleAddStores) {
+    /** The policy of a new drive. */
+    public static final DrivePolicy OPEN =
+            new DrivePolicy(false, PublicAccess.WRITE, ProtocolName.OLDER_SYSTEMS, false, Optional.empty(), false);
+    /** What a node assumes until it has learned the policy of the drive that it joins. */
+    public static final DrivePolicy PRIVATE =
+            new DrivePolicy(true, PublicAccess.NONE, List.of(), false, Optional.empty(), false);
+
+    public static final String PUBLIC_ACCESS = "PublicAccess";
+    public static final String OLDER_PROTOCOLS = "OlderProtocols";
+    public static final String REGISTRATION = "Registration";
+    public static final String DEFAULT_QUOTA = "DefaultQuota";
+    public static final String PEOPLE_ADD_STORES = "PeopleAddStores";
+    private static final String IS_CLAIMED = "IsClaimed";
+
+    public DrivePolicy {
+        olderProtocols = ProtocolName.OLDER_SYSTEMS.stream().filter(olderProtocols::contains).toList();
+    }
+
+    /** Reads {@link #toDocument}. Throws MALFORMED. */
+    static DrivePolicy of(Document document) {
+        return PRIVATE.with(document);
+    }
+
+    /** Whether the protocol is on. WebDAV and S3 always are, unless the settings of a node turn them off there. */
+    public boolean serves(ProtocolName protocol) {
+        return !ProtocolName.OLDER_SYSTEMS.contains(protocol.system()) || olderProtocols.contains(protocol.system());
+    }
+
+    public Document toDocument() {
+        return new Document().with(IS_CLAIMED, isClaimed).with(PUBLIC_ACCESS, publicAccess.text())
+                .with(OLDER_PROTOCOLS, olderProtocols).with(REGISTRATION, isRegistrationOpen)
+                .with(DEFAULT_QUOTA, defaultQuota.orElse(null)).with(PEOPLE_ADD_STORES, mayPeopleAddStores);
+    }
+
+    /** Returns this policy with the members of {@link #toDocument} that {@code changes} has. Throws MALFORMED. */
+    public DrivePolicy with(Document changes) {
+        boolean hasQuota = changes.members().keySet().stream().anyMatch(DEFAULT_QUOTA::equalsIgnoreCase);
+        return new DrivePolicy(flag(changes, IS_CLAIMED).orElse(isClaimed),
+                changes.get(PUBLIC_ACCESS).map(DrivePolicy::access).orElse(publicAccess),
+                changes.get(OLDER_PROTOCOLS).map(DrivePolicy::systems).orElse(olderProtocols),
+                flag(changes, REGISTRATION).orElse(isRegistrationOpen),
+                hasQuota ? changes.get(DEFAULT_QUOTA).map(DrivePolicy::bytes) : defaultQuota,
+                flag(changes, PEOPLE_ADD_STORES).orElse(mayPeopleAddStores));
+    }
+
+    /** Returns this policy without the public access, protocols and registration that {@code other} denies. */
+    DrivePolicy restrictedTo(DrivePolicy other) {
+        return new DrivePolicy(isClaimed,
+                publicAccess.includes(other.publicAccess) ? other.publicAccess : publicAccess,
+                olderProtocols.stream().filter(other.olderProtocols::contains).toList(),
+                isRegistrationOpen && other.isRegistrationOpen, defaultQuota, mayPeopleAddStores);
+    }
+
+    private static Optional<Boolean> flag(Document changes, String member) {
+        return changes.get(member).map(value -> changes.get(member, Boolean.class)
+                .orElseThrow(() -> MALFORMED.because(member + " must be true or false")));
+    }
+
+    private static PublicAccess access(Object value) {
+        return PublicAccess.parse(value.toString())
+                .orElseThrow(() -> MALFORMED.because(PUBLIC_ACCESS + " must be write, read or none"));
+    }
+
+    private static List<String> systems(Object value) {
+        if (value instanceof List<?> list && list.stream().map(String::valueOf)
+                .allMatch(ProtocolName.OLDER_SYSTEMS::contains)) {
+            return list.stream().map(String::valueOf).toList();
+        }
+        throw MALFORMED.because(
+                OLDER_PROTOCOLS + " must be a list with any of " + String.join(", ", ProtocolName.OLDER_SYSTEMS));
+    }
+
+    private static long bytes(Object value) {
+        if ((value instanceof Long || value instanceof Integer) && ((Number) value).longValue() >= 0) {
+            return ((Number) value).longValue();
+        }
+        throw MALFORMED.because(DEFAULT_QUOTA + " must be a number of bytes, or null for no quota");
+    }
+}
