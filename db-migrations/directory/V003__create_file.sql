@@ -71,6 +71,8 @@ CREATE TABLE directory.entry (
 ) WITH (fillfactor = 90, autovacuum_vacuum_scale_factor = 0.02, autovacuum_analyze_scale_factor = 0.02);
 
 CREATE UNIQUE INDEX entry_without_parent ON directory.entry (space, key) WHERE parent IS NULL;
+-- Finds the subfolders of a folder without reading its files.
+CREATE INDEX folder_by_parent ON directory.entry (space, parent, key) WHERE right(key, 1) = '/';
 
 COMMENT ON TABLE directory.entry IS 'One row per folder and per file';
 COMMENT ON COLUMN directory.entry.space IS 'Space that contains the entry';

@@ -227,8 +227,8 @@ public final class Change {
         requireUnlocked(folder.space(), folder.path());
         FileVersion version = draft.version(1, now);
         Optional<Long> created = EntryRows.insertFile(connection, folder.space(), folder.last(),
-                existing.isPresent() ? freeName(folder, key) : key, caller.uploader(folder.path()),
-                version, caller.account());
+                existing.isPresent() ? folder.path().child(freeName(folder, key)).key() : key,
+                caller.uploader(folder.path()), version, caller.account());
         if (created.isEmpty()) {
             return write(folder, key, draft, condition);  // another transaction created it meanwhile
         }

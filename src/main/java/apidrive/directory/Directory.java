@@ -95,7 +95,7 @@ public final class Directory {
     }
 
     /** Checks that a file or folder can be copied or moved to another space, before its bytes are copied. */
-    public void requireSource(FilePath path, Caller caller, Precondition condition, boolean isMove) {
+    public void requireSource(FilePath path, FilePath to, Caller caller, Precondition condition, boolean isMove) {
         database.inSnapshot(connection -> {
             Found source = FileLookup.requireRead(connection, path, caller);
             condition.require(path.isFolder() ? Optional.empty()
@@ -104,6 +104,7 @@ public final class Directory {
                 source.rights().require(path, Right.CHANGE, Right.DELETE);
                 LockRows.requireRemovable(connection, source.space(), path, caller);
             }
+            FolderRows.requirePathsFit(connection, source.space(), source.last(), path, to);
             return source;
         });
     }
@@ -209,7 +210,7 @@ public final class Directory {
                 folder.require(Right.ADD);
             }
             change.requireUnlocked(folder.space(), folder.path());
-            FolderRows.requireDepth(change.connection(), source.space(), source.entry(), from, newPath);
+            FolderRows.requirePathsFit(change.connection(), source.space(), source.entry(), from, newPath);
             EntryRows.move(change.connection(), folder.space(), source.entry(), folder.last(), newPath.key());
             change.rows().addName(newPath.key());
         } else if (existing.get().entry() == source.entry()) {

@@ -7,6 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
+import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.EncryptedForm;
+
 /**
  * The path of a file or folder in a space, exactly as the client sent it.
  *
@@ -16,12 +19,18 @@ import java.util.Set;
 public record FilePath(String space, List<String> keys) {
     static final int MAX_NAME_BYTES = 1_024;
     static final int MAX_NAMES = 100;
+    /** Of a whole path in UTF-8, without the space and without the slash after a folder. Linux allows as many. */
+    static final int MAX_BYTES = 4_096;
+    private static final int MAX_BYTES_OF_CHARACTER = 3;
     private static final Set<String> PUBLIC_SPACES = Set.of("public", "sos", "dtfc");
 
-    /** Throws MALFORMED if the path has too many segments. */
+    /** Throws MALFORMED if the path has too many segments or bytes. */
     public FilePath {
         if (keys.size() > MAX_NAMES) {
             throw MALFORMED.because("a path has at most " + MAX_NAMES + " names");
+        }
+        if (isTooLong(keys)) {
+            throw tooLong("the path is too long", keys);
         }
         requireCharacters(space);
         keys = List.copyOf(keys);
@@ -52,6 +61,20 @@ public record FilePath(String space, List<String> keys) {
             throw MALFORMED.because("a name has at most " + MAX_NAME_BYTES + " bytes");
         }
         requireCharacters(name);
+    }
+
+    private static boolean isTooLong(List<String> keys) {
+        String path = String.join("", keys);
+        return path.length() > MAX_BYTES / MAX_BYTES_OF_CHARACTER
+                && path.getBytes(StandardCharsets.UTF_8).length - (path.endsWith("/") ? 1 : 0) > MAX_BYTES;
+    }
+
+    /** The error for a path with more than {@link #MAX_BYTES} that begins with these keys. */
+    static ProblemException tooLong(String reason, List<String> keys) {
+        boolean isEncrypted = keys.stream().anyMatch(key -> EncryptedForm.NAME.matcher(key).lookingAt());
+        return MALFORMED.because(reason + ": a name and the names of all folders above it have at most " + MAX_BYTES
+                + " bytes together" + (isEncrypted ? ", after encryption has added a third and about 60 bytes to each"
+                : "") + "; use shorter names or fewer folders");
     }
 
     /** Throws MALFORMED if {@code text}, a name or a part of one, contains a forbidden character. */

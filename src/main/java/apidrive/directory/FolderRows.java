@@ -4,8 +4,10 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.TOO_LARGE;
 
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Optional;
 
 import apidrive.common.sql.Sql;
 import apidrive.directory.PathLookup.Found;
@@ -37,15 +39,26 @@ final class FolderRows {
                    sum((SELECT octet_length(media_type) + pg_column_size(headers) + pg_column_size(metadata)
                           FROM directory.version WHERE (space, entry, version) = (?, counted.entry, counted.version)))
               FROM (SELECT * FROM below LIMIT ?) AS counted""";
-    /** Finds out whether the tree below an entry is deeper than a limit. */
-    private static final String DEEP = """
-            WITH RECURSIVE below AS (
-                SELECT ?::bigint AS entry, 0 AS depth
+    /**
+     * Finds an entry below a folder whose path would have too many names (true) or bytes (false). It visits only
+     * folders, and reads the files of those that are so close to a limit that one name could exceed it.
+     */
+    private static final String BEYOND_LIMITS = """
+            WITH RECURSIVE folder (space, entry, names, bytes) AS (
+                SELECT ?::integer, ?::bigint, ?::integer, ?::integer
                  UNION ALL
-                SELECT entry.entry, depth + 1
-                  FROM below JOIN directory.entry ON entry.space = ? AND entry.parent = below.entry
-                 WHERE depth <= ?)
-            SELECT count(*) FROM (SELECT FROM below WHERE depth > ? LIMIT 1) AS deep""";
+                SELECT space, child.entry, names + 1, bytes + octet_length(key)
+                  FROM folder, LATERAL (SELECT entry, key FROM directory.entry
+                                         WHERE space = folder.space AND parent = folder.entry AND right(key, 1) = '/'
+                                        OFFSET 0) AS child)
+            SELECT names >= %1$s
+              FROM folder, LATERAL (SELECT FROM directory.entry
+                                     WHERE space = folder.space AND parent = folder.entry
+                                       AND (names >= %1$s
+                                            OR key <> '' AND bytes + octet_length(rtrim(key, '/')) > %2$s)
+                                     LIMIT 1) AS beyond
+             WHERE names >= %1$s OR bytes + %3$s > %2$s
+             LIMIT 1""".formatted(FilePath.MAX_NAMES, FilePath.MAX_BYTES, FilePath.MAX_NAME_BYTES);
     private static final String COPY = BELOW + """
             ,
             numbered AS MATERIALIZED (
@@ -85,14 +98,21 @@ final class FolderRows {
         }
     }
 
-    /** Throws MALFORMED if moving or copying a folder to {@code to} would make a path too deep. */
-    static void requireDepth(Connection connection, int space, long entry, FilePath from,
-            FilePath to) throws SQLException {
-        int left = FilePath.MAX_NAMES - to.keys().size();
-        if (to.isFolder() && to.keys().size() > from.keys().size()
-                && queryLong(connection, DEEP, entry, space, left, left) != 0) {
-            throw MALFORMED.because("something in the folder would have a path of more than " + FilePath.MAX_NAMES
-                    + " names");
+    /**
+     * Throws MALFORMED if moving or copying a folder to {@code to} would give something in it a path with too many
+     * names or bytes. Reads nothing unless the folder's own path gets longer.
+     */
+    static void requirePathsFit(Connection connection, int space, long entry, FilePath from, FilePath to)
+            throws SQLException {
+        if (!to.isFolder() || to.keys().size() <= from.keys().size() && bytes(to) <= bytes(from)) {
+            return;
+        }
+        Optional<Boolean> isTooDeep = Sql.first(connection, BEYOND_LIMITS, row -> row.getBoolean(1), space, entry,
+                to.keys().size(), bytes(to));
+        if (isTooDeep.isPresent()) {
+            throw isTooDeep.get() ? MALFORMED.because("something in the folder would have a path of more than "
+                    + FilePath.MAX_NAMES + " names")
+                    : FilePath.tooLong("the path of something in the folder would be too long", to.keys());
         }
     }
 
@@ -106,12 +126,19 @@ final class FolderRows {
             throw TOO_LARGE.because("a folder with more than " + MAX_COPIED
                     + " files and folders must be copied in parts");
         }
-        requireDepth(change.connection(), source.space(), source.last(), source.path(), to);
+        requirePathsFit(change.connection(), source.space(), source.last(), source.path(), to);
         long rights = caller.uploader(to) == null ? 0 : size.entries();
         change.rows().requireRoom(change.connection(), to.space(), size.entries() + size.files() + rights,
                 size.textBytes());
         Sql.run(change.connection(), COPY, source.space(), source.last(), source.space(), folder.space(),
                 folder.last(), to.key(), change.now(), caller.uploader(to), caller.account().orElse(null));
+        // Other writers do not wait for a copy, so the source may have got a longer path since the first check.
+        long copy = EntryRows.find(change.connection(), folder.space(), folder.last(), to.key()).orElseThrow();
+        requirePathsFit(change.connection(), folder.space(), copy, source.path(), to);
+    }
+
+    private static int bytes(FilePath path) {
+        return path.toString().getBytes(StandardCharsets.UTF_8).length;
     }
 
     private static long queryLong(Connection connection, String sql, Object... values) throws SQLException {

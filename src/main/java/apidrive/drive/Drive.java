@@ -96,8 +96,12 @@ public final class Drive {
 
     /** The destination of a file whose name is not known yet. The caller must be allowed to add to {@code folder}. */
     public <T> Destination<T> fileIn(FilePath folder, Function<VersionDraft, T> commit) {
-        FilePath anyNewFile = folder.resolve(UUID.randomUUID().toString());
-        return new Destination<>(folder.space(), file(anyNewFile, Precondition.NONE).room(), commit);
+        return fileAt(folder.resolve(UUID.randomUUID().toString()), commit);
+    }
+
+    /** The destination of a file that {@code commit} adds at this path. */
+    public <T> Destination<T> fileAt(FilePath path, Function<VersionDraft, T> commit) {
+        return new Destination<>(path.space(), file(path, Precondition.NONE).room(), commit);
     }
 
     /** Makes the bytes that a {@link Destination} receives the current version of a file in its space. */
@@ -168,7 +172,7 @@ public final class Drive {
             }
             return;
         }
-        services.directory().requireSource(request.from(), caller, request.condition(), isMove);
+        services.directory().requireSource(request.from(), request.to(), caller, request.condition(), isMove);
         request.freeDestination();
         SpaceTransfer transfer = new SpaceTransfer(contents, caller, request.from(), request.to(), request.condition(),
                 Optional.of(request.toCondition()).filter(condition -> request.isNewVersion()), true);

@@ -42,14 +42,14 @@ record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FileP
 
     /** Copies, then moves the original to the trash, where older versions and concurrent changes can be restored. */
     FilePath move() throws IOException {
-        services().directory().requireSource(from, caller, condition, true);
+        services().directory().requireSource(from, to, caller, condition, true);
         return transfer(Optional.empty(), true);
     }
 
     /** This takes many commits, so an outage after the first must not look like a refusal, which clients repeat. */
     private FilePath transfer(Optional<Integer> version, boolean isMove) throws IOException {
         Directory directory = services().directory();
-        directory.requireSource(from, caller, condition, false);
+        directory.requireSource(from, to, caller, condition, false);
         try {
             boolean isNew = from.isFolder() ? copyFolder() : copyFile(open(version), to).isNew();
             if ((isNew || replacesProperties) && !from.isTop()) {

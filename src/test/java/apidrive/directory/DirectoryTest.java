@@ -41,6 +41,8 @@ class DirectoryTest {
     private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
     private static final Caller CALLER = new Caller("test", "127.0.0.1/32", false, Optional.empty(),
             Optional.of(Subjects.secret("a secret")), List.of(Subjects.EVERYBODY));
+    /** Four folders, whose path has 4,092 bytes. */
+    private static final String LONG = ("€".repeat(340) + "ab/").repeat(4);
     private static final String FOLDER = "a folder";
     private static final String AFTER_SLASH = "0123456789";
 
@@ -223,6 +225,48 @@ class DirectoryTest {
     }
 
     @Test
+    void a_path_has_at_most_4096_bytes_without_its_last_slash() {
+        for (String name : List.of("1234", "1234/", "éé")) {
+            assertThat(outcome(() -> put(LONG + name, "x"))).isEqualTo("done");
+            assertThat(outcome(() -> put(LONG + "x" + name, "x"))).isEqualTo("MALFORMED");
+        }
+    }
+
+    @Test
+    void refuses_moves_and_copies_that_make_a_path_too_long() {
+        put("a/" + LONG + "1", "x");
+        put("b/" + LONG + "1/", "x");
+
+        for (String from : List.of("a/", "b/")) {
+            for (String to : List.of("abc/", "€/", "c/d/")) {
+                assertThat(outcome(() -> move(from, to))).isEqualTo("MALFORMED");
+                assertThat(outcome(() -> copy(from, to))).isEqualTo("MALFORMED");
+            }
+            copy(from, "c" + from);
+            move(from, "m" + from);
+        }
+
+        assertThat(files().keySet()).filteredOn(path -> !path.contains("€"))
+                .containsExactly("ca/", "cb/", "ma/", "mb/");
+    }
+
+    @Test
+    void a_copy_refuses_a_long_path_that_arrives_after_its_check() throws Exception {
+        put("a/" + LONG, "x");
+        try (Connection writer = database.owner().getConnection()) {
+            writer.setAutoCommit(false);
+            Directory.put(new Change(writer, CALLER, NOON, NOON, new EncryptionRule(Optional.empty())),
+                    file("a/" + LONG + "12"), Precondition.NONE, draft("x"));
+            Sql.run(writer, "LOCK directory.version IN SHARE MODE");
+            CompletableFuture<String> copy = CompletableFuture.supplyAsync(() -> outcome(() -> copy("a/", "ab/")));
+            awaitBlockedStatement();
+            writer.commit();
+
+            assertThat(copy.get()).isEqualTo("MALFORMED");
+        }
+    }
+
+    @Test
     void deleting_all_copies_concurrently_deletes_their_content() throws Exception {
         put("one", "x");
         directory.copy(file("one"), Optional.empty(), file("two"), CALLER, Precondition.NONE, false);
@@ -270,12 +314,24 @@ class DirectoryTest {
         if (path.endsWith("/")) {
             directory.createFolder(file(path), CALLER);
         } else {
-            Digest digest = Digest.of(content.getBytes(UTF_8));
-            StoredObject object = new StoredObject(digest, content.length(),
-                    new ObjectDigests("0".repeat(40), digest.toString(), "0".repeat(128)), Label.of(null, null));
-            directory.put(file(path), CALLER, Precondition.NONE,
-                    new VersionDraft(UUID.randomUUID(), object, Optional.empty(), Map.of("content", content)));
+            directory.put(file(path), CALLER, Precondition.NONE, draft(content));
         }
+    }
+
+    private static VersionDraft draft(String content) {
+        Digest digest = Digest.of(content.getBytes(UTF_8));
+        StoredObject object = new StoredObject(digest, content.length(),
+                new ObjectDigests("0".repeat(40), digest.toString(), "0".repeat(128)),
+                new Label(content, Optional.empty()));
+        return new VersionDraft(UUID.randomUUID(), object, Optional.empty(), Map.of("content", content));
+    }
+
+    private void move(String from, String to) {
+        directory.move(file(from), file(to), CALLER, Precondition.NONE, false);
+    }
+
+    private void copy(String from, String to) {
+        directory.copy(file(from), Optional.empty(), file(to), CALLER, Precondition.NONE, false);
     }
 
     /** All files, with their contents, and folders, read in small pages. */
@@ -288,7 +344,7 @@ class DirectoryTest {
             page.entries().forEach(entry -> {
                 String path = entry.name() + (entry.isFolder() ? "/" : "");
                 order.add(path);
-                files.put(path, entry.version().map(version -> version.metadata().get("content")).orElse(FOLDER));
+                files.put(path, entry.version().map(version -> version.object().label().mediaType()).orElse(FOLDER));
             });
             after = page.next().orElse(null);
         }

@@ -66,7 +66,7 @@ record FileMethods(Directory directory, ObjectResponder responder) {
 
     /** Stores an empty content for the request's path; {@code commit} then adds the file. */
     void storeEmpty(DavRequest request, Function<VersionDraft, WrittenVersion> commit) throws IOException {
-        request.drive().write(request.drive().fileIn(request.path().parent(), commit),
+        request.drive().write(request.drive().fileAt(request.path(), commit),
                 new Upload(InputStream.nullInputStream(), 0, label(Label.NONE, request.path()), Map.of()));
     }
 
