@@ -48,7 +48,7 @@ export async function listTrash(Space) {
 
 export const info = (file) => request('GET', file, { info: true });
 
-export const versions = async (file) => (await request('GET', file, { versions: true })).Entries
+export const versions = async (file) => (await allPages(file, { versions: true })).Entries
   .map((version) => (isEncrypted(file) ? { ...version, Size: plainSize(version.Size) } : version));
 
 export const move = async (item, to) => request('POST', item, { move: (await stored(to)).Path, space: to.Space });
@@ -74,11 +74,11 @@ export async function downloadUrl(items) {
   return `${urlOf(folder)}?${Query}`;
 }
 
-async function allPages(folder, query) {
-  let page = await request('GET', folder, query);
+async function allPages(item, query) {
+  let page = await request('GET', item, query);
   const { Entries } = page;
   while (page.Next !== null) {
-    page = await request('GET', folder, { ...query, after: page.Next });
+    page = await request('GET', item, { ...query, after: page.Next });
     Entries.push(...page.Entries);
   }
   return { ...page, Entries };

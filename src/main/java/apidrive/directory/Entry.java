@@ -3,14 +3,28 @@ package apidrive.directory;
 import java.time.Instant;
 import java.util.Optional;
 
+import apidrive.common.sql.PageLimit;
+
 /**
  * A file or folder in a listing.
  *
  * @param name    path relative to the folder that is listed, without a slash at the end; in S3, the key
- * @param version the current version of a file; empty for a folder
+ * @param version the current version of a file, without {@linkplain FileRows#LISTED_COLUMNS metadata}; empty for a
+ *                folder
  */
 public record Entry(String name, Instant modifiedAt, Optional<FileVersion> version) {
     public boolean isFolder() {
         return version.isEmpty();
+    }
+
+    /** The name, with a slash at its end for a folder. */
+    public String path() {
+        return isFolder() ? name + "/" : name;
+    }
+
+    /** The {@linkplain PageLimit#bytes(String) bytes} of the name and the media type. */
+    public int textBytes() {
+        return PageLimit.bytes(name)
+                + version.map(file -> PageLimit.bytes(file.object().label().mediaType())).orElse(0);
     }
 }

@@ -40,6 +40,11 @@ public final class FileRows {
             version.version AS file_version, root, size, sha1, sha256, sha512, media_type, metadata::text,
             version.modified_at AS file_modified_at, content, aes_key, deflated, md5, headers::text, multipart_tag""";
 
+    /** The {@link #COLUMNS} for lists: no metadata, and no header but Content-Encoding. These can have 40 KB. */
+    public static final String LISTED_COLUMNS = COLUMNS.replace("metadata::text", "'{}' AS metadata")
+            .replace("headers::text", """
+                    jsonb_strip_nulls(jsonb_build_object('Content-Encoding', headers -> 'Content-Encoding'))::text
+                        AS headers""");
     private static final String VERSION = """
             SELECT %s FROM directory.version JOIN directory.content USING (space, content)
              WHERE space = ? AND entry = ? AND version = ?""".formatted(COLUMNS);

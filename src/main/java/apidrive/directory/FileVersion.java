@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.common.sql.PageLimit;
 import apidrive.common.tree.StoredObject;
 
 /**
@@ -18,6 +19,11 @@ import apidrive.common.tree.StoredObject;
  */
 public record FileVersion(int number, UUID content, StoredObject object, Optional<PrivateContent> encrypted,
         Map<String, String> metadata, Instant modifiedAt) {
+    /** The {@linkplain PageLimit#bytes(String) bytes} of the name and the media type, which every list shows. */
+    public int textBytes() {
+        return PageLimit.bytes(object.label().fileName().orElse("")) + PageLimit.bytes(object.label().mediaType());
+    }
+
     /** The MD5 of the bytes in hexadecimal digits; empty in a public space. */
     public Optional<String> md5() {
         return encrypted.map(PrivateContent::md5);

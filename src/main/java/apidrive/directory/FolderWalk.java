@@ -2,12 +2,13 @@ package apidrive.directory;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 import apidrive.common.sql.Instants;
-import apidrive.common.sql.Sql;
+import apidrive.common.sql.Page;
+import apidrive.common.sql.PageBuilder;
+import apidrive.common.sql.PageLimit;
 
 /** Reads one page of a listing, descending into subfolders if the listing is recursive. */
 final class FolderWalk {
@@ -20,32 +21,30 @@ final class FolderWalk {
                    SELECT %s FROM directory.version JOIN directory.content USING (space, content)
                     WHERE version.space = page.space AND version.entry = page.entry AND version.version = page.version
                     LIMIT 1) AS current ON true
-             ORDER BY page.key""".formatted(FileRows.COLUMNS);
+             ORDER BY page.key""".formatted(FileRows.LISTED_COLUMNS);
+
+    /** A recursive listing keeps the entries that it has read ahead in memory for each level. */
+    private static final int READ_AHEAD_BYTES = 64 << 10;
 
     private record Child(long entry, String key, Entry listed) {
     }
 
     private final Connection connection;
     private final int space;
-    private final int limit;
     private final boolean isRecursive;
-    private final List<Entry> entries = new ArrayList<>();
-    private String last = "";
+    private final int readAheadBytes;
+    private final PageBuilder<Entry> entries;
 
-    FolderWalk(Connection connection, int space, int limit, boolean isRecursive) {
+    FolderWalk(Connection connection, int space, PageLimit limit, boolean isRecursive) {
         this.connection = connection;
         this.space = space;
-        this.limit = limit;
         this.isRecursive = isRecursive;
+        this.readAheadBytes = isRecursive ? READ_AHEAD_BYTES : limit.bytes();
+        this.entries = new PageBuilder<>(limit, Entry::textBytes);
     }
 
-    List<Entry> page() {
-        return entries.subList(0, Math.min(limit, entries.size()));
-    }
-
-    /** Returns the path after which the next page begins; empty if this is the last page. */
-    Optional<String> next() {
-        return entries.size() > limit ? Optional.of(last) : Optional.empty();
+    Page<Entry> page() {
+        return entries.page();
     }
 
     /**
@@ -63,41 +62,31 @@ final class FolderWalk {
                 read(subfolder.get(), above + key, "", after.subList(1, after.size()));
             }
         }
-        while (entries.size() <= limit) {
-            int wanted = limit + 1 - entries.size();
-            List<Child> children = children(folder, above, prefix, key, wanted);
-            for (Child child : children) {
-                if (entries.size() > limit) {
+        Optional<String> next = Optional.of(key);
+        while (next.isPresent() && !entries.isComplete()) {
+            Page<Child> children = children(folder, above, prefix, next.get());
+            for (Child child : children.items()) {
+                if (!entries.add(child.listed())) {
                     return;
                 }
-                add(child, above);
                 if (isRecursive && child.listed().isFolder()) {
                     read(child.entry(), above + child.key(), "", List.of());
                 }
             }
-            if (children.size() < wanted) {
-                return;
-            }
-            key = children.get(wanted - 1).key();
+            next = children.continuesAfter().map(Child::key);
         }
     }
 
-    private void add(Child child, String above) {
-        if (entries.size() < limit) {
-            last = above + child.key();
-        }
-        entries.add(child.listed());
-    }
-
-    private List<Child> children(long folder, String above, String prefix, String after,
-            int limit) throws SQLException {
-        return Sql.rows(connection, CHILDREN, row -> {
+    private Page<Child> children(long folder, String above, String prefix, String after) throws SQLException {
+        PageBuilder<Child> children = new PageBuilder<>(new PageLimit(entries.wanted(), readAheadBytes),
+                child -> child.listed().textBytes());
+        return children.read(connection, CHILDREN, row -> {
             String key = row.getString(2);
             boolean isFolder = key.endsWith("/");
             String name = isFolder ? key.substring(0, key.length() - 1) : key;
             return new Child(row.getLong(1), key, new Entry(above + name, Instants.instant(row, 3),
                     isFolder ? Optional.empty() : Optional.of(FileRows.version(row, name))));
-        }, space, folder, after, prefix, upperBound(prefix), limit);
+        }, space, folder, after, prefix, upperBound(prefix), children.wanted());
     }
 
     /**

@@ -2,13 +2,14 @@ package apidrive.directory;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
-import apidrive.common.sql.Sql;
+import apidrive.common.sql.Page;
+import apidrive.common.sql.PageBuilder;
+import apidrive.common.sql.PageLimit;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
@@ -17,28 +18,24 @@ import apidrive.directory.right.Rights;
 /** Reads files and folders of the directory. Methods throw FILE_NOT_FOUND and FORBIDDEN. Thread-safe. */
 public final class Listing {
     private static final String VERSIONS = """
-            SELECT %s FROM directory.version JOIN directory.content USING (space, content)
-             WHERE space = ? AND entry = ? ORDER BY version DESC""".formatted(FileRows.COLUMNS);
-    private static final String AUTHORS = """
-            SELECT version, name FROM directory.version JOIN directory.account ON account = modified_by
-             WHERE space = ? AND entry = ?""";
+            SELECT %s, (SELECT name FROM directory.account WHERE account = modified_by) AS author
+              FROM directory.version JOIN directory.content USING (space, content)
+             WHERE space = ? AND entry = ? AND version < ?
+             ORDER BY version DESC LIMIT ?""".formatted(FileRows.LISTED_COLUMNS);
 
-    /**
-     * A page of a listing.
-     *
-     * @param next {@code after} of the next page; empty if this is the last page
-     */
-    public record Page(List<Entry> entries, Optional<String> next) {
+    /** A version without metadata, and the name of the account that wrote it. Anonymous callers get no name. */
+    public record Authored(FileVersion version, Optional<String> author) {
     }
 
     /**
      * Which entries a listing contains.
      *
      * @param prefix      only entries whose path, relative to the folder, begins with this
-     * @param after       only entries after this path, relative to the folder; empty for the first page
+     * @param after       only entries after this {@linkplain Entry#path path}, relative to the folder; empty for
+     *                    the first page
      * @param isRecursive whether to include the contents of subfolders
      */
-    public record Query(String prefix, String after, int limit, boolean isRecursive) {
+    public record Query(String prefix, String after, PageLimit limit, boolean isRecursive) {
     }
 
     private final Database database;
@@ -69,38 +66,45 @@ public final class Listing {
         return database.inSnapshot(connection -> PathLookup.require(connection, path, caller)).rights();
     }
 
-    /** Returns the names of the accounts that wrote a file, by version number. Anonymous callers get none. */
-    public Map<Integer, String> authors(FilePath file, Caller caller) {
-        if (caller.account().isEmpty() && !caller.isAdministrator()) {
-            return Map.of();
+    /** Returns the name of the account that wrote a version of a file. Anonymous callers get none. */
+    public Optional<String> author(FilePath file, Caller caller, FileVersion version) {
+        if (!seesAuthors(caller)) {
+            return Optional.empty();
         }
+        return versions(file, caller, version.number() + 1, PageLimit.ofAnswer(1)).items().stream()
+                .filter(one -> one.version().number() == version.number()).findAny().flatMap(Authored::author);
+    }
+
+    /** Returns a page of the versions of a file with numbers below {@code before}, the newest first. */
+    public Page<Authored> versions(FilePath file, Caller caller, int before, PageLimit limit) {
         return database.inSnapshot(connection -> {
             Found found = PathLookup.require(connection, file, caller);
-            Map<Integer, String> authors = new HashMap<>();
-            Sql.each(connection, AUTHORS, row -> authors.put(row.getInt(1), row.getString(2)), found.space(),
-                    found.last());
-            return authors;
+            PageBuilder<Authored> page = new PageBuilder<>(limit, one -> one.version().textBytes());
+            return page.read(connection, VERSIONS, row -> new Authored(FileRows.version(row, file.name()),
+                    Optional.ofNullable(seesAuthors(caller) ? row.getString("author") : null)), found.space(),
+                    found.last(), before, page.wanted());
         });
     }
 
-    /** Returns all versions that a file still has, the newest first. */
-    public List<FileVersion> versions(FilePath file, Caller caller) {
-        return database.inSnapshot(connection -> {
-            Found found = PathLookup.require(connection, file, caller);
-            return Sql.rows(connection, VERSIONS, row -> FileRows.version(row, file.name()), found.space(),
-                    found.last());
-        });
+    private static boolean seesAuthors(Caller caller) {
+        return caller.account().isPresent() || caller.isAdministrator();
+    }
+
+    /** Returns the entries of all {@linkplain #page pages}, and reads them as the stream advances. */
+    public Stream<Entry> all(FilePath folder, Caller caller, String prefix, boolean isRecursive) {
+        return Page.stream(last -> page(folder, caller,
+                new Query(prefix, last.map(Entry::path).orElse(""), PageLimit.STREAMED, isRecursive)));
     }
 
     /**
      * Returns a page of what a folder contains, sorted by the UTF-8 bytes of the paths. The path of a folder ends in a
      * slash, so a folder comes before what it contains.
      */
-    public Page page(FilePath folder, Caller caller, Query query) {
+    public Page<Entry> page(FilePath folder, Caller caller, Query query) {
         return database.inSnapshot(connection -> page(connection, folder, caller, query));
     }
 
-    private static Page page(Connection connection, FilePath folder, Caller caller,
+    private static Page<Entry> page(Connection connection, FilePath folder, Caller caller,
             Query query) throws SQLException {
         FilePath.requireCharacters(query.prefix());
         PathLookup.require(connection, folder, caller);
@@ -109,11 +113,11 @@ public final class Listing {
         FilePath from = FilePath.parse(folder.space(), folder + above);
         Found found = PathLookup.find(connection, from, caller);
         if (!found.exists() || !found.inherited().has(Right.SEE)) {
-            return new Page(List.of(), Optional.empty());
+            return Page.empty();
         }
         FolderWalk walk = new FolderWalk(connection, found.space(), query.limit(), query.isRecursive());
         walk.read(found.last(), above, query.prefix().substring(slash), rest(query.after(), above));
-        return new Page(walk.page(), walk.next());
+        return walk.page();
     }
 
     /** Returns {@code after} relative to the folder {@code above}; empty if it is not in this folder. */

@@ -6,19 +6,22 @@ import java.sql.Array;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
+import apidrive.common.sql.Page;
+import apidrive.common.sql.PageBuilder;
+import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
+import apidrive.common.sql.SqlFailure;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.share.Share;
@@ -37,7 +40,8 @@ public final class Search {
     private static final String SPACES = """
             SELECT name FROM directory.space WHERE 'account ' || account = ANY (?) AND key_id IS NULL
              ORDER BY account <> ?::uuid, name""";
-    private static final String SHARES = Share.SELECT + "WHERE subject = ANY (?) AND top = '/' ORDER BY id";
+    private static final String SHARES =
+            Share.SELECT + "WHERE id > ? AND subject = ANY (?) AND top = '/' ORDER BY id";
     /**
      * Going up from each match gives its path, and shows whether it is in the trash. With the operator {@code ~}
      * instead of {@code substring}, PostgreSQL would run the slow regular expression before LIKE.
@@ -62,7 +66,7 @@ public final class Search {
                     WHERE (version.space, version.entry, version.version) = (found.space, found.entry, found.version)
                     LIMIT 1) AS current ON true
              ORDER BY path""";
-    private static final String IN_SPACE = MATCHES.formatted("directory.entry", FileRows.COLUMNS);
+    private static final String IN_SPACE = MATCHES.formatted("directory.entry", FileRows.LISTED_COLUMNS);
     /** Searches only inside the share, so that the response time reveals nothing about other names. */
     private static final String IN_SHARE = """
             WITH RECURSIVE below AS (
@@ -71,16 +75,12 @@ public final class Search {
                 SELECT entry.*
                   FROM below JOIN directory.entry ON entry.space = below.space AND entry.parent = below.entry
                  WHERE below.version IS NULL)
-            """ + MATCHES.formatted("below", FileRows.COLUMNS);
+            """ + MATCHES.formatted("below", FileRows.LISTED_COLUMNS);
     private static final int MAX_TEXT_LENGTH = 255;
     private static final int LAST_ASCII = 127;
 
     /** A file or folder that was found. */
     public record Match(FilePath path, Entry entry) {
-    }
-
-    /** {@code isComplete} is false if there are more matches than the limit. */
-    public record Result(List<Match> matches, boolean isComplete) {
     }
 
     private final Database database;
@@ -89,41 +89,53 @@ public final class Search {
         this.database = database;
     }
 
-    /** Returns up to {@code limit} entries whose name contains the text, ignoring case. Throws MALFORMED. */
-    public Result find(String text, Caller caller, int limit) {
+    /** Returns a page of the entries whose name contains the text, ignoring case. Throws MALFORMED. */
+    public Page<Match> find(String text, Caller caller, int limit) {
         if (text.isEmpty() || text.length() > MAX_TEXT_LENGTH) {
             throw MALFORMED.because("the text to search for must have 1 to " + MAX_TEXT_LENGTH + " characters");
         }
         FilePath.requireCharacters(text);
         if (text.contains("/")) {
-            return new Result(List.of(), true);  // no name contains a slash, but the key of each folder does
+            return Page.empty();  // no name contains a slash, but the key of each folder does
         }
         return database.inTransaction(connection -> {
             Sql.first(connection, SETTINGS, row -> row.getString(1));
-            Map<FilePath, Match> matches = new LinkedHashMap<>();  // shares can overlap
+            PageBuilder<Match> page = new PageBuilder<>(PageLimit.ofAnswer(limit),
+                    match -> PageLimit.bytes(match.path().toString()) + match.entry().textBytes());
+            Set<FilePath> seen = new HashSet<>();  // shares can overlap
             Iterator<FilePath> places = places(connection, caller).iterator();
-            while (places.hasNext() && matches.size() <= limit) {
-                matches(connection, PathLookup.find(connection, places.next(), caller), text, limit + 1)
-                        .forEach(match -> matches.put(match.path(), match));
+            while (!page.isComplete() && places.hasNext()) {
+                for (Match match : matches(connection, PathLookup.find(connection, places.next(), caller), text,
+                        limit + 1)) {
+                    if (seen.add(match.path()) && !page.add(match)) {
+                        break;
+                    }
+                }
             }
-            return new Result(matches.values().stream().limit(limit).toList(), matches.size() <= limit);
+            return page.page();
         });
     }
 
     /** Returns where to search, the caller's own space first. Does not check rights. */
-    private static Set<FilePath> places(Connection connection, Caller caller) throws SQLException {
+    private static Stream<FilePath> places(Connection connection, Caller caller) throws SQLException {
         if (caller.limit().path().isPresent()) {
-            return Set.of(caller.limit().path().get());
+            return Stream.of(caller.limit().path().get());
         }
         Array subjects =
                 connection.createArrayOf("text", caller.withoutLimit().accountAndGroups(connection).toArray());
-        Set<FilePath> places = new LinkedHashSet<>(Sql.rows(connection, SPACES,
-                row -> FilePath.parse(row.getString(1), ""), subjects, caller.account().orElse(null)));
-        places.addAll(Sql.rows(connection, SHARES, row -> Share.of(row).path(), subjects));
-        places.add(FilePath.parse("public", ""));
-        return places;
+        List<FilePath> spaces = Sql.rows(connection, SPACES, row -> FilePath.parse(row.getString(1), ""), subjects,
+                caller.account().orElse(null));
+        Stream<FilePath> shared = Share.stream((after, limit) -> {
+            try {
+                return Share.page(connection, SHARES, limit, after, subjects);
+            } catch (SQLException e) {
+                throw new SqlFailure(e);
+            }
+        }).map(Share::path);
+        return Stream.concat(Stream.concat(spaces.stream(), shared), Stream.of(FilePath.parse("public", "")));
     }
 
+    /** Reads all rows at once, at most 5 MB, because PostgreSQL never runs the query of a cursor in parallel. */
     private static List<Match> matches(Connection connection, PathLookup.Found place, String text, int limit)
             throws SQLException {
         if (!place.isVisible() || place.path().isFolder() && !place.inherited().has(Right.SEE)) {

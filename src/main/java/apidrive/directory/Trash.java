@@ -6,10 +6,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
+import apidrive.common.sql.Page;
+import apidrive.common.sql.PageBuilder;
+import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.right.Caller;
@@ -78,15 +80,16 @@ public final class Trash {
     }
 
     /**
-     * Returns at most {@code limit} items with numbers above {@code after} that the caller may delete, ascending by
+     * Returns a page of the items with numbers above {@code after} that the caller may delete, ascending by
      * number. Throws FORBIDDEN for a limited credential, because an item is in no folder.
      */
-    public List<Item> items(String space, Caller caller, long after, int limit) {
+    public Page<Item> items(String space, Caller caller, long after, PageLimit limit) {
         caller.limit().requireNone();
         return database.inSnapshot(connection -> {
             Found top = PathLookup.find(connection, FilePath.parse(space, ""), caller);
-            return Sql.rows(connection, ITEMS, row -> item(space, row), top.space(), directory.now(), after,
-                    top.inherited().has(Right.DELETE), caller.subjects(connection), limit);
+            PageBuilder<Item> page = new PageBuilder<>(limit, item -> PageLimit.bytes(item.path().toString()));
+            return page.read(connection, ITEMS, row -> item(space, row), top.space(), directory.now(), after,
+                    top.inherited().has(Right.DELETE), caller.subjects(connection), page.wanted());
         });
     }
 
@@ -135,8 +138,8 @@ public final class Trash {
     }
 
     private Item item(String space, long number, Caller caller) {
-        return items(space, caller, number - 1, 1).stream().filter(item -> item.number() == number).findFirst()
-                .orElseThrow(() -> missing(number));
+        return items(space, caller, number - 1, PageLimit.ofAnswer(1)).items().stream()
+                .filter(item -> item.number() == number).findFirst().orElseThrow(() -> missing(number));
     }
 
     private static RuntimeException missing(long number) {

@@ -3,15 +3,18 @@ package apidrive.drive;
 import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Page;
+import apidrive.common.sql.PageLimit;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
+import apidrive.directory.Entry;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Listing;
@@ -136,8 +139,13 @@ public final class Drive {
     }
 
     /** Returns one page of a folder, in the order of names. */
-    public Listing.Page list(FilePath folder, Listing.Query query) {
+    public Page<Entry> list(FilePath folder, Listing.Query query) {
         return services.listing().page(folder, caller, query);
+    }
+
+    /** Returns the entries of a folder whose paths begin with {@code prefix}, and reads them page by page. */
+    public Stream<Entry> listAll(FilePath folder, String prefix, boolean isRecursive) {
+        return services.listing().all(folder, caller, prefix, isRecursive);
     }
 
     /** Creates a folder and the missing ones above it; returns false if it existed. */
@@ -201,8 +209,8 @@ public final class Drive {
         services.trash().add(path, caller, condition);
     }
 
-    /** Returns at most {@code limit} items of a space's trash that follow the item {@code after}; 0 for the first. */
-    public List<Trash.Item> trash(String space, long after, int limit) {
+    /** Returns a page of the items of a space's trash that follow the item {@code after}; 0 for the first. */
+    public Page<Trash.Item> trash(String space, long after, PageLimit limit) {
         return services.trash().items(space, caller, after, limit);
     }
 

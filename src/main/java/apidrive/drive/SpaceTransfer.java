@@ -13,7 +13,6 @@ import apidrive.directory.Directory;
 import apidrive.directory.Entry;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
-import apidrive.directory.Listing;
 import apidrive.directory.Precondition;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.dav.DeadProperties;
@@ -33,8 +32,6 @@ import apidrive.object.read.RangeReader;
  */
 record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FilePath to, Precondition condition,
         Optional<Precondition> overwrite, boolean replacesProperties) {
-    private static final int PAGE = 1_000;
-
     /** Copies a version of the file, or the folder, with its WebDAV properties. */
     FilePath copy(Optional<Integer> version) throws IOException {
         return transfer(version, false);
@@ -76,19 +73,14 @@ record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FileP
         if (!isNew && overwrite.isEmpty()) {
             throw exists(to);
         }
-        Optional<String> after = Optional.of("");
-        while (after.isPresent()) {
-            Listing.Page page = services().listing().page(from, caller,
-                    new Listing.Query("", after.get(), PAGE, true));
-            for (Entry entry : page.entries()) {
-                if (entry.isFolder()) {
-                    services().directory().createFolder(to.resolve(entry.name() + "/"), caller);
-                } else {
-                    copyFile(services().listing().open(from.resolve(entry.name()), caller, Optional.empty()),
-                            to.resolve(entry.name()));
-                }
+        Iterable<Entry> entries = services().listing().all(from, caller, "", true)::iterator;
+        for (Entry entry : entries) {
+            if (entry.isFolder()) {
+                services().directory().createFolder(to.resolve(entry.path()), caller);
+            } else {
+                copyFile(services().listing().open(from.resolve(entry.path()), caller, Optional.empty()),
+                        to.resolve(entry.path()));
             }
-            after = page.next();
         }
         return isNew;
     }

@@ -17,7 +17,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
-import java.util.function.Consumer;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -25,7 +24,6 @@ import java.util.zip.ZipOutputStream;
 
 import apidrive.directory.Entry;
 import apidrive.directory.FilePath;
-import apidrive.directory.Listing;
 import apidrive.object.read.OpenObject;
 import apidrive.object.read.RangeReader;
 
@@ -37,7 +35,6 @@ public final class ZipArchive implements AutoCloseable {
     /** The memory for the names in all archives of a node: a quarter of the heap. One archive may use half of it. */
     public static final int SHARED_KIB = (int) (Runtime.getRuntime().maxMemory() / 4 / 1_024);
     private static final int PATH_CHARACTERS_PER_KIB = 100;  // each path is kept in several forms
-    private static final int PAGE = 500;
 
     /** {@code path} is relative to the folder, and {@code name} is its safe form. */
     private record Item(String path, String name, Instant modifiedAt) {
@@ -59,17 +56,17 @@ public final class ZipArchive implements AutoCloseable {
 
     /** Adds everything in the folder. */
     public void addAll() {
-        list("", true, this::add);
+        drive.listAll(folder, "", true).forEach(this::add);
     }
 
     /** Adds some of the folder's files and subfolders, such as {@code a} and {@code b/}. Throws FILE_NOT_FOUND. */
     public void add(List<String> selection) {
         Set<String> missing = new HashSet<>(selection);
-        list("", false, entry -> {
-            if (missing.remove(path(entry))) {
+        drive.listAll(folder, "", false).forEach(entry -> {
+            if (missing.remove(entry.path())) {
                 add(entry);
                 if (entry.isFolder()) {
-                    list(path(entry), true, this::add);
+                    drive.listAll(folder, entry.path(), true).forEach(this::add);
                 }
             }
         });
@@ -98,18 +95,8 @@ public final class ZipArchive implements AutoCloseable {
         usedKib = 0;
     }
 
-    private void list(String prefix, boolean isRecursive, Consumer<Entry> action) {
-        Optional<String> after = Optional.of("");
-        while (after.isPresent()) {
-            Listing.Page page = drive.list(folder,
-                    new Listing.Query(prefix, after.get(), PAGE, isRecursive));
-            page.entries().forEach(action);
-            after = page.next();
-        }
-    }
-
     private void add(Entry entry) {
-        String path = path(entry);
+        String path = entry.path();
         int kib = 1 + path.length() / PATH_CHARACTERS_PER_KIB;
         if (usedKib + kib > SHARED_KIB / 2) {
             throw TOO_LARGE.because("these are too many files for one zip file; download them in parts");
@@ -138,10 +125,6 @@ public final class ZipArchive implements AutoCloseable {
                 .map(encodings -> "." + encodings.toLowerCase(Locale.ROOT).replaceAll("[, ]+", ".")
                         .replaceAll("(x-)?gzip", "gz").replace("zstd", "zst")).orElse("");
         return entry.name().endsWith(suffix) ? "" : suffix;
-    }
-
-    private static String path(Entry entry) {
-        return entry.isFolder() ? entry.name() + "/" : entry.name();
     }
 
     /** Closing only frees native memory. The usual close would make an archive look complete after a failure. */

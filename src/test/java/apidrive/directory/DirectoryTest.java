@@ -24,6 +24,8 @@ import apidrive.cluster.replication.SmallNetwork;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Page;
+import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
@@ -132,7 +134,7 @@ class DirectoryTest {
                     expected = outcome(() -> delete(model, from, true));
                     actual = outcome(() -> trash.add(file(from), CALLER, Precondition.NONE));
                     if (actual.equals("done")) {
-                        List<Trash.Item> items = trash.items("public", CALLER, 0, 1_000);
+                        List<Trash.Item> items = trash.items("public", CALLER, 0, PageLimit.STREAMED).items();
                         items.stream().filter(item -> !trashed.containsKey(item.number()))
                                 .forEach(item -> trashed.put(item.number(), taken));
                     }
@@ -340,13 +342,14 @@ class DirectoryTest {
         String after = "";
         List<String> order = new ArrayList<>();
         while (after != null) {
-            Listing.Page page = listing.page(file(""), CALLER, new Listing.Query("", after, 7, true));
-            page.entries().forEach(entry -> {
+            Page<Entry> page =
+                    listing.page(file(""), CALLER, new Listing.Query("", after, PageLimit.ofAnswer(7), true));
+            page.items().forEach(entry -> {
                 String path = entry.name() + (entry.isFolder() ? "/" : "");
                 order.add(path);
                 files.put(path, entry.version().map(version -> version.object().label().mediaType()).orElse(FOLDER));
             });
-            after = page.next().orElse(null);
+            after = page.continuesAfter().map(Entry::path).orElse(null);
         }
         assertThat(order).isEqualTo(List.copyOf(files.keySet()));
         return files;

@@ -1,12 +1,11 @@
 package apidrive.api.accounts;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
+import apidrive.common.sql.Page;
 import apidrive.common.wire.Document;
 import apidrive.directory.share.Share;
-import apidrive.directory.share.Shares;
 
 /** Describes shares as the API lists them. */
 public final class ShareDocuments {
@@ -17,9 +16,9 @@ public final class ShareDocuments {
     }
 
     /** Describes a page of shares, each with {@code describe}, and the cursor of the next page. */
-    public static Document page(List<Share> page, Function<Share, Document> describe) {
-        return new Document().with("Entries", page.stream().map(describe).toList())
-                .with("Next", page.size() < Shares.PAGE ? null : page.get(page.size() - 1).id().toString());
+    public static Document page(Page<Share> page, Function<Share, Document> describe) {
+        return new Document().with("Entries", page.items().stream().map(describe).toList())
+                .with("Next", page.continuesAfter().map(last -> last.id().toString()).orElse(null));
     }
 
     /** Describes a share. {@code url} is empty unless the share is a link that the caller may see. */

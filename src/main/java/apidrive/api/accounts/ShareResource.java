@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
+import apidrive.common.sql.Page;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.FilePath;
@@ -88,7 +89,7 @@ public final class ShareResource {
     public Document given(@QueryParam("after") @DefaultValue(ShareDocuments.FIRST) String after,
             @Context HttpServletRequest request) {
         Caller caller = authenticator.requireAccountOrAdministrator(request);
-        return page(shares.given(caller, Fields.id(after)), caller);
+        return page(shares.given(caller, Fields.id(after), Shares.PAGE), caller);
     }
 
     @GET
@@ -96,7 +97,7 @@ public final class ShareResource {
     public Document received(@QueryParam("after") @DefaultValue(ShareDocuments.FIRST) String after,
             @Context HttpServletRequest request) {
         Caller caller = authenticator.requireAccountOrAdministrator(request);
-        return page(shares.received(caller, Fields.id(after)), caller);
+        return page(shares.received(caller, Fields.id(after), Shares.PAGE), caller);
     }
 
     @DELETE
@@ -137,7 +138,7 @@ public final class ShareResource {
         };
     }
 
-    private Document page(List<Share> page, Caller caller) {
+    private Document page(Page<Share> page, Caller caller) {
         return ShareDocuments.page(page, share -> describe(share, caller));
     }
 

@@ -4,14 +4,18 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.PARENT_NOT_FOUND;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import apidrive.common.wire.Digest;
 import apidrive.directory.FilePath;
 import apidrive.directory.dav.Resource;
 import apidrive.directory.dav.Resources;
@@ -58,7 +62,10 @@ record DavTree(DavQueries queries, Caller caller) {
             queries.resources().forEachChild(folder.path(), caller, visitor);
             return;
         }
-        for (FilePath child : virtualChildren(folder.path()).distinct().toList()) {
+        Set<Digest> seen = new HashSet<>();  // smaller than the paths, of which there may be thousands
+        Iterable<FilePath> children = virtualChildren(folder.path())
+                .filter(path -> seen.add(Digest.of((path.space() + path).getBytes(StandardCharsets.UTF_8))))::iterator;
+        for (FilePath child : children) {
             Optional<Resource> visible = queries.resources().find(child, caller);
             if (visible.isPresent() || child.isFolder()) {
                 visitor.visit(visible.orElse(virtual(child)));
@@ -79,7 +86,7 @@ record DavTree(DavQueries queries, Caller caller) {
             return ways().map(path -> FilePath.parse(path.space(), ""));
         }
         if (folder.equals(ROOT)) {
-            List<String> spaces = new ArrayList<>(caller.account().map(queries.spaces()::of).orElse(List.of()));
+            Set<String> spaces = new LinkedHashSet<>(caller.account().map(queries.spaces()::of).orElse(List.of()));
             ways().map(FilePath::space).forEach(spaces::add);
             spaces.add("public");
             return spaces.stream().map(space -> FilePath.parse(space, ""));
@@ -94,9 +101,7 @@ record DavTree(DavQueries queries, Caller caller) {
             return caller.limit().path().flatMap(this::findVisible).map(Resource::path).stream();
         }
         Caller account = caller.withoutLimit();
-        return Stream.iterate(queries.shares().received(account, new UUID(0, 0)), page -> !page.isEmpty(),
-                        page -> queries.shares().received(account, page.get(page.size() - 1).id()))
-                .flatMap(List::stream).map(Share::path);
+        return Share.stream((after, limit) -> queries.shares().received(account, after, limit)).map(Share::path);
     }
 
     private static Resource virtual(FilePath folder) {

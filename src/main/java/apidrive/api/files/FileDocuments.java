@@ -2,7 +2,9 @@ package apidrive.api.files;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Function;
 
+import apidrive.common.sql.Page;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.wire.Document;
 import apidrive.directory.Entry;
@@ -15,6 +17,12 @@ import apidrive.http.MetadataHeaders;
 /** Writes files and folders as documents, such as JSON, and as header fields. */
 public final class FileDocuments {
     private FileDocuments() {
+    }
+
+    /** A page of a list. {@code cursor} returns the parameter {@code after} that continues behind an item. */
+    public static <T> Document page(Page<T> page, Function<T, Document> describe, Function<T, Object> cursor) {
+        return new Document().with("Entries", page.items().stream().map(describe).toList())
+                .with("Next", page.continuesAfter().map(cursor).map(Object::toString).orElse(null));
     }
 
     /** A file or folder in a listing. */

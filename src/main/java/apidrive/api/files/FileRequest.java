@@ -5,6 +5,7 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import java.util.Map;
 import java.util.Optional;
 
+import apidrive.common.sql.PageLimit;
 import apidrive.common.wire.Document;
 import apidrive.directory.FilePath;
 import apidrive.directory.Precondition;
@@ -18,7 +19,6 @@ import jakarta.servlet.http.HttpServletRequest;
 final class FileRequest {
     private static final int PAGE = 100;
     private static final int MAX_PAGE = 10_000;
-    private static final int MAX_PAGE_OF_PATHS = 1_000;  // a path can be a hundred times as long as a name
 
     private final HttpServletRequest http;
     private final FilePath path;
@@ -57,11 +57,15 @@ final class FileRequest {
         return has(parameter) ? number(parameter, Long.MAX_VALUE) : 0;
     }
 
-    /** How many entries a page has at most. */
-    int limit() {
-        int limit = has("limit") ? Math.max(1, (int) number("limit", MAX_PAGE)) : PAGE;
-        boolean hasPaths = isSet("recursive") || has("trash") || text("prefix").contains("/");
-        return hasPaths ? Math.min(limit, MAX_PAGE_OF_PATHS) : limit;
+    /** Where a page ends. Without the parameter {@code limit}, a page of versions has as many as fit. */
+    PageLimit limit() {
+        int usual = has("versions") ? MAX_PAGE : PAGE;
+        return PageLimit.ofAnswer(has("limit") ? Math.max(1, (int) number("limit", MAX_PAGE)) : usual);
+    }
+
+    /** The number of the last version on the previous page; above all numbers for the first page. */
+    int afterVersion() {
+        return has("after") ? (int) number("after", Integer.MAX_VALUE) : Integer.MAX_VALUE;
     }
 
     /** The number of the version that is asked for; empty for the current one. */

@@ -3,20 +3,20 @@ package apidrive.api.files;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 import apidrive.api.objects.UploadResource;
+import apidrive.common.sql.Page;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Disposition;
-import apidrive.common.wire.Document;
 import apidrive.common.wire.DriveRequest;
+import apidrive.directory.Entry;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Listing;
 import apidrive.directory.WrittenVersion;
+import apidrive.directory.right.Rights;
 import apidrive.drive.Drive;
 import apidrive.drive.OpenFile;
 import apidrive.drive.Thumbnail;
@@ -39,7 +39,6 @@ public abstract class FileRoutes implements Handler {
     static final Set<String> METHODS = Set.of("GET", "HEAD", "PUT", "POST", "DELETE");
     private static final String CACHE_CONTROL = "no-cache, no-transform";  // a new version has the same URL
     private static final String CACHE_FOR_A_DAY = "max-age=86400, immutable";
-    private static final int BATCH = 1_000;  // entries in memory with their metadata, which can be large
 
     /** The objects that the handlers call. */
     public record Parts(Drives drives, Listing listing, ObjectResponder responder, Authenticator authenticator,
@@ -54,16 +53,12 @@ public abstract class FileRoutes implements Handler {
 
     /** Answers with a page of a folder. */
     final Answer list(FileRequest request, Drive drive) {
-        List<Document> entries = new ArrayList<>();
-        Optional<String> next = Optional.of(request.text("after"));
-        while (next.isPresent() && entries.size() < request.limit()) {
-            Listing.Page page = drive.list(request.path(), new Listing.Query(request.text("prefix"),
-                    next.get(), Math.min(BATCH, request.limit() - entries.size()), request.isSet("recursive")));
-            page.entries().forEach(entry -> entries.add(FileDocuments.entry(entry)));
-            next = page.next();
-        }
-        return request.answer(new Document().with("Entries", entries).with("Next", next.orElse(null))
-                .with("Rights", parts.listing().rights(request.path(), drive.caller()).texts()));
+        // First, so that the thread holds no page while it waits for a connection.
+        Rights rights = parts.listing().rights(request.path(), drive.caller());
+        Page<Entry> page = drive.list(request.path(), new Listing.Query(request.text("prefix"), request.text("after"),
+                request.limit(), request.isSet("recursive")));
+        return request.answer(FileDocuments.page(page, FileDocuments::entry, Entry::path)
+                .with("Rights", rights.texts()));
     }
 
     /** Answers with a thumbnail. A browser may cache it if the URL contains the file's entity tag. */

@@ -5,15 +5,16 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Page;
 import apidrive.common.wire.Document;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
+import apidrive.directory.Listing;
 import apidrive.directory.Precondition;
 import apidrive.directory.Trash;
 import apidrive.directory.WrittenVersion;
@@ -68,29 +69,31 @@ public final class FilesHandler extends FileRoutes {
     private Answer get(FileRequest request, Drive drive) {
         FilePath path = request.path();
         if (request.has("trash")) {
-            List<Trash.Item> items = drive.trash(path.space(), request.number("after"), request.limit());
-            String next = items.size() < request.limit() ? null : Long.toString(items.get(items.size() - 1).number());
-            return request.answer(new Document().with("Entries", items.stream().map(FileDocuments::item).toList())
-                    .with("Next", next));
+            return request.answer(FileDocuments.page(drive.trash(path.space(), request.number("after"),
+                    request.limit()), FileDocuments::item, Trash.Item::number));
         }
         if (path.isFolder()) {
             return request.has("zip") ? parts.zips().download(request, drive) : list(request, drive);
         }
         if (request.has("versions")) {
-            Map<Integer, String> authors = parts.listing().authors(path, drive.caller());
-            List<FileVersion> versions = parts.listing().versions(path, drive.caller());
-            return request.answer(new Document().with("Entries", versions.stream()
-                    .map(version -> FileDocuments.file(path.name(), version)
-                            .with("ModifiedBy", authors.get(version.number()))).toList()));
+            return request.answer(versions(request, drive));
         }
         if (request.isSet("info")) {
             FileVersion version = parts.listing().open(path, drive.caller(), request.version());
             return request.answer(FileDocuments.info(path, version)
-                    .with("ModifiedBy", parts.listing().authors(path, drive.caller()).get(version.number()))
+                    .with("ModifiedBy", parts.listing().author(path, drive.caller(), version).orElse(null))
                     .with("Rights", parts.listing().rights(path, drive.caller()).texts()));
         }
         OpenFile file = drive.open(path, request.version());
         return request.has("thumbnail") ? thumbnail(request, file) : bytes(request, file);
+    }
+
+    private Document versions(FileRequest request, Drive drive) {
+        FilePath path = request.path();
+        Page<Listing.Authored> page =
+                parts.listing().versions(path, drive.caller(), request.afterVersion(), request.limit());
+        return FileDocuments.page(page, one -> FileDocuments.file(path.name(), one.version())
+                .with("ModifiedBy", one.author().orElse(null)), one -> one.version().number());
     }
 
     /** Writes a file, or creates a folder. The answer for a new one contains {@code secret}, which may be null. */

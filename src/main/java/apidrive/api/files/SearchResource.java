@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 import apidrive.common.batch.Bulkhead;
+import apidrive.common.sql.Page;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.Search;
@@ -42,9 +43,9 @@ public final class SearchResource {
         authenticator.requireSignInUnlessPublic(request);
         Caller caller = authenticator.caller(request, Optional.empty());
         int maxMatches = (int) FileRequest.number("limit", limit, MAX_LIMIT);
-        Search.Result result = searchLimit.run(() -> search.find(text, caller, maxMatches));
-        return new Document().with("Entries", result.matches().stream().map(SearchResource::describe).toList())
-                .with("IsComplete", result.isComplete());
+        Page<Search.Match> result = searchLimit.run(() -> search.find(text, caller, maxMatches));
+        return new Document().with("Entries", result.items().stream().map(SearchResource::describe).toList())
+                .with("IsComplete", !result.hasMore());
     }
 
     private static Document describe(Search.Match match) {

@@ -11,6 +11,9 @@ import java.util.Optional;
 
 /** Runs single statements. Parameters are bound by position; an {@link Instant} is bound as {@code timestamptz}. */
 public final class Sql {
+    /** Rows that the driver buffers at a time. The default page needs one round trip; 128 large rows have 2 MiB. */
+    private static final int FETCH_ROWS = 128;
+
     /** Converts the current row of a result. */
     @FunctionalInterface
     public interface Reader<T> {
@@ -50,6 +53,27 @@ public final class Sql {
                     visitor.visit(rows);
                 }
                 WriteWatch.record(connection, sql, hasRows);
+            }
+        }
+    }
+
+    /**
+     * Hands rows to {@code visitor} until it returns false. Unlike the other methods, this does not buffer the whole
+     * result. The connection must be in a transaction, and PostgreSQL does not run the query in parallel.
+     */
+    static void eachWhile(Connection connection, String sql, Reader<Boolean> visitor, Object... values)
+            throws SQLException {
+        if (connection.getAutoCommit()) {
+            throw new IllegalStateException("outside a transaction, the driver would buffer all rows");
+        }
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            bind(statement, values);
+            statement.setFetchSize(FETCH_ROWS);
+            try (ResultSet rows = statement.executeQuery()) {
+                boolean wantsMore = true;
+                while (wantsMore && rows.next()) {
+                    wantsMore = visitor.read(rows);
+                }
             }
         }
     }

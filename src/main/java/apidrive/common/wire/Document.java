@@ -11,7 +11,8 @@ import java.util.function.BiConsumer;
 
 /**
  * An ordered set of named members, the structure of every body. A value is null, a String, Boolean, Integer, Long,
- * Double, byte[], {@link ChunkId}, {@link java.time.Instant}, a Document or a List of these.
+ * Double, byte[], {@link ChunkId}, {@link java.time.Instant}, a Document or a List of these. JSON can also be
+ * written from a {@link java.util.stream.Stream} of these, once.
  */
 public final class Document {
     private final Map<String, Object> members = new LinkedHashMap<>();

@@ -9,7 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -133,7 +135,7 @@ final class JsonBody {
         return ChunkId.parse(parser.getText()).orElseThrow(() -> MALFORMED.because("Id is not a GUID"));
     }
 
-    private static void writeValue(JsonGenerator generator, Object value) throws IOException {
+    static void writeValue(JsonGenerator generator, Object value) throws IOException {
         if (value == null) {
             generator.writeNull();
         } else if (value instanceof String text) {
@@ -151,11 +153,9 @@ final class JsonBody {
         } else if (value instanceof ChunkId || value instanceof Instant) {
             generator.writeString(value.toString());
         } else if (value instanceof List<?> list) {
-            generator.writeStartArray();
-            for (Object element : list) {
-                writeValue(generator, element);
-            }
-            generator.writeEndArray();
+            writeArray(generator, list.iterator());
+        } else if (value instanceof Stream<?> stream) {
+            writeArray(generator, stream.iterator());
         } else if (value instanceof Document document) {
             generator.writeStartObject();
             for (var member : document.members().entrySet()) {
@@ -166,5 +166,13 @@ final class JsonBody {
         } else {
             throw new IllegalArgumentException("a body cannot hold a " + value.getClass().getName());
         }
+    }
+
+    private static void writeArray(JsonGenerator generator, Iterator<?> elements) throws IOException {
+        generator.writeStartArray();
+        while (elements.hasNext()) {
+            writeValue(generator, elements.next());
+        }
+        generator.writeEndArray();
     }
 }

@@ -11,9 +11,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
+import apidrive.common.sql.Page;
+import apidrive.common.sql.PageBuilder;
+import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.directory.FilePath;
 import apidrive.directory.Spaces;
@@ -33,7 +37,7 @@ public final class Accounts {
                    created_at, email
             FROM directory.account AS found
             """;
-    private static final String ALL = SELECT + "ORDER BY name";
+    private static final String ALL = SELECT + "WHERE name > ? ORDER BY name LIMIT ?";
     private static final String BY_NAME = SELECT + "WHERE name = ?";
     private static final String BY_ID = SELECT + "WHERE account = ?";
     private static final String BY_EMAIL = SELECT + "WHERE email = ?";
@@ -74,9 +78,13 @@ public final class Accounts {
         this.database = database;
     }
 
-    /** Returns all accounts and groups, sorted by name. */
-    public List<Account> all() {
-        return database.rows(ALL, Accounts::account);
+    /** Returns all accounts and groups, sorted by name. Reads them page by page. */
+    public Stream<Account> all() {
+        return Page.stream(last -> database.inTransaction(connection -> {
+            PageBuilder<Account> page = new PageBuilder<>(PageLimit.STREAMED,
+                    account -> PageLimit.bytes(account.displayName() + account.members()));
+            return page.read(connection, ALL, Accounts::account, last.map(Account::name).orElse(""), page.wanted());
+        }));
     }
 
     /** Returns up to 20 groups and enabled accounts whose name or display name begins with {@code prefix}. */

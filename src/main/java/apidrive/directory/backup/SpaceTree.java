@@ -1,20 +1,23 @@
 package apidrive.directory.backup;
 
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
+import apidrive.common.sql.Page;
+import apidrive.common.sql.PageBuilder;
+import apidrive.common.sql.PageLimit;
 import apidrive.common.wire.Digest;
 import apidrive.directory.FileRows;
 import apidrive.directory.FileVersion;
 
 /** The folders of one space, and the current versions of its files, without the trash. */
 public final class SpaceTree {
-    private static final int PAGE = 1_000;
     private static final String DIRECTORY = "SELECT id FROM directory.identity";
     private static final String NAMES = "SELECT name FROM directory.space ORDER BY name LIMIT 50";
     private static final String FIND = """
@@ -30,8 +33,8 @@ public final class SpaceTree {
                     WHERE (version.space, version.entry, version.version) = (page.space, page.entry, page.version)
                     LIMIT 1) AS current ON true
              ORDER BY page.key""";
-    private static final String FIRST_PAGE = CHILDREN.formatted(">=", FileRows.COLUMNS);
-    private static final String NEXT_PAGE = CHILDREN.formatted(">", FileRows.COLUMNS);
+    private static final String FIRST_PAGE = CHILDREN.formatted(">=", FileRows.LISTED_COLUMNS);
+    private static final String NEXT_PAGE = CHILDREN.formatted(">", FileRows.LISTED_COLUMNS);
     private static final String PIN_OF_PART =
             "SELECT pin FROM directory.part WHERE space = ? AND content = ? AND root = ? LIMIT 1";
 
@@ -86,24 +89,8 @@ public final class SpaceTree {
 
     /** Returns the entries of a folder in the order of their keys. Reads them a page at a time. */
     public Iterable<Child> children(long folder) {
-        return () -> new Iterator<>() {
-            private List<Child> page = page(FIRST_PAGE, folder, "");
-            private int next;
-
-            @Override
-            public boolean hasNext() {
-                if (next == PAGE) {
-                    page = page(NEXT_PAGE, folder, page.get(PAGE - 1).key());
-                    next = 0;
-                }
-                return next < page.size();
-            }
-
-            @Override
-            public Child next() {
-                return page.get(next++);
-            }
-        };
+        return () -> Page.<Child>stream(last ->
+                page(last.isEmpty() ? FIRST_PAGE : NEXT_PAGE, folder, last.map(Child::key).orElse(""))).iterator();
     }
 
     /** Returns the pin of the object with this root, which is the content itself or one of its parts. */
@@ -112,11 +99,16 @@ public final class SpaceTree {
                 .orElse(content);
     }
 
-    private List<Child> page(String sql, long folder, String from) {
-        return database.rows(sql, row -> {
-            String key = row.getString(2);
-            return new Child(row.getLong(1), key, Instants.instant(row, 3),
-                    key.endsWith("/") ? Optional.empty() : Optional.of(FileRows.version(row, key)));
-        }, space, folder, from, PAGE);
+    private Page<Child> page(String sql, long folder, String from) {
+        return database.inTransaction(connection -> {
+            PageBuilder<Child> page = new PageBuilder<>(PageLimit.STREAMED, child -> PageLimit.bytes(child.key()));
+            return page.read(connection, sql, SpaceTree::child, space, folder, from, page.wanted());
+        });
+    }
+
+    private static Child child(ResultSet row) throws SQLException {
+        String key = row.getString(2);
+        return new Child(row.getLong(1), key, Instants.instant(row, 3),
+                key.endsWith("/") ? Optional.empty() : Optional.of(FileRows.version(row, key)));
     }
 }

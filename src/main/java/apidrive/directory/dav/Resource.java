@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import apidrive.common.sql.PageLimit;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Lock;
@@ -20,5 +21,11 @@ public record Resource(FilePath path, Instant createdAt, Optional<FileVersion> v
         Map<String, String> properties, List<Lock> locks) {
     public Instant modifiedAt() {
         return version.map(FileVersion::modifiedAt).orElse(createdAt);
+    }
+
+    /** The {@linkplain PageLimit#bytes(String) bytes} of the name, the properties and the locks. */
+    int textBytes() {
+        return PageLimit.bytes(path.key() + properties)
+                + locks.stream().mapToInt(lock -> PageLimit.bytes(lock.path() + lock.owner().orElse(""))).sum();
     }
 }

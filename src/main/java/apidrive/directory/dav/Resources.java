@@ -1,16 +1,22 @@
 package apidrive.directory.dav;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
+import apidrive.common.sql.Page;
+import apidrive.common.sql.PageBuilder;
+import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
+import apidrive.common.wire.Digest;
 import apidrive.directory.FileLookup;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileRows;
@@ -24,8 +30,6 @@ import apidrive.directory.right.Right;
 
 /** Reads files and folders together with their WebDAV properties and locks. Thread-safe. */
 public final class Resources {
-    private static final int PAGE = 500;  // entries in memory with their metadata and properties
-
     /**
      * The first placeholder selects entries. LATERAL with LIMIT is explained in {@link apidrive.directory.FolderWalk}.
      */
@@ -41,7 +45,11 @@ public final class Resources {
              ORDER BY page.key""";
     private static final String ONE = SELECT.formatted("entry = ?", FileRows.COLUMNS);
     private static final String CHILDREN =
-            SELECT.formatted("parent = ? AND key > ? AND key <> '/' ORDER BY key LIMIT ?", FileRows.COLUMNS);
+            SELECT.formatted("parent = ? AND key > ? AND key <> '/' ORDER BY key LIMIT ?", FileRows.LISTED_COLUMNS);
+    /** Hashes of the keys in a folder that have locks. The locks themselves can have megabytes. */
+    private static final String LOCKED = """
+            SELECT DISTINCT sha256(convert_to(key, 'UTF8')) FROM directory.lock, substr(path, length(?) + 1) AS key
+             WHERE space = ? AND ends_at > now() AND starts_with(path, ?) AND key ~ '^[^/]+/?$'""";
     private static final String QUOTA = """
             SELECT used, GREATEST(0, quota - used) FROM directory.space WHERE space = ? AND quota IS NOT NULL""";
 
@@ -78,15 +86,11 @@ public final class Resources {
      * folder. No transaction is open while {@code visitor} runs. Throws FILE_NOT_FOUND.
      */
     public void forEachChild(FilePath folder, Caller caller, Visitor visitor) throws IOException {
-        String after = "";
-        List<Resource> page;
-        do {
-            page = page(folder, caller, after);
-            for (Resource child : page) {
-                visitor.visit(child);
-                after = child.path().key();
-            }
-        } while (page.size() == PAGE);
+        Iterable<Resource> children = Page.<Resource>stream(last ->
+                page(folder, caller, last.map(child -> child.path().key()).orElse("")))::iterator;
+        for (Resource child : children) {
+            visitor.visit(child);
+        }
     }
 
     /** Returns the tokens of the locks that cover a path, which need not exist. Checks no rights. */
@@ -111,15 +115,21 @@ public final class Resources {
                 : Optional.of(FileLookup.current(connection, found));
     }
 
-    private List<Resource> page(FilePath folder, Caller caller, String after) {
+    private Page<Resource> page(FilePath folder, Caller caller, String after) {
         return database.inSnapshot(connection -> {
             Found found = PathLookup.require(connection, folder, caller);
             if (!found.inherited().has(Right.SEE)) {
-                return List.of();
+                return Page.empty();
             }
-            List<Lock> locks = LockRows.around(connection, found.space(), folder);
-            return Sql.rows(connection, CHILDREN, row -> resource(row, folder.child(row.getString(1)), locks),
-                    found.space(), found.last(), after, PAGE);
+            List<Lock> above = LockRows.covering(connection, found.space(), folder);
+            Set<Digest> locked = Set.copyOf(Sql.rows(connection, LOCKED, row -> Digest.ofBytes(row.getBytes(1)),
+                    folder.toString(), found.space(), folder.toString()));
+            PageBuilder<Resource> page = new PageBuilder<>(PageLimit.STREAMED, Resource::textBytes);
+            return page.read(connection, CHILDREN, row -> {
+                FilePath path = folder.child(row.getString(1));
+                boolean isLocked = locked.contains(Digest.of(path.key().getBytes(StandardCharsets.UTF_8)));
+                return resource(row, path, isLocked ? LockRows.covering(connection, found.space(), path) : above);
+            }, found.space(), found.last(), after, page.wanted());
         });
     }
 

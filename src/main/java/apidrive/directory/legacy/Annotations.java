@@ -6,14 +6,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Page;
+import apidrive.common.sql.PageBuilder;
+import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -46,7 +49,9 @@ public final class Annotations {
     private static final String DETACH = "DELETE FROM directory.entry_tag WHERE space = ? AND entry = ? RETURNING tag";
     private static final String ATTACH = """
             INSERT INTO directory.entry_tag (space, entry, tag) SELECT ?, ?, unnest(?::text[])""";
-    private static final String TAGS = "SELECT tag FROM directory.tag WHERE space = ? ORDER BY tag";
+    private static final String TAGS =
+            "SELECT tag FROM directory.tag WHERE space = ? AND tag > ? ORDER BY tag LIMIT ?";
+    private static final String FIND = "SELECT tag FROM directory.tag WHERE space = ? AND tag = ?";
     private static final String COUNT = "SELECT count(*) FROM directory.tag WHERE space = ?";
     private static final String CREATE = """
             INSERT INTO directory.tag (space, tag) SELECT ?, unnest(?::text[]) ON CONFLICT DO NOTHING""";
@@ -96,10 +101,13 @@ public final class Annotations {
         });
     }
 
-    /** Returns the tags of a space, sorted. */
-    public List<String> tags(String space, Caller caller) {
-        return database.inSnapshot(connection ->
-                tags(connection, PathLookup.require(connection, FilePath.parse(space, ""), caller).space()));
+    /** Returns the tags of a space, sorted. Reads them page by page. */
+    public Stream<String> tags(String space, Caller caller) {
+        return Page.stream(last -> database.inSnapshot(connection -> {
+            int id = PathLookup.require(connection, FilePath.parse(space, ""), caller).space();
+            PageBuilder<String> page = new PageBuilder<>(PageLimit.STREAMED, tag -> PageLimit.bytes(tag));
+            return page.read(connection, TAGS, row -> row.getString(1), id, last.orElse(""), page.wanted());
+        }));
     }
 
     /** Adds a tag to a space's list, unless it is already there. */
@@ -118,7 +126,7 @@ public final class Annotations {
         requireName(to);
         directory.run(Action.RETAG, FilePath.parse(space, ""), caller, change -> {
             int spaceId = requireChange(change, space, caller);
-            if (!from.equals(to) && tags(change.connection(), spaceId).contains(to)) {
+            if (!from.equals(to) && Sql.first(change.connection(), FIND, row -> true, spaceId, to).isPresent()) {
                 throw MALFORMED.because("the tag '" + to + "' exists already");
             }
             if (!from.equals(to) && Sql.run(change.connection(), RENAME, to, spaceId, from) > 0) {
@@ -142,10 +150,6 @@ public final class Annotations {
         PathLookup.Found top = PathLookup.require(change.connection(), FilePath.parse(space, ""), caller);
         top.require(Right.CHANGE);
         return top.space();
-    }
-
-    private static List<String> tags(Connection connection, int space) throws SQLException {
-        return Sql.rows(connection, TAGS, row -> row.getString(1), space);
     }
 
     /** Returns whether any of the tags is new. */

@@ -1,40 +1,42 @@
 package apidrive.directory.legacy;
 
 import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
-import static apidrive.common.problem.Problem.TOO_LARGE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
+import apidrive.common.sql.Page;
+import apidrive.common.sql.PageBuilder;
+import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Format;
 import apidrive.directory.EntryId;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileRows;
+import apidrive.directory.FileVersion;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
 /**
- * Finds files and folders by id, path or tag, and reads all their metadata. Unlike {@link apidrive.directory.Listing}
- * it does not paginate: a result with more than {@link #MAX_ROWS} folders and versions fails with TOO_LARGE. Methods
- * throw FILE_NOT_FOUND for entries that are in the trash or that the caller may not see. Thread-safe.
+ * Finds files and folders by id, path or tag, and reads all their details. Lists are streams that read page by page.
+ * Methods throw FILE_NOT_FOUND for entries that are in the trash or that the caller may not see. Thread-safe.
  */
 public final class Catalog {
-    /** Limits the memory that one result needs. */
-    public static final int MAX_ROWS = 20_000;
-
+    /** Each answer about a file lists its versions, so these pages are small. */
+    private static final PageLimit VERSIONS_PAGE = new PageLimit(100, PageLimit.STREAMED.bytes());
+    private static final int PARSED_JSON_FACTOR = 24;  // "{}," becomes objects of 72 bytes
     /** Adds the path of each {@code entry}, and leaves out the entries in the trash. */
     private static final String WITH_PATH = """
             JOIN LATERAL (
@@ -47,7 +49,7 @@ public final class Catalog {
     private static final String PATH = """
             SELECT name, path FROM directory.space JOIN directory.entry USING (space) %s
              WHERE space = ? AND entry = ?""".formatted(WITH_PATH);
-    /** One row for each folder and version. The first placeholder is a query for entries and their relative paths. */
+    /** One row for each entry. The placeholders are a query for entries with their relative paths, and an order. */
     private static final String DETAILS = """
             SELECT chosen.entry, path, created_at, COALESCE(attributes::text, '{}') AS attributes,
                    ARRAY(SELECT tag FROM directory.entry_tag
@@ -65,20 +67,31 @@ public final class Catalog {
                          WHERE ? AND version.space = chosen.space AND version.entry = chosen.entry
                            AND version.version = chosen.version AND state = 'active'
                          GROUP BY 1) AS counts) AS pieces,
+                   EXISTS (SELECT FROM directory.version
+                            WHERE space = chosen.space AND entry = chosen.entry AND version < chosen.version
+                           OFFSET 0) AS has_older,
                    kept.*
               FROM (%s) AS chosen
               LEFT JOIN LATERAL (
                   SELECT %s FROM directory.version JOIN directory.content USING (space, content)
-                   WHERE space = chosen.space AND entry = chosen.entry ORDER BY version) AS kept ON true
-             ORDER BY path, kept.file_version LIMIT ?""";
+                   WHERE (space, entry, version) = (chosen.space, chosen.entry, chosen.version)
+                   LIMIT 1) AS kept ON true
+             ORDER BY %s""";
     private static final String ONE = DETAILS.formatted("""
-            SELECT *, '' AS path FROM directory.entry WHERE space = ? AND entry = ?""", FileRows.COLUMNS);
-    private static final String CHILDREN = DETAILS.formatted("""
-            SELECT *, key AS path FROM directory.entry WHERE space = ? AND parent = ? AND key <> ''""",
-            FileRows.COLUMNS);
+            SELECT *, '' AS path FROM directory.entry WHERE space = ? AND entry = ?""", FileRows.COLUMNS, "path");
+    private static final String CHILDREN = """
+            SELECT *, key AS path FROM directory.entry
+             WHERE space = ? AND parent = ? AND right(key, 1) %s '/' AND key > ? ORDER BY key LIMIT ?""";
+    private static final String FOLDERS = DETAILS.formatted(CHILDREN.formatted("="), FileRows.LISTED_COLUMNS, "path");
+    private static final String FILES = DETAILS.formatted(CHILDREN.formatted("<>"), FileRows.LISTED_COLUMNS, "path");
     private static final String TAGGED = DETAILS.formatted("""
             SELECT entry.*, path FROM directory.entry_tag JOIN directory.entry USING (space, entry) %s
-             WHERE space = ? AND tag = ?""".formatted(WITH_PATH), FileRows.COLUMNS);
+             WHERE space = ? AND tag = ? AND (version IS NULL) = ? AND entry > ?
+             ORDER BY entry LIMIT ?""".formatted(WITH_PATH), FileRows.LISTED_COLUMNS, "chosen.entry");
+    private static final String OLDER_VERSIONS = """
+            SELECT %s FROM directory.version JOIN directory.content USING (space, content)
+             WHERE space = ? AND entry = ? AND version > ? AND version < ?
+             ORDER BY version LIMIT ?""".formatted(FileRows.LISTED_COLUMNS);
     private static final String IS_OWNER = """
             SELECT 'account ' || account = ANY (?) FROM directory.space WHERE space = ?""";
 
@@ -104,8 +117,12 @@ public final class Catalog {
     public Optional<EntryDetails> find(FilePath path, Caller caller) {
         return database.inSnapshot(connection -> {
             Found found = PathLookup.find(connection, path, caller);
-            return found.isVisible() ? read(connection, ONE, found, found.last(), caller).stream().findFirst()
-                    : Optional.empty();
+            if (!found.isVisible()) {
+                return Optional.empty();
+            }
+            boolean isOwner = isOwner(connection, found, caller);
+            return Sql.first(connection, ONE, row -> details(row, found), isOwner, isOwner, found.space(),
+                    found.last());
         });
     }
 
@@ -113,56 +130,62 @@ public final class Catalog {
         return find(path, caller).orElseThrow(() -> PathLookup.notFound(path));
     }
 
-    /** Returns the files and folders that are directly in a folder, sorted by path. */
-    public List<EntryDetails> children(FilePath folder, Caller caller) {
-        return database.inSnapshot(connection -> {
+    /** Returns either the folders or the files that are directly in a folder, sorted by path. */
+    public Stream<EntryDetails> children(FilePath folder, Caller caller, boolean areFolders, PageLimit limit) {
+        return Page.stream(last -> database.inSnapshot(connection -> {
             Found found = PathLookup.require(connection, folder, caller);
             found.inherited().require(folder, Right.SEE);
-            return read(connection, CHILDREN, found, found.last(), caller);
+            boolean isOwner = isOwner(connection, found, caller);
+            PageBuilder<EntryDetails> page = new PageBuilder<>(limit, Catalog::bytes);
+            return page.read(connection, areFolders ? FOLDERS : FILES, row -> details(row, found), isOwner, isOwner,
+                    found.space(), found.last(), last.map(entry -> entry.path().key()).orElse(""), page.wanted());
+        }));
+    }
+
+    /** Returns either the folders or the files with a tag, the oldest first. The caller must see the whole space. */
+    public Stream<EntryDetails> tagged(String space, String tag, Caller caller, boolean areFolders) {
+        FilePath.requireCharacters(tag);
+        return Page.stream(last -> database.inSnapshot(connection -> {
+            Found top = PathLookup.require(connection, FilePath.parse(space, ""), caller);
+            boolean isOwner = isOwner(connection, top, caller);
+            PageBuilder<EntryDetails> page = new PageBuilder<>(PageLimit.STREAMED, Catalog::bytes);
+            return page.read(connection, TAGGED, row -> details(row, top), isOwner, isOwner, top.space(), tag,
+                    areFolders, last.map(entry -> entry.id().entry()).orElse(0L), page.wanted());
+        }));
+    }
+
+    private Page<FileVersion> olderVersions(EntryId file, FileVersion current, int after) {
+        String name = current.object().label().fileName().orElseThrow();
+        return database.inSnapshot(connection -> {
+            PageBuilder<FileVersion> page = new PageBuilder<>(VERSIONS_PAGE, version -> 0);  // all share one name
+            return page.read(connection, OLDER_VERSIONS, row -> FileRows.version(row, name), file.space(),
+                    file.entry(), after, current.number(), page.wanted());
         });
     }
 
-    /** Returns the files and folders with a tag, sorted by path. The caller needs the right to see the whole space. */
-    public List<EntryDetails> tagged(String space, String tag, Caller caller) {
-        FilePath.requireCharacters(tag);
-        return database.inSnapshot(connection -> read(connection, TAGGED,
-                PathLookup.require(connection, FilePath.parse(space, ""), caller), tag, caller));
+    private static boolean isOwner(Connection connection, Found found, Caller caller) throws SQLException {
+        return Sql.first(connection, IS_OWNER, row -> row.getBoolean(1), caller.subjects(connection), found.space())
+                .orElse(false);
     }
 
-    /** The error for a result with more than {@link #MAX_ROWS} rows. */
-    public static ProblemException tooLarge() {
-        return TOO_LARGE.because("the list has more than " + MAX_ROWS + " items; the routes below /api/drive "
-                + "list any number, page by page");
+    private static int bytes(EntryDetails entry) {
+        return PageLimit.bytes(entry.path().toString() + entry.tags() + entry.sharedWith())
+                + PARSED_JSON_FACTOR * Format.JSON.write(entry.attributes()).length;
     }
 
-    private static List<EntryDetails> read(Connection connection, String query, Found base, Object key,
-            Caller caller) throws SQLException {
-        boolean isOwner = Sql.first(connection, IS_OWNER, row -> row.getBoolean(1), caller.subjects(connection),
-                base.space()).orElse(false);
-        List<EntryDetails> entries = new ArrayList<>();
-        Sql.each(connection, query, row -> {
-            if (row.getRow() > MAX_ROWS) {
-                throw tooLarge();
-            }
-            if (entries.isEmpty() || entries.get(entries.size() - 1).id().entry() != row.getLong(1)) {
-                entries.add(withoutVersions(row, base));
-            }
-            EntryDetails entry = entries.get(entries.size() - 1);
-            if (!entry.path().isFolder()) {
-                entry.versions().add(FileRows.version(row, entry.path().name()));
-            }
-        }, isOwner, isOwner, base.space(), key, MAX_ROWS + 1);
-        return entries;
-    }
-
-    private static EntryDetails withoutVersions(ResultSet row, Found base) throws SQLException {
+    private EntryDetails details(ResultSet row, Found base) throws SQLException {
+        EntryId id = new EntryId(base.space(), row.getLong("entry"));
+        FilePath path = base.path().resolve(row.getString("path"));
+        Optional<FileVersion> file = row.getObject("file_version") == null ? Optional.empty()
+                : Optional.of(FileRows.version(row, path.name()));
+        Supplier<Stream<FileVersion>> older = !row.getBoolean("has_older") ? Stream::empty : () -> Page.stream(
+                last -> olderVersions(id, file.orElseThrow(), last.map(FileVersion::number).orElse(0)));
         Map<String, Long> pieces = new HashMap<>();
         Format.JSON.readDocument(row.getString("pieces").getBytes(UTF_8)).members()
                 .forEach((store, count) -> pieces.put(store, ((Number) count).longValue()));
-        return new EntryDetails(new EntryId(base.space(), row.getLong("entry")),
-                base.path().resolve(row.getString("path")), Instants.instant(row, "created_at"),
+        return new EntryDetails(id, path, Instants.instant(row, "created_at"),
                 List.of((String[]) row.getArray("tags").getArray()),
                 Format.JSON.readDocument(row.getString("attributes").getBytes(UTF_8)),
-                List.of((String[]) row.getArray("shared_with").getArray()), pieces, new ArrayList<>());
+                List.of((String[]) row.getArray("shared_with").getArray()), pieces, file, older);
     }
 }

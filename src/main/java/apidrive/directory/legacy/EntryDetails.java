@@ -3,6 +3,9 @@ package apidrive.directory.legacy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import apidrive.common.wire.Document;
 import apidrive.directory.EntryId;
@@ -17,12 +20,19 @@ import apidrive.directory.FileVersion;
  *                   owns the space
  * @param pieces     the number of pieces of the current version by the name of their store, which is "" for all
  *                   servers; empty unless the caller owns the space
- * @param versions   the oldest first; empty for a folder
+ * @param file       the current version; empty for a folder
+ * @param older      reads the other versions, the oldest first
  */
 public record EntryDetails(EntryId id, FilePath path, Instant createdAt, List<String> tags, Document attributes,
-        List<String> sharedWith, Map<String, Long> pieces, List<FileVersion> versions) {
+        List<String> sharedWith, Map<String, Long> pieces, Optional<FileVersion> file,
+        Supplier<Stream<FileVersion>> older) {
     /** The current version of a file. */
     public FileVersion current() {
-        return versions.get(versions.size() - 1);
+        return file.orElseThrow();
+    }
+
+    /** Reads the versions of a file page by page, the oldest first. */
+    public Stream<FileVersion> versions() {
+        return Stream.concat(older.get(), file.stream());
     }
 }

@@ -11,9 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
+import apidrive.common.sql.Page;
+import apidrive.common.sql.PageBuilder;
+import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.StoredObject;
@@ -181,10 +185,14 @@ public final class HifadhiSpace {
                 Sql.first(connection, FIND, HifadhiSpace::file, file.parent().key(), file.key()));
     }
 
-    /** Returns at most {@code limit} files with names after {@code after}, sorted by name. */
-    public List<FileInfo> list(FilePath folder, String after, int limit) {
-        return database.inTransactionByIndex(connection ->
-                Sql.rows(connection, PAGE, HifadhiSpace::file, folder.key(), after, limit));
+    /** Returns the files with names after {@code after}, sorted by name. Reads them page by page. */
+    public Stream<FileInfo> list(FilePath folder, String after) {
+        return Page.stream(last -> database.inTransactionByIndex(connection -> {
+            PageBuilder<FileInfo> page = new PageBuilder<>(PageLimit.STREAMED,
+                    file -> PageLimit.bytes(file.name() + file.metadata()));
+            return page.read(connection, PAGE, HifadhiSpace::file, folder.key(),
+                    last.map(FileInfo::name).orElse(after), page.wanted());
+        }));
     }
 
     public Total total(FilePath folder) {

@@ -19,7 +19,6 @@ import apidrive.directory.right.Right;
 
 /** Creates, lists and deletes S3 buckets. Methods throw BUCKET_NOT_FOUND and FORBIDDEN. Thread-safe. */
 public final class Buckets {
-
     private static final String ALL = """
             SELECT left(key, -1), created_at FROM directory.entry
              WHERE space = ? AND parent = ? AND version IS NULL AND entry = COALESCE(?::bigint, entry) ORDER BY key""";

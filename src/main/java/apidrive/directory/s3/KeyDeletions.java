@@ -25,7 +25,6 @@ import apidrive.directory.right.Right;
  * that existed only for the key. Thread-safe.
  */
 public final class KeyDeletions {
-
     private static final String INSERT = """
             INSERT INTO directory.deleted_key (space, bucket, key, number, entry, marker, deleted_at)
             SELECT given.*, (SELECT COALESCE(max(number), 0) + 1 FROM directory.deleted_key

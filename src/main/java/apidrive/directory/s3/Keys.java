@@ -35,7 +35,6 @@ import apidrive.directory.right.Right;
  * {@link Directory}. An empty version id means the latest version. Thread-safe.
  */
 public final class Keys {
-
     private static final String SET_ATTRIBUTES = """
             UPDATE directory.version SET s3_id = ?::uuid, s3_tags = ?::jsonb, s3_checksum = ?::jsonb
              WHERE space = ? AND entry = ? AND version = ?""";

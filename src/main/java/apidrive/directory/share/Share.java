@@ -1,12 +1,18 @@
 package apidrive.directory.share;
 
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 import apidrive.common.sql.Instants;
+import apidrive.common.sql.Page;
+import apidrive.common.sql.PageBuilder;
+import apidrive.common.sql.PageLimit;
 import apidrive.directory.EntryId;
 import apidrive.directory.FilePath;
 import apidrive.directory.right.Rights;
@@ -53,6 +59,19 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
     /** One of {@code link}, {@code account} (also for a group), {@code address} and {@code everybody}. */
     public String kind() {
         return subject.split(" ")[0];
+    }
+
+    /** Reads a page from a query that begins with {@link #SELECT}, and ends where its LIMIT belongs. */
+    public static Page<Share> page(Connection connection, String query, PageLimit limit, Object... values)
+            throws SQLException {
+        PageBuilder<Share> page = new PageBuilder<>(limit,
+                share -> PageLimit.bytes(share.path.toString()) + PageLimit.bytes(share.createdBy));
+        return page.read(connection, query + " LIMIT " + page.wanted(), Share::of, values);
+    }
+
+    /** Returns the shares of all pages. {@code pageAfter} returns the page after an id, with the given limit. */
+    public static Stream<Share> stream(BiFunction<UUID, PageLimit, Page<Share>> pageAfter) {
+        return Page.stream(last -> pageAfter.apply(last.map(Share::id).orElse(new UUID(0, 0)), PageLimit.STREAMED));
     }
 
     public static Share of(ResultSet row) throws SQLException {

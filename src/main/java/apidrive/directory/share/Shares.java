@@ -7,11 +7,12 @@ import static apidrive.common.problem.Problem.NOT_FOUND;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Page;
+import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.directory.Action;
 import apidrive.directory.Change;
@@ -33,8 +34,8 @@ import apidrive.directory.secret.Secret;
  * recipients cannot share further. Thread-safe.
  */
 public final class Shares {
-    /** The number of shares per page. */
-    public static final int PAGE = 1_000;
+    /** The limit of a page in an answer. */
+    public static final PageLimit PAGE = PageLimit.ofAnswer(1_000);
 
     /** Locks the account, so that removing it from a group cannot miss the new share. */
     private static final String LOCK_CREATOR = """
@@ -52,16 +53,16 @@ public final class Shares {
                    (space, entry, subject, id, creator, created_at, secret, password, max_downloads)
             SELECT space, entry, subject, ?, ?::uuid, now(), ?, ?, ?::integer FROM granted""";
     private static final String BY_ID = Share.SELECT + "WHERE id = ?";
-    private static final String ALL = Share.SELECT + "WHERE id > ? ORDER BY id LIMIT ?";
+    private static final String ALL = Share.SELECT + "WHERE id > ? ORDER BY id";
     private static final String GIVEN = Share.SELECT + """
             WHERE id > ? AND (creator = ?::uuid OR creator IS NULL AND ? OR share.space = ANY (ARRAY(
                       SELECT space FROM directory.membership JOIN directory.space ON account = group_id
                        WHERE member = ?::uuid
                        UNION ALL SELECT space FROM directory.space WHERE account = ?::uuid)))
-            ORDER BY id LIMIT ?""";
+            ORDER BY id""";
     private static final String RECEIVED = Share.SELECT + """
             WHERE id > ? AND subject = ANY (?) AND top = '/' AND (ends_at IS NULL OR ends_at > now())
-            ORDER BY id LIMIT ?""";
+            ORDER BY id""";
     private static final String DELETE = """
             DELETE FROM directory.right AS granted USING directory.share
              WHERE (granted.space, granted.entry, granted.subject) = (share.space, share.entry, share.subject)
@@ -119,22 +120,22 @@ public final class Shares {
     }
 
     /** Returns a page of the shares of all spaces, sorted by id. Checks no rights. */
-    public List<Share> all(UUID after) {
-        return database.inTransactionByIndex(connection -> Sql.rows(connection, ALL, Share::of, after, PAGE));
+    public Page<Share> all(UUID after) {
+        return database.inTransactionByIndex(connection -> Share.page(connection, ALL, PAGE, after));
     }
 
     /** Returns a page of the shares in the caller's spaces and of those that it created, sorted by id. */
-    public List<Share> given(Caller caller, UUID after) {
+    public Page<Share> given(Caller caller, UUID after, PageLimit limit) {
         caller.limit().requireNone();
         UUID account = caller.account().orElse(null);
-        return database.inTransactionByIndex(connection -> Sql.rows(connection, GIVEN, Share::of, after, account,
-                caller.isAdministrator(), account, account, PAGE));
+        return database.inTransactionByIndex(connection -> Share.page(connection, GIVEN, limit, after, account,
+                caller.isAdministrator(), account, account));
     }
 
     /** Returns a page of the valid shares granted to the caller's account and groups, sorted by id. */
-    public List<Share> received(Caller caller, UUID after) {
-        return database.inTransactionByIndex(connection -> Sql.rows(connection, RECEIVED, Share::of, after,
-                connection.createArrayOf("text", caller.accountAndGroups(connection).toArray()), PAGE));
+    public Page<Share> received(Caller caller, UUID after, PageLimit limit) {
+        return database.inTransactionByIndex(connection -> Share.page(connection, RECEIVED, limit, after,
+                connection.createArrayOf("text", caller.accountAndGroups(connection).toArray())));
     }
 
     /** Deletes a share. Throws NOT_FOUND if it does not exist, or if the caller may not share in its space. */

@@ -16,7 +16,6 @@ import jakarta.servlet.http.HttpServletResponse;
 
 /** A request that has matched a {@link Route}. Not thread-safe. */
 public final class Call {
-
     private final HttpServletRequest request;
     private final Target target;
     private final Matcher path;
@@ -77,13 +76,13 @@ public final class Call {
         return authenticator.actor(identity(), request);
     }
 
-    /** Answers 200 with a document or a list, as JSON or as a page. */
+    /** Answers 200 with a document, a list or a stream, as JSON or as a page. */
     public Answer ok(Object body) {
         return answer(HttpServletResponse.SC_OK, body);
     }
 
-    /** Answers with a document or a list, as JSON or as a page. */
+    /** Answers with a document, a list or a stream, as JSON or as a page. */
     public Answer answer(int status, Object body) {
-        return Renderer.render(Answer.of(status), body, request, target);
+        return Renderer.stream(Answer.of(status), body, request, target);
     }
 }

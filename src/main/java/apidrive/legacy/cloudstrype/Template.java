@@ -11,7 +11,6 @@ import java.util.regex.Pattern;
 
 /** A text with placeholders such as <code>{name}</code>. In HTML, their values are escaped. */
 public record Template(String text, boolean isHtml) {
-
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
 
     /** Reads a resource in the package of {@code owner}. */
@@ -31,7 +30,7 @@ public record Template(String text, boolean isHtml) {
         });
     }
 
-    private static String escape(String value) {
+    static String escape(String value) {
         return value.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&quot;");
     }
 }

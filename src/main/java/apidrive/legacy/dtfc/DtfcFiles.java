@@ -12,6 +12,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Page;
+import apidrive.common.sql.PageLimit;
+import apidrive.directory.Entry;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Listing;
@@ -106,8 +109,8 @@ public final class DtfcFiles {
     }
 
     /** Returns a page of the files that clients of dtfc stored, sorted by their hashes. */
-    Listing.Page page(String after, int limit, Caller caller) {
-        return drives.withoutUploads(caller).list(ALL, new Listing.Query("", after, limit, false));
+    Page<Entry> page(String after, Caller caller) {
+        return drives.withoutUploads(caller).list(ALL, new Listing.Query("", after, PageLimit.STREAMED, false));
     }
 
     /**

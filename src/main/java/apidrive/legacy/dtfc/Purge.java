@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
+import apidrive.common.sql.Page;
 import apidrive.directory.Entry;
-import apidrive.directory.Listing;
 import apidrive.directory.right.Caller;
 
 /**
@@ -23,7 +23,6 @@ import apidrive.directory.right.Caller;
 public final class Purge {
     /** The maximum number of files that one call deletes. */
     public static final int MAX_DELETES = 100_000;
-    private static final int PAGE = 1_000;
     private static final int SHOWN = 100;
 
     /**
@@ -61,9 +60,9 @@ public final class Purge {
         Optional<String> line = tracked.next();
         Optional<String> after = Optional.of("");
         while (after.isPresent()) {
-            Listing.Page page = files.page(after.get(), PAGE, administrator);
+            Page<Entry> page = files.page(after.get(), administrator);
             List<String> old = new ArrayList<>();
-            for (Entry entry : page.entries()) {
+            for (Entry entry : page.items()) {
                 String name = entry.name();
                 while (line.isPresent() && line.get().compareTo(name) < 0) {
                     line = tracked.next();
@@ -75,7 +74,7 @@ public final class Purge {
             old.removeAll(files.withTombstone(old));
             untracked += old.size();
             old.stream().limit(Math.max(limit, SHOWN) - found.size()).forEach(found::add);
-            after = page.next();
+            after = page.continuesAfter().map(Entry::path);
         }
         while (line.isPresent()) {
             line = tracked.next();

@@ -6,20 +6,31 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import apidrive.common.wire.Document;
+import apidrive.http.AbortedResponseFilter;
 import apidrive.http.Answer;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import jakarta.servlet.http.HttpServletRequest;
 
 /** Writes answers as Hifadhi does. All text is sent as HTML, so a CSP sandbox keeps scripts from running. */
 final class Answers {
+    private static final String TYPE = "text/html; charset=utf-8";
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("uuuuMMddHHmmss").withZone(ZoneOffset.UTC);
     private static final Pattern ESCAPED_IN_JSON = Pattern.compile("[<>]|[^ -~]");
+
+    /** Receives JSON piece by piece. */
+    private interface Output<E extends Exception> {
+        void add(String text) throws E;
+    }
 
     private Answers() {
     }
@@ -33,10 +44,19 @@ final class Answers {
         return ok(toJson(value));
     }
 
+    /** Answers with a document that contains streams. A failure while it is sent aborts the connection. */
+    static Answer stream(HttpServletRequest request, Document document) {
+        return sandboxed(Answer.of(200)).with("Content-Type", TYPE).body(out -> AbortedResponseFilter.guard(request,
+                "of Hifadhi", () -> write(document, text -> out.write(text.getBytes(UTF_8)))));
+    }
+
     static Answer withText(Answer answer, String text) {
+        return sandboxed(answer).body(TYPE, text.getBytes(UTF_8));
+    }
+
+    private static Answer sandboxed(Answer answer) {
         return answer.with("X-Content-Type-Options", "nosniff").with("Cache-Control", "no-store")
-                .with("Content-Security-Policy", "default-src 'none'; sandbox")
-                .body("text/html; charset=utf-8", text.getBytes(UTF_8));
+                .with("Content-Security-Policy", "default-src 'none'; sandbox");
     }
 
     /** Escapes markup, for text between HTML tags. */
@@ -50,14 +70,36 @@ final class Answers {
 
     /** Writes JSON like Python: in ASCII, with a space after commas and colons. */
     static String toJson(Object value) {
+        StringBuilder json = new StringBuilder();
+        Answers.<RuntimeException>write(value, json::append);
+        return json.toString();
+    }
+
+    private static <E extends Exception> void write(Object value, Output<E> out) throws E {
+        String separator = "";
         if (value instanceof Document document) {
-            return document.members().entrySet().stream()
-                    .map(member -> toJson(member.getKey()) + ": " + toJson(member.getValue()))
-                    .collect(Collectors.joining(", ", "{", "}"));
+            out.add("{");
+            for (Map.Entry<String, Object> member : document.members().entrySet()) {
+                out.add(separator + scalar(member.getKey()) + ": ");
+                write(member.getValue(), out);
+                separator = ", ";
+            }
+            out.add("}");
+        } else if (value instanceof List<?> list) {
+            write(list.stream(), out);
+        } else if (value instanceof Stream<?> stream) {
+            out.add("[");
+            for (Iterator<?> elements = stream.iterator(); elements.hasNext(); separator = ", ") {
+                out.add(separator);
+                write(elements.next(), out);
+            }
+            out.add("]");
+        } else {
+            out.add(scalar(value));
         }
-        if (value instanceof List<?> list) {
-            return list.stream().map(Answers::toJson).collect(Collectors.joining(", ", "[", "]"));
-        }
+    }
+
+    private static String scalar(Object value) {
         if (value instanceof String text) {
             String quoted = '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
             return ESCAPED_IN_JSON.matcher(quoted).replaceAll(match -> Matcher.quoteReplacement(

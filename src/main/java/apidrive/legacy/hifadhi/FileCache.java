@@ -124,7 +124,7 @@ final class FileCache {
             return;
         }
         Map<String, Long> counts = new HashMap<>(reads);
-        Iterator<HifadhiSpace.FileInfo> victims = space.list(FOLDER, "", MAX_COPIES + 1).stream()
+        Iterator<HifadhiSpace.FileInfo> victims = space.list(FOLDER, "").limit(MAX_COPIES + 1)
                 .filter(copy -> !spared.contains(copy.name()))
                 .sorted(Comparator.comparing(HifadhiSpace.FileInfo::modifiedAt))
                 .sorted(Comparator.comparing(copy -> counts.getOrDefault(copy.name(), 1L) * (1.0 + priority(copy))))

@@ -2,6 +2,7 @@ package apidrive.legacy.hifadhi;
 
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import apidrive.cluster.status.Capacity;
 import apidrive.common.wire.Document;
@@ -47,13 +48,13 @@ record StatusRoutes(HifadhiSpace space, Registration registration, InstanceStati
     private Answer information(HifadhiRequest request) {
         FilePath folder = QueryString.folder(request.instance());
         int count = count(request, MAX_FILES);
-        List<Document> cached = space.list(FileCache.FOLDER, "", count).stream()
-                .map(copy -> describe("file_query_name", copy, FileCache.isPublic(copy.metadata()))).toList();
-        List<Document> stored = space.list(folder, request.query("after").orElse(""), count).stream()
+        Stream<Document> cached = space.list(FileCache.FOLDER, "").limit(count)
+                .map(copy -> describe("file_query_name", copy, FileCache.isPublic(copy.metadata())));
+        Stream<Document> stored = space.list(folder, request.query("after").orElse("")).limit(count)
                 .map(file -> describe("filename", file, file.isPublic())
-                        .with("queryString", request.instance() + "@" + file.name())).toList();
+                        .with("queryString", request.instance() + "@" + file.name()));
         Capacity room = capacity.get();
-        return Answers.json(new Document().with("name", request.instance())
+        return Answers.stream(request.http(), new Document().with("name", request.instance())
                 .with("gossip_instance", registration.gossip().orElse(null))
                 .with("shard_status", registration.status()
                         .map(status -> List.<Object>of(status.isRegistered(), status.detail())).orElse(List.of()))

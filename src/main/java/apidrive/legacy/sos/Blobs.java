@@ -13,7 +13,6 @@ import apidrive.common.tree.Label;
 import apidrive.common.tree.StoredObject;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
-import apidrive.directory.Listing;
 import apidrive.directory.Precondition;
 import apidrive.directory.VersionDraft;
 import apidrive.directory.WrittenVersion;
@@ -109,8 +108,7 @@ public final class Blobs {
     /** Returns all ids in order. */
     IdList list(HttpServletRequest request) {
         Drive drive = drive(request);
-        return new IdList(after -> drive.list(ALL, new Listing.Query("", after, IdList.PAGE, false)),
-                responder.permit());
+        return new IdList(() -> drive.listAll(ALL, "", false), responder.permit());
     }
 
     /**

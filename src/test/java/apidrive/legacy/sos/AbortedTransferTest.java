@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import apidrive.app.TestNode;
+import apidrive.common.sql.PageLimit;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.testing.TestClient;
@@ -78,7 +79,7 @@ class AbortedTransferTest {
     void lists_several_pages_of_ids_in_order() throws Exception {
         try (TestNode many = TestNode.start()) {
             TestClient there = TestClient.of(many);
-            int count = IdList.PAGE + 1;
+            int count = PageLimit.STREAMED.items() + 1;
             ExecutorService threads = Executors.newFixedThreadPool(8);
             try {
                 List<Callable<Integer>> posts = IntStream.range(0, count).<Callable<Integer>>mapToObj(i -> () ->

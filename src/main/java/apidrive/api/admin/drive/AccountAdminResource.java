@@ -3,7 +3,6 @@ package apidrive.api.admin.drive;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.net.URI;
-import java.util.List;
 import java.util.Optional;
 
 import apidrive.api.files.FileDocuments;
@@ -15,6 +14,7 @@ import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Passwords;
 import apidrive.directory.policy.DirectoryPolicy;
+import apidrive.http.DocumentWriter;
 import apidrive.http.Fields;
 import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
@@ -27,6 +27,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.StreamingOutput;
 
 /** Accounts, groups, and the quotas of spaces. */
 @Path("/api/admin")
@@ -50,12 +51,12 @@ public final class AccountAdminResource {
 
     @GET
     @Path("accounts")
-    public List<Document> list() {
-        return accounts.all().stream().map(account -> new Document().with("Name", account.name())
+    public StreamingOutput list(@Context HttpServletRequest request) {
+        return DocumentWriter.stream(accounts.all().map(account -> new Document().with("Name", account.name())
                 .with("DisplayName", account.displayName()).with("IsGroup", account.isGroup())
                 .with("IsAdministrator", account.isAdministrator()).with("IsDisabled", account.isDisabled())
                 .with("HasPassword", account.hasPassword()).with("Members", account.members())
-                .with("CreatedAt", account.createdAt())).toList();
+                .with("CreatedAt", account.createdAt())), request);
     }
 
     /** Creates a group, or an account and its invitation. Changes the {@code Policy} in the same transaction. */

@@ -9,9 +9,11 @@ import apidrive.api.admin.CachedQuery;
 import apidrive.api.admin.QueryParameters;
 import apidrive.api.files.FileDocuments;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.PageLimit;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.Directory;
+import apidrive.directory.Entry;
 import apidrive.directory.FilePath;
 import apidrive.directory.Listing;
 import apidrive.directory.Precondition;
@@ -87,10 +89,9 @@ public final class FileAdminResource {
     public Document page(@PathParam("space") String space, @QueryParam("path") @DefaultValue("") String path,
             @QueryParam("after") @DefaultValue("") String after, @QueryParam("limit") @DefaultValue("50") String limit,
             @Context HttpServletRequest request) {
-        Listing.Page page = listing.page(FilePath.parse(space, path), AccessFilter.admin(request),
-                new Listing.Query("", after, QueryParameters.limit(limit), false));
-        return new Document().with("Entries", page.entries().stream().map(FileDocuments::entry).toList())
-                .with("Next", page.next().orElse(null));
+        return FileDocuments.page(listing.page(FilePath.parse(space, path), AccessFilter.admin(request),
+                new Listing.Query("", after, PageLimit.ofAnswer(QueryParameters.limit(limit)), false)),
+                FileDocuments::entry, Entry::path);
     }
 
     /** Deletes a file with all its versions, or a folder with everything in it, bypassing the trash. */

@@ -32,7 +32,7 @@ record GroupRoutes(Accounts accounts) {
     }
 
     private Answer list(Call call) {
-        return call.ok(accounts.all().stream().filter(visibleTo(call)).map(GroupRoutes::document).toList());
+        return call.ok(accounts.all().filter(visibleTo(call)).map(GroupRoutes::document));
     }
 
     private Answer create(Call call) {

@@ -40,7 +40,7 @@ record UserRoutes(AuthParts parts) {
 
     private Answer list(Call call) {
         Users.requireAdministrator(call);
-        return call.ok(parts.accounts().all().stream().filter(one -> !one.isGroup()).map(Users::user).toList());
+        return call.ok(parts.accounts().all().filter(one -> !one.isGroup()).map(Users::user));
     }
 
     private Answer create(Call call) {

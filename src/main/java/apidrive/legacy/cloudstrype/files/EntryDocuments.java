@@ -1,6 +1,5 @@
 package apidrive.legacy.cloudstrype.files;
 
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -28,15 +27,10 @@ final class EntryDocuments {
         }
         return withContent(document, entry.current()).with("extension", extension(entry.path().name()))
                 .with("version", version(entry, entry.current()))
-                .with("versions", entry.versions().stream().map(version -> version(entry, version)).toList())
+                .with("versions", entry.versions().map(version -> version(entry, version)))
                 .with("chunks", chunks(entry))
                 .with("shared_with",
                         entry.sharedWith().stream().map(name -> new Document().with("username", name)).toList());
-    }
-
-    /** Writes either the folders or the files among these entries. */
-    static List<Document> ofKind(List<EntryDetails> entries, boolean isFolder) {
-        return entries.stream().filter(entry -> entry.path().isFolder() == isFolder).map(EntryDocuments::of).toList();
     }
 
     /** Returns the path with a leading slash and no trailing slash. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
+import apidrive.common.sql.PageLimit;
 import apidrive.common.wire.Document;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
@@ -34,10 +35,9 @@ record EntryRoutes(FilesParts parts, Locator locator, FileBytes transfers) {
 
     private Answer list(Call call) {
         FilePath folder = locator.path(call);
-        List<EntryDetails> children = locator.children(call, folder);
         return call.ok(new Document().with("info", EntryDocuments.of(parts.catalog().get(folder, call.caller())))
-                .with("dirs", EntryDocuments.ofKind(children, true))
-                .with("files", EntryDocuments.ofKind(children, false)));
+                .with("dirs", locator.children(call, folder, true, PageLimit.STREAMED).map(EntryDocuments::of))
+                .with("files", locator.children(call, folder, false, PageLimit.STREAMED).map(EntryDocuments::of)));
     }
 
     private Answer createFolder(Call call) {
@@ -64,7 +64,7 @@ record EntryRoutes(FilesParts parts, Locator locator, FileBytes transfers) {
 
     private Answer downloadVersion(Call call) {
         EntryDetails file = locator.entry(call);
-        FileVersion version = file.versions().stream().filter(one -> Uids.of(file.id(), one).equals(call.group(4)))
+        FileVersion version = file.versions().filter(one -> Uids.of(file.id(), one).equals(call.group(4)))
                 .findFirst().orElseThrow(() -> FILE_NOT_FOUND.because("the file has no version with this uid"));
         return transfers.download(call, file.path(), Optional.of(version.number()));
     }

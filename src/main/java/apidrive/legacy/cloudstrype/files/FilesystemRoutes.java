@@ -1,16 +1,15 @@
 package apidrive.legacy.cloudstrype.files;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
+import apidrive.common.batch.Bulkhead;
+import apidrive.common.sql.PageLimit;
 import apidrive.common.wire.Document;
 import apidrive.directory.FilePath;
 import apidrive.directory.Precondition;
-import apidrive.directory.legacy.Catalog;
 import apidrive.directory.legacy.EntryDetails;
 import apidrive.http.Answer;
 import apidrive.legacy.cloudstrype.Call;
@@ -19,11 +18,17 @@ import apidrive.legacy.cloudstrype.InvalidField;
 import apidrive.legacy.cloudstrype.Route;
 
 /** The filesystem service: the hierarchy, and the metadata and bytes of files by id. */
-record FilesystemRoutes(FilesParts parts, Locator locator, FileBytes transfers) {
+record FilesystemRoutes(FilesParts parts, Locator locator, FileBytes transfers, Bulkhead trees) {
+    private static final int MAX_TREES = 4;  // answers of several levels at a time; each can need 15 MB
+    private static final int MAX_LEVELS = 101;  // more than any path has
     private static final String INFO = "/api/filesystem/info";
     private static final String ID = "/([^/]+)";
     /** The first generation's {@code fs} command says {@code file} instead of {@code data}. */
     private static final String DATA = "/api/filesystem/(?:data|file)";
+
+    FilesystemRoutes(FilesParts parts, Locator locator, FileBytes transfers) {
+        this(parts, locator, transfers, new Bulkhead("lists of several levels", MAX_TREES));
+    }
 
     List<Route> routes() {
         return List.of(
@@ -44,27 +49,29 @@ record FilesystemRoutes(FilesParts parts, Locator locator, FileBytes transfers) 
         }
         EntryDetails top = parts.catalog().find(path.asFolder(), call.caller())
                 .orElseGet(() -> parts.catalog().get(path, call.caller()));
-        return call.ok(tree(call, top, Integer.parseInt(depth), new AtomicInteger()));
+        int levels = Math.min(Integer.parseInt(depth), MAX_LEVELS);
+        if (levels <= 1) {
+            return call.ok(tree(call, top, levels, PageLimit.STREAMED));
+        }
+        Bulkhead.Permit permit = trees.acquire();
+        try {
+            PageLimit limit = new PageLimit(PageLimit.STREAMED.items(), PageLimit.STREAMED.bytes() / levels);
+            return call.ok(tree(call, top, levels, limit)).onComplete(permit::close);
+        } catch (RuntimeException e) {
+            permit.close();
+            throw e;
+        }
     }
 
-    /**
-     * Writes an entry with {@code depth} levels below it. {@code rows} counts the folders and versions read so far.
-     */
-    private Document tree(Call call, EntryDetails entry, int depth, AtomicInteger rows) {
+    /** Describes an entry with {@code depth} levels below it. Each level keeps its pages in memory. */
+    private Document tree(Call call, EntryDetails entry, int depth, PageLimit limit) {
         if (depth == 0 || !entry.path().isFolder()) {
             return document(entry);
         }
-        List<EntryDetails> children = locator.children(call, entry.path());
-        children.forEach(child -> rows.addAndGet(Math.max(1, child.versions().size())));
-        if (rows.get() > Catalog.MAX_ROWS) {
-            throw Catalog.tooLarge();
-        }
-        List<Document> folders = new ArrayList<>();
-        List<Document> files = new ArrayList<>();
-        for (EntryDetails child : children) {
-            (child.path().isFolder() ? folders : files).add(tree(call, child, depth - 1, rows));
-        }
-        return document(entry).with("dirs", folders).with("files", files);
+        return document(entry)
+                .with("dirs", locator.children(call, entry.path(), true, limit)
+                        .map(child -> tree(call, child, depth - 1, limit)))
+                .with("files", locator.children(call, entry.path(), false, limit).map(FilesystemRoutes::document));
     }
 
     private Answer save(Call call) throws IOException {

@@ -3,8 +3,9 @@ package apidrive.legacy.cloudstrype.files;
 import static apidrive.common.problem.Problem.FILE_EXISTS;
 import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 
-import java.util.List;
+import java.util.stream.Stream;
 
+import apidrive.common.sql.PageLimit;
 import apidrive.directory.FilePath;
 import apidrive.directory.legacy.Catalog;
 import apidrive.directory.legacy.EntryDetails;
@@ -69,10 +70,10 @@ record Locator(Catalog catalog) {
         return requireKind(byUid(call, uid), false);
     }
 
-    /** Returns what a folder contains, without {@link #HIDDEN_FOLDER}. */
-    List<EntryDetails> children(Call call, FilePath folder) {
-        return catalog.children(folder, call.caller()).stream()
-                .filter(child -> !child.path().toString().equals(HIDDEN_FOLDER)).toList();
+    /** Returns either the folders or the files in a folder, without {@link #HIDDEN_FOLDER}. */
+    Stream<EntryDetails> children(Call call, FilePath folder, boolean areFolders, PageLimit limit) {
+        return catalog.children(folder, call.caller(), areFolders, limit)
+                .filter(child -> !child.path().toString().equals(HIDDEN_FOLDER));
     }
 
     /**

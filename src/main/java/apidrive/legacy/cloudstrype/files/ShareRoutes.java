@@ -1,17 +1,16 @@
 package apidrive.legacy.cloudstrype.files;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
+import apidrive.common.sql.Page;
+import apidrive.common.sql.PageLimit;
 import apidrive.common.wire.Document;
 import apidrive.directory.FilePath;
 import apidrive.directory.account.Account;
-import apidrive.directory.legacy.Catalog;
-import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
 import apidrive.directory.right.Subjects;
@@ -30,8 +29,10 @@ record ShareRoutes(FilesParts parts, Locator locator) {
     List<Route> routes() {
         return List.of(
                 Route.of("POST", Locator.ENTRY + "/share", this::create),
-                Route.of("GET", SHARES, call -> list(call, parts.shares()::given)),
-                Route.of("GET", SHARES + "/received", call -> list(call, parts.shares()::received)),
+                Route.of("GET", SHARES, call -> list(call, (after, limit) ->
+                        parts.shares().given(call.caller(), after, limit))),
+                Route.of("GET", SHARES + "/received", call -> list(call, (after, limit) ->
+                        parts.shares().received(call.caller(), after, limit))),
                 Route.of("DELETE", SHARES + ID, this::delete));
     }
 
@@ -52,19 +53,10 @@ record ShareRoutes(FilesParts parts, Locator locator) {
         return Answer.of(204);
     }
 
-    private static Answer list(Call call, BiFunction<Caller, UUID, List<Share>> pageAfter) {
+    private static Answer list(Call call, BiFunction<UUID, PageLimit, Page<Share>> pageAfter) {
         call.identity().requireAccount();
-        List<Document> documents = new ArrayList<>();
-        List<Share> page = pageAfter.apply(call.caller(), new UUID(0, 0));
-        while (!page.isEmpty()) {
-            page.stream().filter(share -> share.kind().equals("account")).map(ShareRoutes::document)
-                    .forEach(documents::add);
-            if (documents.size() > Catalog.MAX_ROWS) {
-                throw Catalog.tooLarge();
-            }
-            page = pageAfter.apply(call.caller(), page.get(page.size() - 1).id());
-        }
-        return call.ok(documents);
+        return call.ok(Share.stream(pageAfter).filter(share -> share.kind().equals("account"))
+                .map(ShareRoutes::document));
     }
 
     private static Document document(Share share) {

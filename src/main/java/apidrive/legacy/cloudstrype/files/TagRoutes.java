@@ -20,7 +20,7 @@ record TagRoutes(Annotations annotations, Catalog catalog, Locator locator) {
 
     List<Route> routes() {
         return List.of(
-                Route.of("GET", TAGS, call -> call.ok(tags(call).stream().map(TagRoutes::document).toList())),
+                Route.of("GET", TAGS, this::list),
                 Route.of("POST", TAGS, this::create),
                 Route.of("GET", TAGS + NAME, call -> call.ok(document(existing(call)))),
                 Route.of("PUT PATCH", TAGS + NAME, this::rename),
@@ -29,6 +29,10 @@ record TagRoutes(Annotations annotations, Catalog catalog, Locator locator) {
                 Route.of("POST", Locator.ENTRY + "/tags", this::attach),
                 Route.of("DELETE", Locator.ENTRY + "/tags" + NAME,
                         call -> edit(call, locator.path(call), (tags, attributes) -> tags.remove(call.group(4)))));
+    }
+
+    private Answer list(Call call) {
+        return call.ok(annotations.tags(locator.space(call), call.caller()).map(TagRoutes::document));
     }
 
     private Answer create(Call call) {
@@ -53,8 +57,8 @@ record TagRoutes(Annotations annotations, Catalog catalog, Locator locator) {
     }
 
     private Answer tagged(Call call) {
-        return call.ok(EntryDocuments.ofKind(catalog.tagged(locator.space(call), call.group(2), call.caller()),
-                call.group(1).equals("dirs")));
+        return call.ok(catalog.tagged(locator.space(call), call.group(2), call.caller(), call.group(1).equals("dirs"))
+                .map(EntryDocuments::of));
     }
 
     private Answer attach(Call call) {
@@ -69,14 +73,10 @@ record TagRoutes(Annotations annotations, Catalog catalog, Locator locator) {
     }
 
     private String existing(Call call) {
-        if (!tags(call).contains(call.group(1))) {
+        if (annotations.tags(locator.space(call), call.caller()).noneMatch(call.group(1)::equals)) {
             throw NOT_FOUND.because("there is no such tag");
         }
         return call.group(1);
-    }
-
-    private List<String> tags(Call call) {
-        return annotations.tags(locator.space(call), call.caller());
     }
 
     private static Document document(String name) {

@@ -1,12 +1,15 @@
 package apidrive.legacy.cloudstrype.files;
 
 import java.util.List;
+import java.util.stream.Stream;
 
+import apidrive.common.sql.Page;
+import apidrive.common.sql.PageLimit;
 import apidrive.common.wire.Document;
 import apidrive.directory.FilePath;
 import apidrive.directory.Precondition;
 import apidrive.directory.Trash;
-import apidrive.directory.legacy.Catalog;
+import apidrive.drive.Drive;
 import apidrive.http.Answer;
 import apidrive.legacy.cloudstrype.Call;
 import apidrive.legacy.cloudstrype.Route;
@@ -31,13 +34,13 @@ record TrashRoutes(FilesParts parts, Locator locator) {
     }
 
     private Answer list(Call call) {
-        List<Trash.Item> items = parts.drive(call).trash(locator.space(call), 0, Catalog.MAX_ROWS + 1);
-        if (items.size() > Catalog.MAX_ROWS) {
-            throw Catalog.tooLarge();
-        }
-        return call.ok(items.stream().map(item -> new Document().with("id", item.number())
+        String space = locator.space(call);
+        Drive drive = parts.drive(call);
+        Stream<Trash.Item> items =
+                Page.stream(last -> drive.trash(space, last.map(Trash.Item::number).orElse(0L), PageLimit.STREAMED));
+        return call.ok(items.map(item -> new Document().with("id", item.number())
                 .with("path", EntryDocuments.path(item.path())).with("is_dir", item.path().isFolder())
-                .with("deleted", item.deletedAt()).with("expires", item.endsAt())).toList());
+                .with("deleted", item.deletedAt()).with("expires", item.endsAt())));
     }
 
     private Answer restore(Call call) {

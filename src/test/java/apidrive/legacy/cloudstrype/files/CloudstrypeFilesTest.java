@@ -342,17 +342,18 @@ class CloudstrypeFilesTest {
     }
 
     @Test
-    void refuses_a_list_that_is_too_long_instead_of_shortening_it() {
+    void a_list_of_many_pages_is_complete() {
         post(bob, "dirs/by-path:/many:", "").is(200);
         node.database().texts("""
                 INSERT INTO directory.entry (space, parent, key, modified_at)
-                SELECT space, entry, n || '/', now() FROM directory.entry, generate_series(1, 20000) AS n
+                SELECT space, entry, n || '/', now() FROM directory.entry, generate_series(1, 1200) AS n
                  WHERE key = 'many/' RETURNING key""");
-        assertThat(bob.get("dirs/by-path:/many:").all("dirs")).hasSize(20_000);
-
         upload(bob, "/many/one-more", "x");
 
-        bob.get("dirs/by-path:/many:").is(413);
+        Reply listed = bob.get("dirs/by-path:/many:");
+
+        assertThat(listed.all("dirs.name")).hasSize(1_200).doesNotHaveDuplicates();
+        assertThat(listed.all("files.name")).containsExactly("one-more");
     }
 
     private static String cacheHits() {

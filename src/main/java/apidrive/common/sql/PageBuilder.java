@@ -1,0 +1,53 @@
+package apidrive.common.sql;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToIntFunction;
+
+/** Collects items until a page has reached its {@link PageLimit}. Not thread-safe. */
+public final class PageBuilder<T> {
+    private final PageLimit limit;
+    private final ToIntFunction<T> textBytes;
+    private final List<T> items = new ArrayList<>();
+    private long bytes;
+    private boolean hasMore;
+
+    /** {@code textBytes} returns the {@linkplain PageLimit#bytes(String) bytes} of the texts that clients chose. */
+    public PageBuilder(PageLimit limit, ToIntFunction<T> textBytes) {
+        this.limit = limit;
+        this.textBytes = textBytes;
+    }
+
+    /** The LIMIT for the next query: the items that still fit, and one that shows whether another page follows. */
+    public int wanted() {
+        return limit.items() - items.size() + 1;
+    }
+
+    /** Whether an item did not fit. */
+    public boolean isComplete() {
+        return hasMore;
+    }
+
+    /** Adds an item; returns false if it belongs to the next page. */
+    public boolean add(T item) {
+        hasMore = items.size() == limit.items() || bytes >= limit.bytes();
+        if (!hasMore) {
+            items.add(item);
+            bytes += PageLimit.ITEM_BYTES + textBytes.applyAsInt(item);
+        }
+        return !hasMore;
+    }
+
+    /** Adds the rows of a query as far as they fit, and returns the page. The connection must be in a transaction. */
+    public Page<T> read(Connection connection, String sql, Sql.Reader<T> reader, Object... values)
+            throws SQLException {
+        Sql.eachWhile(connection, sql, row -> add(reader.read(row)), values);
+        return page();
+    }
+
+    public Page<T> page() {
+        return new Page<>(items, hasMore);
+    }
+}
