@@ -16,6 +16,7 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON directory.dump_status, directory.revived
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.account, directory.membership, directory.application,
       directory.credential, directory.session, directory.sign_in_failure, directory.account_key TO "${runner}";
 GRANT SELECT, INSERT ON directory.audit TO "${runner}";
+GRANT EXECUTE ON FUNCTION directory.delete_old_audit_rows() TO "${runner}";
 
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.space, directory.space_key, directory.entry, directory.version,
       directory.content, directory.right, directory.share, directory.trash, directory.tag, directory.entry_tag TO

@@ -36,6 +36,7 @@
       <item name="Settings" href="settings.html"/>
       <item name="Accounts and groups" href="accounts.html"/>
       <item name="Security" href="security.html"/>
+      <item name="What limits the database" href="limits.html"/>
       <item name="Public access" href="write-access.html"/>
       <item name="Backup" href="backup.html"/>
       <item name="Operations" href="operations.html"/>

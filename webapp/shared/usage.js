@@ -5,8 +5,9 @@ import { bytes } from './format.js';
 
 const PARTS = { Files: 'Files', Versions: 'Versions', Trash: 'Trash', Uploads: 'Unfinished uploads' };
 const NEARLY_FULL = 0.9;
+const ROWS_SHOWN_FROM = 0.75;
 
-/** `space` is {Quota, Used, Files, Versions, Trash, Uploads}, in bytes. */
+/** `space` is {Quota, Used, Files, Versions, Trash, Uploads, RowBytes, RowLimit}, in bytes. */
 export function usage(space) {
   const { Quota: quota, Used: used } = space;
   const parts = Object.keys(PARTS).filter((part) => space[part] > 0);
@@ -22,5 +23,13 @@ export function usage(space) {
     quota !== null && el('div', {}, parts.map(segment)),
     el('ul', {},
       parts.map((part) => el('li', {}, quota !== null && el('i', { 'data-part': part }),
-        `${PARTS[part]} ${bytes(space[part])}`))));
+        `${PARTS[part]} ${bytes(space[part])}`))),
+    space.RowBytes >= ROWS_SHOWN_FROM * space.RowLimit && rows(space));
+}
+
+/** Few spaces ever come near this second limit, so it appears only then. */
+function rows({ RowBytes: used, RowLimit: limit }) {
+  return el('p', {}, el('b', {}, `${Math.min(100, Math.floor(100 * used / limit))}%`),
+    ' of the room for names, versions, links and recent changes is used. ',
+    used >= limit && 'Nothing can be added. ', 'To make room, delete files or have the storage limit raised.');
 }

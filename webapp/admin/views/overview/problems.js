@@ -52,6 +52,7 @@ export function problemsOf(
     storage?.UnsafeSettings.length > 0 && unsafeDatabase(storage.UnsafeSettings),
     owners.length > 0 && keptForOthers(owners),
     ...spaces.filter((space) => isNearlyFull(space.Bytes, space.Quota)).map((space) => spaceFull(space, tools)),
+    ...spaces.filter((space) => isNearlyFull(space.RowBytes, space.RowLimit)).map((space) => rowsFull(space, tools)),
   ].filter(Boolean);
 }
 
@@ -170,8 +171,19 @@ const spaceFull = ({ Name, Bytes, Quota }, tools) => ({
   key: `space ${Name}`, state: `a space is ${fullness(Bytes, Quota)}`,
   title: `The space “${Name}” is ${fullness(Bytes, Quota)}`,
   text: `It uses ${bytes(Bytes)} of ${bytes(Quota)}, with older versions and the trash.`,
-  actions: [PUBLIC_SPACES.includes(Name) ? ['Show files', `#files/${Name}/`] : ['Change the limit', async () => {
-    const all = await api.get('accounts');
-    await edit(all.find((one) => one.Name === Name), all.filter((one) => !one.IsGroup), tools);
-  }]],
+  actions: [makeRoom(Name, tools)],
 });
+
+const rowsFull = ({ Name, RowBytes, RowLimit }, tools) => ({
+  key: `rows ${Name}`, state: `a space is ${fullness(RowBytes, RowLimit)}`,
+  title: `The space “${Name}” has ${RowBytes >= RowLimit ? 'no' : 'little'} room for more files`,
+  text: `Its names, versions, links and recent changes take ${bytes(RowBytes)} of ${bytes(RowLimit)}. `
+    + 'This room depends on the storage limit.',
+  actions: [makeRoom(Name, tools), ['What to do', '../docs/limits.html#the-rows-of-a-space']],
+});
+
+const makeRoom = (name, tools) => (PUBLIC_SPACES.includes(name) ? ['Show files', `#files/${name}/`]
+  : ['Change the limit', async () => {
+    const all = await api.get('accounts');
+    await edit(all.find((one) => one.Name === name), all.filter((one) => !one.IsGroup), tools);
+  }]);

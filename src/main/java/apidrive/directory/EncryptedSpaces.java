@@ -41,7 +41,7 @@ public final class EncryptedSpaces {
     private static final String START = "UPDATE directory.space SET key_id = ? WHERE space = ? AND key_id IS NULL";
     private static final String STOP = """
             WITH deleted AS (DELETE FROM directory.space_key WHERE space = ?)
-            UPDATE directory.space SET key_id = NULL WHERE space = ?""";
+            UPDATE directory.space SET key_id = NULL WHERE space = ? AND key_id IS NOT NULL""";
     /** An account that has not accepted its key may only store its own envelope. */
     private static final String MAY_GIVE = """
             SELECT 1 FROM directory.space JOIN directory.space_key USING (space)
@@ -102,8 +102,9 @@ public final class EncryptedSpaces {
     public void stop(String name, UUID account, Audit.Actor actor) {
         database.run(connection -> {
             int space = lockEmpty(connection, name, account);
-            Sql.run(connection, STOP, space, space);
-            Audit.recordSuccess(connection, actor, "stop-encryption", name);
+            if (Sql.run(connection, STOP, space, space) > 0) {
+                Audit.recordSuccess(connection, actor, "stop-encryption", name);
+            }
         });
     }
 

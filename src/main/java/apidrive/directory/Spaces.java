@@ -5,6 +5,7 @@ import static apidrive.common.problem.Problem.NOT_FOUND;
 import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -170,8 +171,7 @@ public final class Spaces {
     }
 
     static SpaceSettings settings(Database database, String name) {
-        return database.first(SETTINGS, row -> new SpaceSettings(row.getInt(1), Optional.ofNullable(row.getObject(2,
-                Integer.class)), row.getBoolean(3)), name).orElseThrow(() -> unknown(name));
+        return database.first(SETTINGS, Spaces::read, name).orElseThrow(() -> unknown(name));
     }
 
     /** Returns the lowest setting for copies under which files in chunks may have been stored. Throws NOT_FOUND. */
@@ -184,9 +184,13 @@ public final class Spaces {
     public void configure(String name, SpaceSettings settings, Caller caller) {
         caller.requireSignIn();
         database.run(connection -> {
+            Optional<SpaceSettings> old = Sql.first(connection, SETTINGS + " FOR NO KEY UPDATE", Spaces::read, name);
             if (Sql.run(connection, CONFIGURE, settings.maxVersions(), settings.copies().orElse(null),
                     settings.isCompressed(), name, caller.isAdministrator(), caller.subjects(connection)) == 0) {
                 throw unknown(name);
+            }
+            if (old.equals(Optional.of(settings))) {
+                return;
             }
             Audit.recordSuccess(connection, new Audit.Actor(caller.name(), caller.client()), "configure-space", name
                     + " versions=" + settings.maxVersions() + " compressed=" + settings.isCompressed()
@@ -249,6 +253,11 @@ public final class Spaces {
         if (isOver && bytes > 0) {
             throw quotaExceeded();
         }
+    }
+
+    private static SpaceSettings read(ResultSet row) throws SQLException {
+        return new SpaceSettings(row.getInt(1), Optional.ofNullable(row.getObject(2, Integer.class)),
+                row.getBoolean(3));
     }
 
     private static ProblemException unknown(String name) {

@@ -88,8 +88,9 @@ public final class AccountKeys {
                 throw KEY_CONFLICT.because("only you have the key of " + String.join(", ", spaces)
                         + "; let a member accept it, or empty the space and stop its encryption");
             }
-            Sql.run(connection, DELETE, account);
-            Audit.recordSuccess(connection, actor, "delete-encryption-key", actor.name());
+            if (Sql.run(connection, DELETE, account) > 0) {
+                Audit.recordSuccess(connection, actor, "delete-encryption-key", actor.name());
+            }
         });
     }
 

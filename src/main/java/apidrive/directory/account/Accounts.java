@@ -1,5 +1,6 @@
 package apidrive.directory.account;
 
+import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.NAME_TAKEN;
 import static apidrive.common.problem.Problem.NOT_FOUND;
@@ -28,6 +29,7 @@ import apidrive.directory.share.Shares;
 /** Accounts, groups and their members. Each change is one transaction with its row in the audit log. Thread-safe. */
 public final class Accounts {
     private static final int MAX_SUGGESTIONS = 20;
+    private static final int MAX_BY_REGISTRATION = 100_000;  // accounts in the drive; administrators can add more
     private static final String SELECT = """
             SELECT account, name, display_name, is_group, is_administrator, is_disabled,
                    EXISTS (SELECT FROM directory.credential WHERE account = found.account AND kind = 'password')
@@ -41,6 +43,7 @@ public final class Accounts {
     private static final String BY_NAME = SELECT + "WHERE name = ?";
     private static final String BY_ID = SELECT + "WHERE account = ?";
     private static final String BY_EMAIL = SELECT + "WHERE email = ?";
+    private static final String COUNT = "SELECT count(*) FROM directory.account";
     private static final String LOCK = BY_NAME + " FOR NO KEY UPDATE";
     private static final String BY_PREFIX = SELECT + """
             WHERE NOT is_disabled AND (starts_with(name, ?) OR starts_with(lower(display_name), ?))
@@ -125,6 +128,10 @@ public final class Accounts {
         if (draft.isGroup() && draft.isAdministrator()) {
             throw MALFORMED.because("a group cannot be an administrator");
         }
+        if (actor.name().equals(Subjects.EVERYBODY)
+                && Sql.first(connection, COUNT, row -> row.getLong(1)).orElseThrow() >= MAX_BY_REGISTRATION) {
+            throw FORBIDDEN.because("this drive has too many accounts; ask an administrator for an invitation");
+        }
         Optional<UUID> id = isReserved(name) ? Optional.empty()
                 : Sql.first(connection, INSERT, row -> row.getObject(1, UUID.class), name,
                         Account.label(draft.displayName().filter(text -> !text.isBlank()).orElse(name)),
@@ -160,8 +167,10 @@ public final class Accounts {
                 Shares.deleteAnonymous(connection, account.id());
             }
             Shares.deleteUnauthorized(connection, account.id());
-            Audit.recordSuccess(connection, actor, "change-account",
-                    account.name() + " administrator=" + isAdministrator + " disabled=" + isDisabled);
+            if (!lock(connection, name).equals(account)) {
+                Audit.recordSuccess(connection, actor, "change-account",
+                        account.name() + " administrator=" + isAdministrator + " disabled=" + isDisabled);
+            }
         });
     }
 
@@ -176,7 +185,9 @@ public final class Accounts {
             if (account.hasPassword()) {
                 deleteLinks(connection, account.id());
             }
-            Audit.recordSuccess(connection, actor, "change-email", account.name());
+            if (!lock(connection, name).equals(account)) {
+                Audit.recordSuccess(connection, actor, "change-email", account.name());
+            }
         });
     }
 
@@ -215,7 +226,9 @@ public final class Accounts {
             if (!group.isGroup() || member.isGroup()) {
                 throw MALFORMED.because("only a group has members, and only a person can be a member");
             }
-            Sql.run(connection, isMember ? ADD_MEMBER : REMOVE_MEMBER, member.id(), group.id());
+            if (Sql.run(connection, isMember ? ADD_MEMBER : REMOVE_MEMBER, member.id(), group.id()) == 0) {
+                return;
+            }
             Shares.deleteUnauthorized(connection, member.id());
             Audit.recordSuccess(connection, actor, isMember ? "add-member" : "remove-member",
                     group.name() + " " + member.name());

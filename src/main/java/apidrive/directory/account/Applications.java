@@ -24,7 +24,9 @@ public final class Applications {
     private static final String OF_OWNER = SELECT + "AND owner = ? ORDER BY application.name, id";
     private static final String INSERT = """
             INSERT INTO directory.application (id, owner, name, hash, redirect_uris) VALUES (?, ?, ?, ?, ?)""";
-    private static final String UPDATE = "UPDATE directory.application SET name = ?, redirect_uris = ? WHERE id = ?";
+    private static final String UPDATE = """
+            UPDATE directory.application SET name = ?, redirect_uris = ?
+             WHERE id = ? AND (name <> ? OR redirect_uris <> ?::text[])""";
     private static final String DELETE = "DELETE FROM directory.application WHERE id = ?";
 
     private final Database database;
@@ -59,10 +61,12 @@ public final class Applications {
 
     /** Saves the name and the redirect URIs. */
     public void update(Application application, Audit.Actor actor) {
-        database.inTransaction(connection -> {
-            Audit.recordSuccess(connection, actor, "change-application", application.name());
-            return Sql.run(connection, UPDATE, application.name(), application.redirectUris().toArray(String[]::new),
-                    application.id());
+        String[] uris = application.redirectUris().toArray(String[]::new);
+        database.run(connection -> {
+            String name = application.name();
+            if (Sql.run(connection, UPDATE, name, uris, application.id(), name, uris) > 0) {
+                Audit.recordSuccess(connection, actor, "change-application", name);
+            }
         });
     }
 

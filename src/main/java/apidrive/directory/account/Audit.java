@@ -5,21 +5,38 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
+import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.directory.connection.DirectoryConnection;
+import apidrive.directory.right.Subjects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The append-only table of sign-ins, account changes, and administrators' actions. Thread-safe. */
+/**
+ * The append-only table of sign-ins, account changes, and administrators' actions. Thread-safe.
+ *
+ * <p>Rows stay for a year. The actions of administrators always get a row. Apart from those, an actor gets 200 rows a
+ * day each for sign-ins, refused sign-ins and changes; further ones go to the node's log. Refusing them was rejected:
+ * an intruder could then keep the owner from signing in, or from revoking a token.
+ */
 public final class Audit {
     /** The outcome of a successful action. */
     public static final String DONE = "done";
     private static final Logger LOG = LoggerFactory.getLogger(Audit.class);
     private static final int MAX_LENGTH = 500;  // characters of a subject or an outcome
 
+    private static final int MAX_PER_DAY = 200;
+    private static final String LAST_OF_DAY = " (further actions of this kind are only in the servers' logs)";
+    /** Counts nothing for the changes of an administrator. */
+    private static final String RECENT = """
+            SELECT count(*) FROM directory.audit
+             WHERE actor = ? AND at > now() - interval '1 day' AND outcome = ? AND starts_with(action, 'sign-') = ?
+               AND (? OR EXISTS (SELECT FROM directory.account WHERE name = ? AND NOT is_administrator))""";
+    private static final String DELETE_OLD = "SELECT directory.delete_old_audit_rows()";
     private static final String INSERT = """
             INSERT INTO directory.audit (actor, client, action, subject, outcome, server)
             VALUES (?, ?::cidr, ?, ?, ?, ?)""";
@@ -57,11 +74,9 @@ public final class Audit {
      */
     public void add(Actor actor, String action, String subject, String outcome) {
         if (directory.isUp()) {
-            directory.database().update(INSERT, actor.name(), actor.client(), action, truncate(subject),
-                    truncate(outcome), server.toString());
+            directory.database().run(connection -> add(connection, actor, action, subject, outcome, server));
         } else {
-            LOG.warn("action of an administrator, not in the audit log actor={} client={} action={} subject={} "
-                    + "outcome={}", oneLine(actor.name()), actor.client(), action, oneLine(subject), oneLine(outcome));
+            LOG.warn("action of an administrator, not in the audit log {}", line(actor, action, subject, outcome));
         }
     }
 
@@ -74,7 +89,31 @@ public final class Audit {
 
     static void add(Connection connection, Actor actor, String action, String subject, String outcome)
             throws SQLException {
-        Sql.run(connection, INSERT, actor.name(), actor.client(), action, truncate(subject), truncate(outcome), null);
+        add(connection, actor, action, subject, outcome, null);
+    }
+
+    /** Deletes a batch of the rows that are older than a year, by the clock of the database. */
+    static void deleteOld(Database database) {
+        database.first(DELETE_OLD, row -> true);
+    }
+
+    private static void add(Connection connection, Actor actor, String action, String subject, String outcome,
+            URI server) throws SQLException {
+        boolean isSignIn = action.startsWith("sign-");
+        long recent = Sql.first(connection, RECENT, row -> row.getLong(1), actor.name(), outcome, isSignIn,
+                isSignIn || actor.name().equals(Subjects.EVERYBODY), actor.name()).orElseThrow();
+        if (recent >= MAX_PER_DAY) {
+            LOG.info("action beyond the daily limit of the audit log {}", line(actor, action, subject, outcome));
+            return;
+        }
+        Sql.run(connection, INSERT, actor.name(), actor.client(), action,
+                truncate(subject) + (recent == MAX_PER_DAY - 1 ? LAST_OF_DAY : ""), truncate(outcome),
+                Objects.toString(server, null));
+    }
+
+    private static String line(Actor actor, String action, String subject, String outcome) {
+        return "actor=%s client=%s action=%s subject=%s outcome=%s".formatted(oneLine(actor.name()), actor.client(),
+                action, oneLine(subject), oneLine(outcome));
     }
 
     private static String oneLine(String text) {

@@ -24,13 +24,14 @@ public final class Grants {
     private static final Duration CODE_LIFETIME = Duration.ofMinutes(1);
     private static final Duration REFRESH_LIFETIME = Duration.ofDays(30);
     private static final int MAX_PER_APPLICATION = 10;  // grants per account; each device needs one
+    private static final int MAX_PER_ACCOUNT = 200;  // grants to all applications
 
     private static final String INSERT = """
             INSERT INTO directory.credential (id, account, kind, name, hash, administers, ends_at, application, scope)
             VALUES (?, ?, 'grant', ?, ?, false, now() + ?::interval, ?, ?)""";
     private static final String DELETE_OLDEST = """
             DELETE FROM directory.credential WHERE id IN (
-                SELECT id FROM directory.credential WHERE account = ? AND application = ?
+                SELECT id FROM directory.credential WHERE account = ? AND application = COALESCE(?::uuid, application)
                 ORDER BY COALESCE(used_at, created_at) DESC OFFSET ?)""";
     private static final String SELECT = """
             SELECT credential.id, person.name, person.account, application.id, scope, credential.hash, ends_at
@@ -83,6 +84,7 @@ public final class Grants {
             Sql.run(connection, INSERT, code.id(), person.requireAccount(), application.name(), binding.hash(code),
                     CODE_LIFETIME.toString(), application.id(), scope);
             Sql.run(connection, DELETE_OLDEST, person.requireAccount(), application.id(), MAX_PER_APPLICATION);
+            Sql.run(connection, DELETE_OLDEST, person.requireAccount(), null, MAX_PER_ACCOUNT);
             Audit.recordSuccess(connection, actor, "create-grant", application.name() + ": " + scope);
             return code;
         });

@@ -6,7 +6,7 @@ import java.time.Instant;
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
 
-/** Deletes expired credentials, sessions and lock-outs. */
+/** Deletes expired credentials, sessions, lock-outs and audit rows. */
 public final class SessionExpiry implements Job {
     private static final Duration INTERVAL = Duration.ofMinutes(10);
 
@@ -25,7 +25,7 @@ public final class SessionExpiry implements Job {
 
     @Override
     public String description() {
-        return "Deletes tokens, sessions and lock-outs that have ended";
+        return "Deletes tokens, sessions and lock-outs that have ended, and audit rows after a year";
     }
 
     @Override
@@ -33,6 +33,7 @@ public final class SessionExpiry implements Job {
         new Credentials(database).deleteExpired();
         new Sessions(database).deleteExpired();
         throttle.deleteOld(now);
+        Audit.deleteOld(database);
         return INTERVAL;
     }
 }

@@ -25,6 +25,8 @@ public final class Sessions {
     private static final Duration PROGRAM_LIFETIME = Duration.ofDays(90);
     private static final Duration PROGRAM_IDLE = Duration.ofDays(30);
 
+    private static final int MAX_PER_ACCOUNT = 1_000;
+
     /** Inserts nothing if the credential has been deleted since it was checked. */
     private static final String INSERT = """
             INSERT INTO directory.session (id, hash, kind, account, credential, name, client, user_agent,
@@ -39,7 +41,12 @@ public final class Sessions {
              WHERE is_disabled IS NOT TRUE AND LEAST(ends_at, used_at + max_idle) > now()
             """;
     private static final String BY_ID = SELECT + "AND id = ?";
-    private static final String OF_ACCOUNT = SELECT + "AND account = ? ORDER BY used_at DESC LIMIT 1000";
+    private static final String OF_ACCOUNT = SELECT + "AND account = ? ORDER BY used_at DESC LIMIT " + MAX_PER_ACCOUNT;
+    /** A script that signs in for each request pushes out its own sessions first: it never uses one again. */
+    private static final String DELETE_SURPLUS = """
+            DELETE FROM directory.session WHERE id IN (
+                SELECT id FROM directory.session WHERE account = ?::uuid
+                 ORDER BY used_at > created_at DESC, used_at DESC OFFSET ?)""";
     private static final String USE = """
             UPDATE directory.session SET used_at = now() WHERE id = ? AND used_at < now() - interval '1 minute'""";
     private static final String ROTATE = """
@@ -106,6 +113,7 @@ public final class Sessions {
      */
     static Optional<Opened> open(Connection connection, String name, UUID account, UUID credential, Device device)
             throws SQLException {
+        Sql.run(connection, DELETE_SURPLUS, account, MAX_PER_ACCOUNT - 1);
         TokenText secret = TokenText.random();
         boolean isBrowser = device.kind() == Kind.BROWSER;
         Sql.run(connection, INSERT, secret.id(), secret.hash(), device.kind().name().toLowerCase(Locale.ROOT), account,

@@ -15,11 +15,14 @@ import apidrive.common.wire.Format;
  * when their gossip instance restarts. Thread-safe.
  */
 public final class HifadhiInstances {
+    private static final int MAX_INSTANCES = 1_000;  // each is checked regularly
+
     private static final String ALL = """
             SELECT name, address, figures, healthy_at = checked_at, checked_at
               FROM directory.hifadhi_instance ORDER BY name""";
     private static final String SAVE = """
-            INSERT INTO directory.hifadhi_instance (name, address, figures) VALUES (?, ?, ?::json)
+            INSERT INTO directory.hifadhi_instance (name, address, figures)
+            SELECT ?, ?, ?::json WHERE (SELECT count(*) FROM directory.hifadhi_instance WHERE name <> ?) < ?
                 ON CONFLICT (name) DO UPDATE SET address = excluded.address, figures = excluded.figures""";
     private static final String SET_HEALTH = """
             UPDATE directory.hifadhi_instance
@@ -48,9 +51,10 @@ public final class HifadhiInstances {
                 row.getString(3).getBytes(UTF_8)), row.getBoolean(4), Instants.instant(row, 5)));
     }
 
-    /** Adds or updates an instance. A new one is healthy until a check fails. */
-    public void save(String name, String address, Document figures) {
-        database.update(SAVE, name, address, new String(Format.JSON.write(figures), UTF_8));
+    /** Adds or updates an instance. A new one is healthy until a check fails. False if the shard is full. */
+    public boolean save(String name, String address, Document figures) {
+        String json = new String(Format.JSON.write(figures), UTF_8);
+        return database.update(SAVE, name, address, json, name, MAX_INSTANCES) > 0;
     }
 
     public void setHealth(String name, boolean isHealthy) {

@@ -30,7 +30,8 @@ public final class StoragePolicies {
                 ON CONFLICT (space) DO UPDATE
                SET location = excluded.location, data_pieces = excluded.data_pieces,
                    parity_pieces = excluded.parity_pieces, min_bytes = excluded.min_bytes,
-                   min_age_seconds = excluded.min_age_seconds""";
+                   min_age_seconds = excluded.min_age_seconds
+             WHERE storage_policy <> excluded""";
     /** A content that was uploaded in parts is only a short list, so its size counts as 1. */
     private static final String PAGE = """
             WITH page AS (
@@ -72,10 +73,11 @@ public final class StoragePolicies {
         database.run(connection -> {
             int number = StoreRows.ownSpace(connection, space, caller);
             requireStores(connection, number, layout);
-            Sql.run(connection, SET, number, layout.location().text(), layout.data(), layout.parity(),
-                    policy.minBytes(), policy.minAge().toSeconds());
-            Stores.audit(connection, caller, "set-storage-policy",
-                    space + " " + layout.location().text() + " " + layout.data() + "+" + layout.parity());
+            if (Sql.run(connection, SET, number, layout.location().text(), layout.data(), layout.parity(),
+                    policy.minBytes(), policy.minAge().toSeconds()) > 0) {
+                Stores.audit(connection, caller, "set-storage-policy",
+                        space + " " + layout.location().text() + " " + layout.data() + "+" + layout.parity());
+            }
         });
     }
 

@@ -49,7 +49,9 @@ record ShardRoutes(Shard shard, Registration registration, HifadhiInstances inst
             throw MALFORMED.because("Invalid address; send host:port in X-Forwarded-For");
         }
         String name = sent.text(InstanceStatistics.NAME).orElseThrow();
-        instances.save(name, address, sent);
+        if (!instances.save(name, address, sent)) {
+            throw MALFORMED.because("The shard has too many instances");
+        }
         instances.setHealth(name, true);
         return list(request);
     }

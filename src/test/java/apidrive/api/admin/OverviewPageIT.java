@@ -50,6 +50,31 @@ class OverviewPageIT {
     }
 
     @Test
+    void warns_of_a_space_with_too_many_rows() {
+        admin.json("POST", "accounts", "Name", "busy", "IsGroup", true);
+        admin.json("PUT", "spaces/busy", "Quota", 1_000_000);
+        node.directory().execute("""
+                INSERT INTO directory.change (space, at, actor, client, action, path)
+                SELECT space, now(), name, '127.0.0.1', 'write', repeat('x', 1244)
+                  FROM directory.space, generate_series(1, 10000) WHERE name = 'busy';
+                INSERT INTO directory.row_usage (space, added)
+                SELECT space, 15000000 FROM directory.space WHERE name = 'busy'""");
+
+        browser.show("overview");
+        browser.awaitText("The space “busy” has little room for more files");
+        browser.screenshot("admin-rows");
+        browser.click("Change the limit");
+        browser.await("the dialog", () -> browser.find("[name=quota]").isDisplayed());
+        assertThat(browser.find("dialog[open]").getText()).contains("93% of the room for names");
+        assertThat(browser.violations()).isEmpty();
+        browser.screenshot("admin-rows-dialog");
+        browser.find("[name=quota]").clear();
+        browser.click("Save");
+        browser.awaitText(HEALTHY);
+        admin.json("DELETE", "accounts/busy");
+    }
+
+    @Test
     void lists_each_problem_until_its_button_has_settled_it() {
         admin.json("PUT", "spaces/mara", "Quota", 1_000);
         admin.json("PUT", "network/state", "State", "read-only");

@@ -3,6 +3,9 @@ package apidrive.common.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -37,6 +40,17 @@ class SchemaTest {
                    AND (col_description(attrelid, attnum) IS NULL
                         OR obj_description(attrelid, 'pg_class') IS NULL)"""))
                    .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"directory", "apidrive"})
+    void the_documentation_states_a_limit_for_every_table(String schema) throws IOException {
+        String table = Files.readString(Path.of("src/site/markdown/limits.md"))
+                .split("Tables in the schema `" + schema + "`")[1].split("\n\n")[0];
+
+        assertThat(database.texts("SELECT relname FROM pg_class WHERE relkind IN ('r', 'p') AND NOT relispartition "
+                + "AND relnamespace = '" + schema + "'::regnamespace")).isNotEmpty()
+                .filteredOn(name -> !table.contains("`" + name + "`")).as("tables that limits.md lacks").isEmpty();
     }
 
     @ParameterizedTest

@@ -1,0 +1,164 @@
+package apidrive.directory.account;
+
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.IntStream;
+
+import apidrive.common.sql.Database;
+import apidrive.common.wire.Document;
+import apidrive.directory.EncryptedSpaces;
+import apidrive.directory.SpaceSettings;
+import apidrive.directory.Spaces;
+import apidrive.directory.legacy.HifadhiInstances;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Subjects;
+import apidrive.directory.store.StoragePolicies;
+import apidrive.directory.store.StoragePolicy;
+import apidrive.testing.TestDatabase;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The limits on the rows that belong to no space. Runs without a node. */
+class AccountRowsTest {
+    private static final String CLIENT = "127.0.0.1/32";
+    private static final Audit.Actor ADMIN = new Audit.Actor("token", CLIENT);
+    private static final Audit.Actor ADA = new Audit.Actor("ada", CLIENT);
+    private static final Sessions.Device PROGRAM = new Sessions.Device(Sessions.Kind.PROGRAM, CLIENT, "test");
+    private static final String AUDITED = "SELECT count(*) FROM directory.audit";
+
+    private final TestDatabase database = TestDatabase.migrated();
+    private final Database runner = new Database(database.runner());
+    private final Accounts accounts = new Accounts(runner);
+    private final UUID ada = accounts.create(person("ada"), ADMIN).id();
+
+    @AfterEach
+    void close() {
+        database.close();
+    }
+
+    @Test
+    void deletes_audit_rows_after_a_year_except_the_first_link() {
+        database.execute("""
+                INSERT INTO directory.audit (at, actor, action, subject, outcome)
+                VALUES (now() - interval '367 days', 'first start', 'create-link', 'first', 'done'),
+                       (now() - interval '367 days', 'ada', 'sign-in', 'old', 'done'),
+                       (now() - interval '364 days', 'ada', 'sign-in', 'young', 'done')""");
+
+        new SessionExpiry(runner, new LoginThrottle(runner, Instant::now)).step(Instant.now());
+
+        assertThat(database.texts("SELECT subject FROM directory.audit")).containsOnly("ada", "first", "young");
+        assertThatThrownBy(() -> runner.update("DELETE FROM directory.audit WHERE subject = 'first'"))
+                .hasMessageContaining("permission denied");
+    }
+
+    @Test
+    void an_account_gets_200_audit_rows_a_day_of_each_kind() {
+        runner.run(connection -> {
+            for (int i = 0; i < 205; i++) {
+                Audit.recordSuccess(connection, ADA, "sign-in", "by password");
+                Audit.add(connection, ADA, "sign-in", "by password", "refused");
+                Audit.recordSuccess(connection, ADA, i % 2 == 0 ? "create-token" : "revoke-token", "laptop");
+                Audit.recordSuccess(connection, ADMIN, "set-limit", "192.0.2.1");
+            }
+        });
+
+        assertThat(database.number(AUDITED + " WHERE actor = 'ada'")).isEqualTo(3 * 200);
+        assertThat(database.number(AUDITED + " WHERE subject LIKE '%further actions%'")).isEqualTo(3);
+        assertThat(database.number(AUDITED + " WHERE action = 'set-limit'")).isEqualTo(205);
+    }
+
+    @Test
+    void setting_what_is_set_already_adds_no_audit_row() {
+        Caller owner = new Caller("ada", CLIENT, false, Optional.of(ada), Optional.empty(), List.of());
+        Application application = new Application(UUID.randomUUID(), "ada", "app", Optional.empty(),
+                List.of("https://example.org/"));
+        new Applications(runner).create(application, ADA);
+        accounts.create(new Accounts.Draft("team", Optional.empty(), true, false, Optional.empty()), ADMIN);
+        database.execute("INSERT INTO directory.store (store, name, kind, zone) "
+                + "SELECT gen_random_uuid(), n, 'server', '' FROM generate_series(1, 3) AS n");
+        Runnable changes = () -> {
+            new Spaces(runner).configure("ada", new SpaceSettings(5, Optional.empty(), false), owner);
+            new StoragePolicies(runner).set("ada", StoragePolicy.DEFAULT, owner);
+            accounts.update("ada", new Accounts.Update(Optional.of("Ada"), Optional.empty(), Optional.empty()), ADA);
+            accounts.setEmail("ada", Optional.of("ada@example.org"), ADA);
+            accounts.setMember("team", "ada", true, ADMIN);
+            new Applications(runner).update(application, ADA);
+            new AccountKeys(runner).delete(ada, ADA);
+            new EncryptedSpaces(runner).stop("ada", ada, ADA);
+        };
+        long before = database.number(AUDITED);
+
+        changes.run();
+        changes.run();
+
+        assertThat(database.number(AUDITED)).isEqualTo(before + 5);
+    }
+
+    @Test
+    void a_further_sign_in_ends_the_oldest_session_that_was_never_used() {
+        UUID used = signIn();
+        UUID unused = signIn();
+        database.execute("UPDATE directory.session SET created_at = created_at - interval '1 day' WHERE id = '" + used
+                + "'");
+        database.execute("""
+                INSERT INTO directory.session (id, hash, kind, account, name, client, user_agent, max_idle, ends_at)
+                SELECT gen_random_uuid(), hash, kind, account, name, client, user_agent, max_idle, ends_at
+                  FROM directory.session, generate_series(1, 499)""");
+
+        UUID newest = signIn();
+
+        assertThat(new Sessions(runner).list(ada)).extracting(Sessions.Session::id).hasSize(1_000)
+                .contains(used, newest).doesNotContain(unused);
+    }
+
+    @Test
+    void an_account_has_at_most_200_grants_to_all_applications() {
+        Identity person = new Sessions(runner).find(signIn()).orElseThrow().identity();
+        database.execute("""
+                INSERT INTO directory.application (id, owner, name, redirect_uris)
+                SELECT gen_random_uuid(), account, n, '{https://example.org/}'
+                  FROM directory.account, generate_series(1, 201) AS n""");
+        Grants grants = new Grants(runner, null);
+
+        new Applications(runner).of(ada).forEach(application ->
+                grants.create(person, application, "read", new Grants.Binding("", ""), ADA));
+
+        assertThat(database.number("SELECT count(*) FROM directory.credential")).isEqualTo(200);
+    }
+
+    @Test
+    void registration_ends_at_100000_accounts_but_invitations_do_not() {
+        database.execute("""
+                INSERT INTO directory.account (name, display_name, is_group, is_administrator)
+                SELECT n, n, false, false FROM generate_series(2, 100000) AS n""");
+
+        assertThatThrownBy(() -> accounts.create(person("eve"), new Audit.Actor(Subjects.EVERYBODY, CLIENT)))
+                .matches(FORBIDDEN::matches);
+        assertThat(accounts.create(person("bob"), ADMIN).name()).isEqualTo("bob");
+    }
+
+    @Test
+    void a_full_hifadhi_shard_only_updates_its_instances() {
+        database.execute("INSERT INTO directory.hifadhi_instance (name, address, figures) "
+                + "SELECT n, 'host', '{}' FROM generate_series(1, 1000) AS n");
+        HifadhiInstances instances = new HifadhiInstances(runner);
+
+        assertThat(IntStream.of(1_000, 1_001).mapToObj(n -> instances.save("" + n, "other", new Document())))
+                .containsExactly(true, false);
+    }
+
+    private UUID signIn() {
+        return runner.inTransaction(connection -> Sessions.open(connection, "ada", ada, null, PROGRAM)).orElseThrow()
+                .secret().id();
+    }
+
+    private static Accounts.Draft person(String name) {
+        return Accounts.Draft.person(name, Optional.empty(), Optional.empty());
+    }
+}
