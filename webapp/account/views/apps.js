@@ -7,7 +7,8 @@ import {
 import { drive, send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
 import { head, row } from '../../shared/parts.js';
-import { date, until } from '../../shared/format.js';
+import { date, sentence, until } from '../../shared/format.js';
+import { describeLimit, limitFields, limitOf } from './limit.js';
 
 const CREDENTIALS = drive('account/credentials');
 const S3_GUIDE = new URL('../../docs/s3.html', import.meta.url).href;
@@ -24,10 +25,10 @@ const KINDS = [
 export const apps = {
   title: 'Apps and keys',
   icon: 'key',
-  async build({ reload }) {
+  async build({ session: { Account: account }, reload }) {
     const all = await send('GET', CREDENTIALS);
     const grants = all.filter((one) => one.Kind === 'grant');
-    return [head('Apps and keys', 'Give programs one of these instead of your password. Each can use all your files.'),
+    return [head('Apps and keys', 'Give programs one of these instead of your password, with only what they need.'),
       grants.length > 0 && el('section', { class: 'part' },
         el('div', { class: 'head' },
           el('div', {}, el('h2', {}, 'Connected apps'), el('p', {}, 'You allowed these apps to use your account.'))),
@@ -35,29 +36,39 @@ export const apps = {
         el('ul', { class: 'rows' }, grants.map((one) => credentialRow({ ...one, EndsAt: null }, reload)))),
       ...KINDS.map((kind) => el('section', { class: 'part' },
         el('div', { class: 'head' }, el('div', {}, el('h2', {}, kind.title), el('p', {}, kind.use)),
-          button(`New ${kind.noun}`, () => create(kind, reload))),
+          button(`New ${kind.noun}`, () => create(kind, account, reload))),
         kind.address && copyField(...kind.address),
         el('ul', { class: 'rows' },
-          all.filter((one) => one.Kind === kind.id).map((one) => credentialRow(one, reload)))))];
+          all.filter((one) => one.Kind === kind.id)
+            .map((one) => credentialRow(one, reload, describeLimit(one, account))))))];
   },
 };
 
-function credentialRow({ Id, Kind, Name, CreatedAt, UsedAt, EndsAt }, reload) {
-  const about = [Kind === 'access-key' && `Key ID ${Id}`, `Created ${date(CreatedAt)}`,
+function credentialRow({ Id, Kind, Name, CreatedAt, UsedAt, EndsAt, IsFolderMissing }, reload, limit) {
+  const use = [Kind === 'access-key' && `Key ID ${Id}`, `Created ${date(CreatedAt)}`,
     UsedAt ? `last used ${date(UsedAt)}` : 'never used', until(EndsAt)].filter(Boolean).join(' · ');
+  const about = [limit && el('span', { class: 'limit' }, limit), IsFolderMissing
+    && el('span', { class: 'limit error' }, 'Does not work: its folder was renamed, moved or deleted.'), use];
   const remove = () => confirmAction(`Delete “${Name}”?`,
     'Programs that use it can no longer open your files. You cannot undo this.', 'Delete',
     () => send('DELETE', `${CREDENTIALS}/${Id}`).then(reload));
   return row({ tile: iconTile('key'), name: Name, about }, iconButton('delete', 'Delete', Name, remove));
 }
 
-function create(kind, reload) {
+async function create(kind, account, reload) {
   const dialog = openDialog(`New ${kind.noun}`);
+  const limit = await limitFields(account, kind.id === 'access-key').catch((failure) => {
+    dialog.show(el('p', { class: 'error', role: 'alert' }, sentence(failure.message)));
+  });
+  if (!limit) {
+    return;
+  }
   dialog.show(form([el('div', { class: 'columns' },
     field('What is it for?', { name: 'name', required: true, maxlength: 64, autocomplete: 'off',
-      placeholder: 'My laptop' }), endField()),
-  ], [button('Cancel', dialog.close), submit(`Create ${kind.noun}`)], async ({ name, days }) => {
-    const credential = await send('POST', CREDENTIALS, { Kind: kind.id, Name: name.trim(), EndsAt: endsAt(days) });
+      placeholder: 'My laptop' }), endField()), ...limit,
+  ], [button('Cancel', dialog.close), submit(`Create ${kind.noun}`)], async ({ name, days, ...values }) => {
+    const credential = await send('POST', CREDENTIALS,
+      { Kind: kind.id, Name: name.trim(), EndsAt: endsAt(days), ...limitOf(values) });
     dialog.show(el('p', {}, `Copy the ${kind.secret.toLowerCase()} now: it is not shown again.`),
       kind.address && copyField(...kind.address),
       kind.user && copyField(kind.user, credential.User),

@@ -171,6 +171,35 @@ class AccountPagesIT {
     }
 
     @Test
+    void an_app_password_is_limited_to_adding_in_a_folder() {
+        String dana = register("dana");
+        call(dana, "PUT", "files/dana/Backups/Laptop/old.txt", "old");
+        open("/account/#apps");
+        signIn("dana");
+        browser.click("New app password");
+        browser.type("name", "Nightly backup", Keys.TAB, Keys.TAB, Keys.DOWN);
+        browser.type("folder", "Backups/Lap");
+        browser.await("a suggestion", () -> browser.find("datalist [value='Backups/Laptop/']") != null);
+        browser.clickOn("[name=access][value=add]");
+        browser.click("Create app password");
+        browser.awaitText("There is no folder");
+        browser.type("folder", "top");
+        browser.assertFitsAndIsAccessible("account-limit");
+        browser.click("Create app password");
+        browser.awaitText("it is not shown again");
+        String password = browser.find("dialog .line:has(.primary) input").getDomProperty("value");
+        browser.click("Done");
+
+        browser.awaitText("Read and add: My files › Backups › Laptop");
+        assertThat(call(password, "PUT", "files/dana/Backups/Laptop/new.txt", "new").status()).isEqualTo(201);
+        assertThat(call(password, "PUT", "files/dana/Backups/Laptop/old.txt", "new").status()).isEqualTo(403);
+        call(dana, "POST", "files/dana/Backups/?move=Archive/", null);
+        browser.driver.navigate().refresh();
+        browser.awaitText("its folder was renamed");
+        browser.assertFitsAndIsAccessible("account-limit-list");
+    }
+
+    @Test
     void a_link_opens_a_folder_after_its_password() {
         URI link = link("'Path': 'Plans/', 'Password': '" + PASSWORD + "'");
         browser.clearLogsAndOpen(link);

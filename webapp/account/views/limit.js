@@ -1,0 +1,68 @@
+// The limit of an app password, token or access key: its fields in the form, and its words in the list.
+
+import { el } from '../../shared/dom.js';
+import { field, option, select, VERBATIM } from '../../shared/forms.js';
+import { drive, encodePath, send } from '../../shared/http.js';
+
+const ACCESS = {
+  all: ['Read, change and delete'],
+  add: ['Read and add', 'For backups: it cannot overwrite, rename or delete anything.'],
+  read: ['Only read'],
+};
+
+/** Returns the fields `space`, `folder` and `access`. `isOwnOnly` leaves out the spaces of groups. */
+export async function limitFields(account, isOwnOnly) {
+  const [{ Spaces: all }, { Spaces: encrypted }] = await Promise.all(
+    ['account', 'encryption'].map((route) => send('GET', drive(route))));
+  const spaces = all.map(({ Name }) => Name).filter((name) => !isOwnOnly || name === account);
+  const where = select('Where', 'space', [['', isOwnOnly ? 'All my buckets' : 'All files that I can open'],
+    ...spaces.map((name) => [name, isOwnOnly ? 'One bucket or folder' : `Only in ${titleOf(name, account)}`])]);
+  const suggestions = el('datalist', { id: 'folder-suggestions' });
+  const folder = field(isOwnOnly ? 'Bucket or folder' : 'Folder (optional)',
+    { name: 'folder', list: suggestions.id, placeholder: 'backups/laptop', required: isOwnOnly, ...VERBATIM },
+    'If you rename, move or delete this folder, the program loses its access.');
+  const [choice, input] = [where.querySelector('select'), folder.querySelector('input')];
+  const suggest = suggester(suggestions);
+  const update = () => {
+    // the names in an encrypted space must not reach the server
+    folder.hidden = input.disabled = choice.value === '' || encrypted.some(({ Name }) => Name === choice.value);
+    if (!input.disabled) {
+      suggest(choice.value, pathOf(input.value).replace(/[^/]*$/, ''));
+    }
+  };
+  choice.addEventListener('change', update);
+  input.addEventListener('input', update);
+  update();
+  return [where, folder, suggestions, el('fieldset', {}, el('legend', {}, 'What it may do'),
+    Object.entries(ACCESS).map(([value, [label, hint]]) =>
+      option(label, { type: 'radio', name: 'access', value, checked: value === 'all' }, hint)))];
+}
+
+/** Turns the values of `limitFields` into members of the request. */
+export const limitOf = ({ space, folder = '', access }) =>
+  ({ Access: access, ...space && { Space: space, Path: pathOf(folder) } });
+
+/** Says what a credential of the list may do, and where. */
+export function describeLimit({ Access, Space, Path }, account) {
+  const where = Space === null ? 'all files' : [titleOf(Space, account), ...Path.split('/').slice(0, -1)].join(' › ');
+  return `${ACCESS[Access][0]}: ${where}`;
+}
+
+/** Returns a function that fills the list with the subfolders of a folder. */
+function suggester(list) {
+  let shown = null;
+  return async (space, parent) => {
+    const url = drive(`files/${encodePath(`${space}/${parent}`)}`);
+    if (url !== shown) {
+      shown = url;
+      const { Entries: entries } = await send('GET', url).catch(() => ({ Entries: [] })); // the user can still type
+      if (url === shown) {
+        list.replaceChildren(...entries.filter((entry) => entry.Kind === 'folder')
+          .map(({ Name }) => el('option', { value: `${parent}${Name}/` })));
+      }
+    }
+  };
+}
+
+const pathOf = (typed) => typed.replace(/^\/+/, '');
+const titleOf = (space, account) => (space === account ? 'My files' : space);
