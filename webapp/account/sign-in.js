@@ -30,7 +30,7 @@ function providerLinks(providers) {
 export function providerFailure(reason, isSignedIn) {
   const reasons = new Map(Object.entries({
     denied: 'The provider did not give access to the account.',
-    forbidden: isSignedIn ? 'You may not add more storage to this space.'
+    forbidden: isSignedIn ? 'You may not add storage to this space. Ask an administrator.'
       : 'No account here signs in with this cloud account. Sign in with your password, then connect it under Storage.',
     malformed: `The attempt took too long, or began in another browser.${isSignedIn ? ''
       : ' If you already have an account with this e-mail address, sign in with your password first.'}`,

@@ -84,8 +84,8 @@ function computer({ Space, IsShared }, back) {
     `apidrive member ${IsShared ? '--shared' : `--space ${Space}`} --size 100GB --path pieces`];
   const copy = ({ currentTarget }) => copyWithFeedback(currentTarget, commands.join(' && '));
   return [
-    el('p', {}, 'Run these commands on the computer, with the size and folder that you want to lend. The computer '
-      + 'appears in the list, and stores files for as long as the second command runs.'),
+    el('p', {}, 'Run these commands on the computer, with the size and folder that you want to lend. Both ask for '
+      + 'your password. The computer appears in the list, and stores files for as long as the second command runs.'),
     el('pre', { class: 'commands' }, commands.map((command) => el('span', {}, command))),
     el('p', {}, el('a', { href: `${ROOT}docs/members.html`, target: '_blank' }, 'More about lending disk space')),
     el('div', { class: 'buttons' }, button('Back', back), button('Copy commands', copy, 'primary')),

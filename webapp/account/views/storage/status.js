@@ -31,7 +31,8 @@ export function spaceStorage(space, title, providers) {
     storeList(status.Stores, { ...owner, refresh, policy: status.Policy }),
     el('div', { class: 'buttons' },
       button('Choose where files go', () => choosePolicy(status, `${url}/policy`, refresh), '', title),
-      button('Add storage', () => addStore({ ...owner, refresh }), '', title)),
+      status.MayAddStores && button('Add storage', () => addStore({ ...owner, refresh }), '', title)),
+    !status.MayAddStores && el('p', { class: 'aside' }, 'To add a computer or cloud storage, ask an administrator.'),
   ]);
 }
 

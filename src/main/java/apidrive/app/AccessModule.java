@@ -98,7 +98,7 @@ final class AccessModule implements AutoCloseable {
     }
 
     Stores stores(Database database) {
-        return new Stores(database, masterKey);
+        return new Stores(database, masterKey, policies()::current);
     }
 
     /** Signs what a browser must remember while it is at a cloud provider. */

@@ -1,6 +1,7 @@
 package apidrive.piece;
 
 import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.allowStores;
 import static apidrive.testing.TestFiles.random;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -47,6 +48,7 @@ class DesktopsAndBucketIT {
     @BeforeAll
     static void start() {
         node = TestNode.start(TestDesktop.nodeSettings(TestBucket.SETTINGS));
+        allowStores(node, true);
         s3 = TestS3.on(node, "ada");
         TestClient ada = s3.person();
         bucket = new TestBucket(node);

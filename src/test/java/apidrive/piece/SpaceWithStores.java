@@ -34,6 +34,7 @@ import apidrive.directory.Precondition;
 import apidrive.directory.PrivateContent;
 import apidrive.directory.Spaces;
 import apidrive.directory.VersionDraft;
+import apidrive.directory.policy.DrivePolicy;
 import apidrive.directory.right.Caller;
 import apidrive.directory.secret.MasterKey;
 import apidrive.directory.store.Layout;
@@ -70,7 +71,7 @@ final class SpaceWithStores implements AutoCloseable {
     private final Database runner = new Database(database.runner());
     private final Directory directory =
             new Directory(runner, () -> SmallNetwork.SELF, () -> now, RESTORE_WINDOW, () -> { });
-    private final Stores registry = new Stores(runner, new MasterKey(new byte[32]));
+    private final Stores registry = new Stores(runner, new MasterKey(new byte[32]), () -> DrivePolicy.OPEN);
     private final PieceTables tables = PieceTables.of(runner, RESTORE_WINDOW);
     private final Map<ChunkId, Chunk> chunks = new HashMap<>();
     private final ObjectReader objects = new ObjectReader(ids -> ids.stream().collect(Collectors.toMap(id -> id,

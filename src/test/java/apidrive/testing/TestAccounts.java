@@ -21,6 +21,11 @@ public final class TestAccounts {
                 Credentials.create(connection, Credential.Draft.nodeToken("test", true)).text()));
     }
 
+    /** Lets people who are not administrators add stores, or forbids it again. This node applies it at once. */
+    public static void allowStores(TestNode node, boolean isAllowed) {
+        administrator(node).ok("PUT", "/api/admin/policy", "PeopleAddStores", isAllowed);
+    }
+
     /** Invites a person, who chooses {@link #PASSWORD}; returns a client with the session of the person's browser. */
     public static TestClient invite(TestClient administrator, String name) {
         String token = tokenOf(administrator.ok("POST", "/api/admin/accounts", "Name", name));

@@ -48,7 +48,7 @@ public final class CloudResource {
         Fields fields = new Fields(body).only("Space", "IsShared", "Kind", "Name", "Zone", "Url", "Bucket", "Region",
                 "AccessKey", "SecretKey", "User", "Password");
         Optional<String> space = space(fields);
-        stores.requireManager(space, caller);
+        stores.requireMayAdd(space, caller);
         CloudSettings settings = new CloudSettings(StoreKind.parse(fields.required("Kind"))
                 .orElseThrow(() -> MALFORMED.because("Kind must be s3 or webdav")), fields::text);
         Stores.Draft draft = new Stores.Draft(settings.newAddress(), fields.required("Name"),

@@ -60,8 +60,10 @@ public final class DesktopResource {
         StoreAddress address = client.address(guid);
         Stores.Draft draft =
                 new Stores.Draft(address, fields.required("Name"), fields.text("Zone").orElse(""), Map.of());
+        Optional<String> space = space(fields, caller);
+        stores.requireMayAdd(space, caller);
         List<String> servers = servers(client, request.getServerName());
-        stores.add(space(fields, caller), draft, caller);
+        stores.add(space, draft, caller);
         Document answer = new Document().with("Id", address.id().toString()).with("Name", draft.name())
                 .with("Client", client.text()).with("Guid", guid.toString()).with("Servers", servers);
         return client == DesktopClient.APIDRIVE ? answer.with("Fingerprint", fingerprint.get().toString())

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import apidrive.common.problem.ProblemException;
 import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.Sessions;
+import apidrive.directory.policy.DrivePolicy;
 import apidrive.directory.right.Caller;
 import apidrive.http.auth.Authenticator;
 import apidrive.piece.cloud.CloudAccounts;
@@ -31,13 +32,13 @@ public record ProviderSignIn(Authenticator authenticator, Clouds clouds, CloudAc
                 .orElseThrow(() -> UNAUTHENTICATED.because("the session that began to connect the account has ended"));
         Caller caller = authenticator.caller(request, Optional.of(session.identity()), Optional.empty());
         Grant grant = redeem(pending, code, request);
-        if (!accounts.isConnected(pending.space(), grant, caller)) {
+        if (accounts.wouldAdd(pending.space(), grant, caller)) {
             clouds.checkNew(grant);
         }
         accounts.connect(pending.space(), grant, caller, id);
     }
 
-    /** Signs a visitor in. Throws FORBIDDEN if the provider account is unknown and registration is closed. */
+    /** Signs a visitor in. Throws FORBIDDEN if the provider account is unknown and visitors may not register. */
     Sessions.Opened signIn(PendingSignIn pending, String code, HttpServletRequest request) {
         Sessions.Device device = authenticator.device(request, Sessions.Kind.BROWSER);
         Grant grant = redeem(pending, code, request);
@@ -63,7 +64,8 @@ public record ProviderSignIn(Authenticator authenticator, Clouds clouds, CloudAc
     }
 
     private Sessions.Opened register(Grant grant, Sessions.Device device) {
-        if (!authenticator.policy().isRegistrationOpen()) {
+        DrivePolicy policy = authenticator.policy();
+        if (!policy.isRegistrationOpen() || !policy.mayPeopleAddStores()) {  // the new account would have a store
             throw FORBIDDEN.because("no account here signs in with this " + grant.provider().title()
                     + " account; sign in with your password first, then connect it");
         }

@@ -41,7 +41,7 @@ public final class SpaceStorageResource {
     @GET
     public Document status(@PathParam("space") String space, @Context HttpServletRequest request) {
         Caller caller = authenticator.requireAccountOrAdministrator(request);
-        return StatusDocuments.space(space, storage.status(space, caller), caller);
+        return status(space, caller);
     }
 
     /** Replaces the whole policy, and returns the new status. */
@@ -51,7 +51,7 @@ public final class SpaceStorageResource {
     public Document setPolicy(@PathParam("space") String space, Document body, @Context HttpServletRequest request) {
         Caller caller = authenticator.requireAccountOrAdministrator(request).requireSignIn();
         storage.setPolicy(space, PolicyDocuments.read(body), caller);
-        return StatusDocuments.space(space, storage.status(space, caller), caller);
+        return status(space, caller);
     }
 
     @DELETE
@@ -68,5 +68,10 @@ public final class SpaceStorageResource {
             @Context HttpServletRequest request) {
         Caller caller = authenticator.requireAccountOrAdministrator(request);
         verification.request(Optional.of(space), Fields.id(id), caller);
+    }
+
+    private Document status(String space, Caller caller) {
+        return StatusDocuments.space(space, storage.status(space, caller), caller)
+                .with("MayAddStores", stores.mayAdd(caller));
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -19,6 +20,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.ExternalSignIn;
+import apidrive.directory.policy.DrivePolicy;
 import apidrive.directory.right.Caller;
 import apidrive.directory.secret.MasterKey;
 
@@ -69,13 +71,25 @@ public final class Stores implements StoreSecrets {
 
     private final Database database;
     private final MasterKey masterKey;
+    private final Supplier<DrivePolicy> policy;
 
-    public Stores(Database database, MasterKey masterKey) {
+    public Stores(Database database, MasterKey masterKey, Supplier<DrivePolicy> policy) {
+        this.policy = policy;
         this.database = database;
         this.masterKey = masterKey;
     }
 
-    /** Adds a store, without contacting it. Throws NAME_TAKEN, or FORBIDDEN if the space has too many. */
+    /** Whether the caller may add stores once it has signed in: only administrators, unless they allow it to all. */
+    public boolean mayAdd(Caller caller) {
+        return caller.isAdministrator() || policy.get().mayPeopleAddStores();
+    }
+
+    /** Throws NOT_FOUND or FORBIDDEN unless the caller may add a store to the space. */
+    public void requireMayAdd(Optional<String> space, Caller caller) {
+        database.autocommit(connection -> ownerOfNew(connection, space, caller));
+    }
+
+    /** Adds a store, without contacting it. Throws NAME_TAKEN, and FORBIDDEN also if the space has too many. */
     public void add(Optional<String> space, Draft draft, Caller caller) {
         database.run(connection -> {
             add(connection, space, draft, caller);
@@ -153,7 +167,7 @@ public final class Stores implements StoreSecrets {
     }
 
     public void add(Connection connection, Optional<String> space, Draft draft, Caller caller) throws SQLException {
-        Optional<Integer> owner = owner(connection, space, caller.requireSignIn());
+        Optional<Integer> owner = ownerOfNew(connection, space, caller);
         if (StoreRows.ownedBy(connection, owner).size() >= MAX_PER_SPACE) {
             throw FORBIDDEN.because("a space can have at most " + MAX_PER_SPACE + " stores");
         }
@@ -183,6 +197,16 @@ public final class Stores implements StoreSecrets {
             throw FORBIDDEN.because("only administrators manage shared stores");
         }
         return space.isEmpty() ? Optional.empty() : Optional.of(StoreRows.ownSpace(connection, space.get(), caller));
+    }
+
+    private Optional<Integer> ownerOfNew(Connection connection, Optional<String> space, Caller caller)
+            throws SQLException {
+        Optional<Integer> owner = owner(connection, space, caller.requireSignIn());
+        if (!mayAdd(caller)) {
+            throw FORBIDDEN.because("only administrators add storage to this drive; ask one to add it for you, or to "
+                    + "allow it on the admin page");
+        }
+        return owner;
     }
 
     /** Counts under the lock of the account, so that concurrent calls cannot remove its last two such stores. */

@@ -47,9 +47,13 @@ public final class CloudAccounts {
         this.throttle = new LoginThrottle(database, clock);
     }
 
-    /** Whether {@link #connect} would repair a store instead of adding one. */
-    public boolean isConnected(Optional<String> space, Grant grant, Caller caller) {
-        return existing(stores.list(space, caller), grant).isPresent();
+    /** Whether {@link #connect} would add a store, and not repair one. Throws FORBIDDEN if the caller may not add. */
+    public boolean wouldAdd(Optional<String> space, Grant grant, Caller caller) {
+        boolean isNew = existing(stores.list(space, caller), grant).isEmpty();
+        if (isNew) {
+            stores.requireMayAdd(space, caller);
+        }
+        return isNew;
     }
 
     /** Adds a store, or gives the new tokens to the one in the same account. The caller's session must still exist. */

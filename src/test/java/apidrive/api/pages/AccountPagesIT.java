@@ -197,6 +197,9 @@ class AccountPagesIT {
         browser.driver.navigate().refresh();
         browser.awaitText("its folder was renamed");
         browser.assertFitsAndIsAccessible("account-limit-list");
+        browser.click("Storage");
+        browser.awaitText("To add a computer or cloud storage, ask an administrator.");
+        browser.screenshot("account-storage-not-allowed");
     }
 
     @Test

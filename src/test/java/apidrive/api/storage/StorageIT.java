@@ -2,6 +2,7 @@ package apidrive.api.storage;
 
 import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.allowStores;
 import static apidrive.testing.TestAccounts.credential;
 import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestFiles.FILES;
@@ -53,6 +54,7 @@ class StorageIT {
     static void start() throws IOException {
         loginPassword = file(PASSWORD);
         node = TestNode.start(TestBucket.SETTINGS);
+        allowStores(node, true);
         bucket = new TestBucket(node);
         admin = administrator(node);
         ada = invite(admin, "ada");
@@ -167,6 +169,24 @@ class StorageIT {
                 thief.postJson("/api/v1/me/options/", "{\"raid_replicas\": 0}")))
                 .allMatch(reply -> reply.status() == 403 && reply.text().contains("sign in with your password"));
         assertThat(thief.read(space)).contains("\"own\"", "\"Location\":\"servers\"");
+    }
+
+    @Test
+    void only_administrators_add_stores_unless_they_allow_it() {
+        TestClient gus = invite(admin, "gus");
+        UUID earlier = bucket.addTo(gus, "gus", "earlier");
+        allowStores(node, false);
+        try {
+            assertThat(List.of(gus.json("POST", STORAGE + "clouds", bucket.request("Space", "gus", "Name", "new")),
+                    gus.json("POST", STORAGE + "members", "Name", "new")))
+                    .allMatch(reply -> reply.status() == 403 && reply.text().contains("only administrators add"));
+            assertThat(status(gus, "gus").get("MayAddStores")).contains(false);
+
+            bucket.addTo(admin, "gus", "by an administrator");
+            gus.ok("DELETE", STORAGE + "spaces/gus/stores/" + earlier);
+        } finally {
+            allowStores(node, true);
+        }
     }
 
     @Test

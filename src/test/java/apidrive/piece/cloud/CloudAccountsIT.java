@@ -1,6 +1,7 @@
 package apidrive.piece.cloud;
 
 import static apidrive.testing.TestAccounts.PASSWORD;
+import static apidrive.testing.TestAccounts.allowStores;
 import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestAccounts.tokenOf;
 import static apidrive.testing.TestClient.concurrently;
@@ -69,6 +70,7 @@ class CloudAccountsIT {
         PROVIDERS.forEach(provider -> SETTINGS.putAll(provider.settings()));
         SETTINGS.putAll(Map.of("url", url, "public-access", "none"));
         node = TestNode.start(settingsWith("port", Integer.toString(port)));
+        allowStores(node, true);
         withRegistration = TestNode.start(node.database(), settingsWith("registration", "true"));
         administrator = TestAccounts.administrator(node);
         visitor = TestClient.of(node);
@@ -100,6 +102,21 @@ class CloudAccountsIT {
         assertThat(storeNames(name)).containsExactlyElementsOf(Stream.of("Box", "Dropbox", "Google Drive", "OneDrive")
                 .map(title -> title + " " + account.email).toList());
         assertThat(account.files).isEmpty();
+    }
+
+    @Test
+    void without_permission_a_person_reconnects_a_store_but_adds_none() {
+        connect(person, BOX, "");
+        Stream.of(node, withRegistration).forEach(one -> allowStores(one, false));
+        try {
+            connect(person, BOX, "");
+
+            assertThat(begin(person, DROPBOX, "").complete().text()).contains("only administrators add");
+            assertThat(signIn(visitor, BOX)).hasValue(name);
+            assertThat(signIn(visitor.at(withRegistration), DROPBOX)).isEmpty();
+        } finally {
+            Stream.of(node, withRegistration).forEach(one -> allowStores(one, true));
+        }
     }
 
     @Test

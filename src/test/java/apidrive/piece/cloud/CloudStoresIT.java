@@ -2,6 +2,7 @@ package apidrive.piece.cloud;
 
 import static apidrive.common.problem.Problem.STORE_FULL;
 import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.allowStores;
 import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestAccounts.jwt;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -49,6 +50,7 @@ class CloudStoresIT {
     @BeforeAll
     static void start() {
         node = TestNode.start(TestBucket.SETTINGS);
+        allowStores(node, true);
         bucket = new TestBucket(node);
         ada = invite(administrator(node), "ada");
         http = new CloudHttp(true, InetAddress::getAllByName, Duration.ofMinutes(1));

@@ -2,6 +2,7 @@ package apidrive.piece.desktop;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.allowStores;
 import static apidrive.testing.TestAccounts.invite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -47,6 +48,7 @@ class DesktopNodesIT {
                 TestNetwork.closed(Files.writeString(folder.resolve("key"), "0123456789abcdef0123456789abcdef"));
         String laterUrl = "ssl://127.0.0.1:" + laterPort.get("member-tls-port");
         try (TestNode withoutPort = TestNode.start(settings)) {  // it starts first, so it runs the jobs
+            allowStores(withoutPort, true);
             TestClient ada = invite(administrator(withoutPort), "ada");
             TestNode later;
             try (TestNode first = withoutPort.startPeer(firstPort);

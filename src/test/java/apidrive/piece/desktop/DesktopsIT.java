@@ -2,6 +2,7 @@ package apidrive.piece.desktop;
 
 import static apidrive.piece.desktop.Wire.STAT;
 import static apidrive.testing.TestAccounts.PASSWORD;
+import static apidrive.testing.TestAccounts.allowStores;
 import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestAccounts.jwt;
 import static apidrive.testing.TestFiles.FILES;
@@ -65,6 +66,7 @@ class DesktopsIT {
         node = TestNode.start(Map.of("member-host", "127.0.0.1", "member-port", "" + PLAIN_PORT,
                 "member-tls-port", "" + TLS_PORT, "member-certificate-file", keys.resolve("chain.pem").toString(),
                 "member-key-file", keys.resolve("key.pem").toString()));
+        allowStores(node, true);
         administrator = TestAccounts.administrator(node);
         ada = invite(administrator, "ada");
     }

@@ -3,6 +3,7 @@ package apidrive.legacy.cloudstrype.files;
 import static apidrive.legacy.cloudstrype.CloudstrypeRequests.inviteWithJwt;
 import static apidrive.legacy.cloudstrype.CloudstrypeRequests.post;
 import static apidrive.legacy.cloudstrype.CloudstrypeRequests.postParts;
+import static apidrive.testing.TestAccounts.allowStores;
 import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.random;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,6 +44,7 @@ class CloudstrypeStoresIT {
     @BeforeAll
     static void start() {
         node = TestNode.start(TestDesktop.nodeSettings(TestBucket.SETTINGS));
+        allowStores(node, true);
         bucket = new TestBucket(node);
         Map.of("ada", 1, "ben", 2, "cleo", 2, "dora", 1, "finn", 3, "hal", 1).forEach(CloudstrypeStoresIT::addUser);
         ada = USERS.get("ada");
