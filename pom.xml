@@ -28,15 +28,18 @@
     <java.of.tests>@src/test/resources/jvm.options -Duser.timezone=Pacific/Auckland
       -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</java.of.tests>
 
-    <aws.version>2.59.7</aws.version>
+    <aws.version>2.59.16</aws.version>
     <jersey.version>3.1.12</jersey.version>
-    <jetty.version>12.1.8</jetty.version>
+    <jetty.version>12.1.15</jetty.version>
+    <!-- The newest that the repository has of the distribution for ops/test/jetty, and of the plugin for "mvn jetty:run" -->
+    <jetty.home.version>12.1.12</jetty.home.version>
+    <jetty.plugin.version>12.1.8</jetty.plugin.version>
     <commonmark.version>0.33.0</commonmark.version>
     <jackson.version>2.22.4</jackson.version>
-    <jackrabbit.version>2.22.3</jackrabbit.version>
+    <jackrabbit.version>2.22.5</jackrabbit.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <tika.version>3.2.3</tika.version>
-    <flyway.version>13.12.0</flyway.version>
+    <tika.version>3.3.3</tika.version>
+    <flyway.version>13.12.2</flyway.version>
     <junit.version>6.1.3</junit.version>
     <postgres.binaries.version>15.19.0</postgres.binaries.version>
   </properties>
@@ -76,6 +79,11 @@
         <artifactId>slf4j-api</artifactId>
         <version>${slf4j.version}</version>
       </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>2.22.0</version>  <!-- the version that Tika needs -->
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -109,7 +117,7 @@
     <dependency>
       <groupId>org.apache.httpcomponents.client5</groupId>
       <artifactId>httpclient5</artifactId>
-      <version>5.6</version>
+      <version>5.6.6</version>
     </dependency>
 
     <!-- S3: S3Proxy's handler, and the three libraries that it loads. Its BlobStore changes between minor versions -->
@@ -166,14 +174,14 @@
     <dependency>
       <groupId>tools.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-xml</artifactId>
-      <version>3.2.2</version>
+      <version>3.2.4</version>
     </dependency>
 
     <!-- Database -->
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
-      <version>42.7.14</version>
+      <version>42.7.15</version>
       <exclusions>
         <!-- Annotations -->
         <exclusion>
@@ -243,7 +251,7 @@
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
-      <version>1.17.2</version>
+      <version>1.17.4</version>
       <exclusions>
         <!-- /metrics has only the text format, not Protobuf, and no traces -->
         <exclusion>
@@ -284,7 +292,7 @@
     <dependency>
       <groupId>org.apache.james</groupId>
       <artifactId>apache-mime4j-core</artifactId>
-      <version>0.8.15</version>
+      <version>0.8.16</version>
     </dependency>
     <!-- Detects media types, and reads the metadata of pictures, audio and video -->
     <dependency>
@@ -430,7 +438,7 @@
     <dependency>
       <groupId>com.icegreen</groupId>
       <artifactId>greenmail</artifactId>
-      <version>2.1.13</version>
+      <version>2.1.15</version>
       <scope>test</scope>
       <exclusions>
         <!-- A second copy of the mail library, and JUnit 4 -->
@@ -443,19 +451,26 @@
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
-      <version>1.5.0</version>
+      <version>1.5.1</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.swagger.parser.v3</groupId>
       <artifactId>swagger-parser-v3</artifactId>
-      <version>2.1.25</version>
+      <version>2.1.49</version>
       <scope>test</scope>
+      <exclusions>
+        <!-- A library for tests must not choose the version that the WAR has -->
+        <exclusion>
+          <groupId>com.fasterxml.jackson.core</groupId>
+          <artifactId>jackson-annotations</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
-      <version>2.0.1</version>
+      <version>2.0.8</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -836,7 +851,7 @@
       <plugin>
         <groupId>org.eclipse.jetty.ee10</groupId>
         <artifactId>jetty-ee10-maven-plugin</artifactId>
-        <version>${jetty.version}</version>
+        <version>${jetty.plugin.version}</version>
         <configuration>
           <webAppSourceDirectory>${project.basedir}/webapp</webAppSourceDirectory>
           <webApp>

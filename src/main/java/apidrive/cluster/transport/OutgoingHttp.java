@@ -8,9 +8,6 @@ import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
-import org.apache.hc.client5.http.ssl.ClientTlsStrategyBuilder;
-import org.apache.hc.client5.http.ssl.HostnameVerificationPolicy;
-import org.apache.hc.client5.http.ssl.HttpsSupport;
 import org.apache.hc.core5.http.config.Http1Config;
 
 /**
@@ -53,11 +50,5 @@ public final class OutgoingHttp {
                 return host;
             }
         };
-    }
-
-    /** Starts TLS settings that verify the host name. HttpClient 5.6 does not enable the SSLEngine's own check. */
-    public static ClientTlsStrategyBuilder tls() {
-        return ClientTlsStrategyBuilder.create().setHostVerificationPolicy(HostnameVerificationPolicy.CLIENT)
-                .setHostnameVerifier(HttpsSupport.getDefaultHostnameVerifier());
     }
 }

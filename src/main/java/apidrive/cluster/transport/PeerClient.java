@@ -35,6 +35,7 @@ import org.apache.hc.client5.http.impl.async.HttpAsyncClients;
 import org.apache.hc.client5.http.impl.async.MinimalHttpAsyncClient;
 import org.apache.hc.client5.http.impl.nio.PoolingAsyncClientConnectionManager;
 import org.apache.hc.client5.http.impl.nio.PoolingAsyncClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.ssl.ClientTlsStrategyBuilder;
 import org.apache.hc.core5.concurrent.FutureCallback;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.config.Http1Config;
@@ -92,7 +93,7 @@ public final class PeerClient implements AutoCloseable {
         this.hosts = new HostResolver(addresses, timer);
         this.connections = PoolingAsyncClientConnectionManagerBuilder.create()
                 .setDnsResolver(OutgoingHttp.checked(hosts::checkedAddresses))
-                .setTlsStrategy(OutgoingHttp.tls().setSslContext(tls).buildAsync())
+                .setTlsStrategy(ClientTlsStrategyBuilder.create().setSslContext(tls).buildAsync())
                 .setDefaultTlsConfig(TlsConfig.custom().setVersionPolicy(HttpVersionPolicy.FORCE_HTTP_1)
                         .setHandshakeTimeout(Timeout.of(CONNECT_TIMEOUT)).build())
                 .setDefaultConnectionConfig(ConnectionConfig.custom()

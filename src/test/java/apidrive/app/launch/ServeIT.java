@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
+import apidrive.legacy.sos.Raw;
 import apidrive.testing.Ports;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
@@ -77,7 +78,7 @@ class ServeIT {
     }
 
     @Test
-    void serves_its_libraries_and_on_an_extra_port_only_that_protocol() throws Exception {
+    void serves_its_libraries_and_an_extra_port_and_refuses_bare_line_feeds() throws Exception {
         int port = Ports.next();
         try (WarProcess node = WarProcess.start(folder.resolve("log"), "--port", "0", "--data",
                 folder.resolve("data").toString(),
@@ -89,6 +90,7 @@ class ServeIT {
             assertThat(get("http://127.0.0.1:" + port + "/health/ready"))
                     .isEqualTo("404 404 - content is not hosted here.");
             assertServesLibraries(url);
+            assertRefusesBareLineFeeds(url);
         }
     }
 
@@ -134,6 +136,19 @@ class ServeIT {
                 "pdfjs/standard_fonts/FoxitSerif.pfb", "pdfjs/cmaps/H.bcmap",
                 "pdfjs/wasm/openjpeg_nowasm_fallback.js")) {
             assertThat(get(url + "/lib/" + file)).as(file).startsWith("200 ");
+        }
+    }
+
+    /** A proxy may find the end of such a body elsewhere, and so pass on a request that it has not seen. */
+    private static void assertRefusesBareLineFeeds(URI url) throws IOException {
+        String head = "PUT /api/drive/chunk HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n";
+        String next = "GET /health/live HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
+        assertThat(Raw.exchange(url.getPort(), head + "1\r\nX\r\n0\r\n\r\n" + next)).contains("\"up\"");
+        for (String body : List.of("1\r\nX\r\n0\r\n\n", "1\r\nX\r\n0\n\r\n", "1\r\nX\n0\r\n\r\n", "1\nX\r\n0\r\n\r\n",
+                "1;a\nX\r\n0\r\n\r\n", "1;a=\"\n\"\r\nX\r\n0\r\n\r\n", "1\r\nX\r\n0\r\nA: b\n\r\n",
+                "1\r\nX\r\n0\r\nA: b\r\n\n")) {
+            assertThat(Raw.exchange(url.getPort(), head + body + next)).as(body).startsWith("HTTP/1.1 400 ")
+                    .containsOnlyOnce("HTTP/1.1 ");
         }
     }
 
