@@ -59,6 +59,7 @@ CREATE TABLE directory.entry (
     version     integer,
     modified_at timestamptz      NOT NULL,
     created_at  timestamptz      NOT NULL DEFAULT now(),
+    moved_at    timestamptz,
     attributes  json,
     is_explicit boolean          NOT NULL DEFAULT false,
     versioning  text             CHECK (versioning IN ('ENABLED', 'SUSPENDED')),
@@ -84,6 +85,8 @@ COMMENT ON COLUMN directory.entry.key IS
 COMMENT ON COLUMN directory.entry.version IS 'Number of the current version of the file; null: a folder';
 COMMENT ON COLUMN directory.entry.modified_at IS 'When the file was last written, or the folder was created';
 COMMENT ON COLUMN directory.entry.created_at IS 'When the file or folder was created';
+COMMENT ON COLUMN directory.entry.moved_at IS
+    'When the entry was last moved to another folder, to the trash or back; null: never';
 COMMENT ON COLUMN directory.entry.attributes IS 'JSON object that a client saved, valid for all versions; null: none';
 COMMENT ON COLUMN directory.entry.is_explicit IS
     'Whether a client asked for this folder; false: a file, or a folder that was created as a part of a longer path';
@@ -164,6 +167,7 @@ CREATE TABLE directory.version (
     metadata    jsonb       NOT NULL,
     modified_at timestamptz NOT NULL,
     modified_by uuid,
+    replaced_at timestamptz,
     s3_id       uuid        DEFAULT gen_random_uuid(),
     s3_tags     jsonb       NOT NULL DEFAULT '{}',
     s3_checksum jsonb       NOT NULL DEFAULT '{}',
@@ -187,6 +191,8 @@ COMMENT ON COLUMN directory.version.metadata IS 'Metadata that the client gave';
 COMMENT ON COLUMN directory.version.modified_at IS 'When the version was written';
 COMMENT ON COLUMN directory.version.modified_by IS
     'Account that wrote the version, which may have been deleted since; null: the client had no account';
+COMMENT ON COLUMN directory.version.replaced_at IS
+    'When a newer version replaced it; a later share does not give it. Null: the current version';
 COMMENT ON COLUMN directory.version.s3_id IS
     'Version id in S3; null: an S3 client wrote the version while versioning was not enabled';
 COMMENT ON COLUMN directory.version.s3_tags IS 'Tags that an S3 client gave: names and values';

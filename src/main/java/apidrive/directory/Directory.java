@@ -75,7 +75,8 @@ public final class Directory {
     /**
      * Runs the checks of {@link #put} before the client sends the bytes. Changes and logs nothing.
      *
-     * @return the remaining quota in bytes; {@link Long#MAX_VALUE} without a quota
+     * @return the remaining quota in bytes; {@link Long#MAX_VALUE} without a quota. Early refusals would reveal it to
+     *         the byte, so a link, or a caller that may only add, gets a mere upper bound; {@link #put} is exact
      */
     public long requirePut(FilePath path, Caller caller, Precondition condition) {
         requireFile(path);
@@ -90,7 +91,8 @@ public final class Directory {
                 condition.require(Optional.empty());
             }
             LockRows.requireWritable(connection, found.space(), found.isVisible() ? path : path.parent(), caller);
-            return Spaces.remainingQuota(connection, path.space());
+            return found.rights().has(Right.SEE) && !caller.isLink() ? Spaces.remainingQuota(connection, path.space())
+                    : Spaces.quotaBound(connection, path.space());
         });
     }
 
@@ -253,8 +255,8 @@ public final class Directory {
         } else {
             FileVersion current = FileLookup.current(change.connection(), source);  // once: the source is not locked
             condition.require(Optional.of(current));
-            FileVersion copied =
-                    version.isEmpty() ? current : FileLookup.version(change.connection(), source, version);
+            FileVersion copied = version.isEmpty() ? current
+                    : FileLookup.version(change.connection(), source, version, change.caller());
             change.write(folder, newPath.key(), VersionDraft.of(copied), existing -> {
                 if (existing.isPresent()) {
                     requireOverwrite(newPath, isOverwrite);

@@ -36,12 +36,24 @@ public final class EntryRows {
             SELECT entry, version FROM directory.entry WHERE space = ? AND parent = ? AND key = ? FOR UPDATE""";
     private static final String FIND = "SELECT entry FROM directory.entry WHERE space = ? AND parent = ? AND key = ?";
     private static final String SET_VERSION = """
-            UPDATE directory.entry SET version = ?, modified_at = ? WHERE space = ? AND entry = ?""";
+            WITH file AS (
+                UPDATE directory.entry SET version = ?, modified_at = ? WHERE space = ? AND entry = ?
+                RETURNING space, entry, version)
+            UPDATE directory.version AS old SET replaced_at = now()
+              FROM file WHERE (old.space, old.entry, old.version) = (file.space, file.entry, file.version - 1)""";
     private static final String SET_NEWEST_VERSION = """
+            WITH newest AS (
+                SELECT * FROM directory.version WHERE space = ? AND entry = ? ORDER BY version DESC LIMIT 1),
+            current_again AS (
+                UPDATE directory.version AS old SET replaced_at = NULL FROM newest
+                 WHERE (old.space, old.entry, old.version) = (newest.space, newest.entry, newest.version)
+                   AND old.replaced_at IS NOT NULL)
             UPDATE directory.entry SET version = newest.version, modified_at = newest.modified_at
-              FROM (SELECT * FROM directory.version WHERE space = ? AND entry = ? ORDER BY version DESC LIMIT 1) newest
-             WHERE entry.space = newest.space AND entry.entry = newest.entry""";
-    private static final String MOVE = "UPDATE directory.entry SET parent = ?, key = ? WHERE space = ? AND entry = ?";
+              FROM newest WHERE entry.space = newest.space AND entry.entry = newest.entry""";
+    private static final String MOVE = """
+            UPDATE directory.entry
+               SET moved_at = CASE WHEN parent = ? THEN moved_at ELSE now() END, parent = ?, key = ?
+             WHERE space = ? AND entry = ?""";
     private static final String DELETE = "DELETE FROM directory.entry WHERE space = ? AND entry = ANY (?)";
     private static final String SET_EXPLICIT =
             "UPDATE directory.entry SET is_explicit = ? WHERE space = ? AND entry = ? AND is_explicit <> ?";
@@ -109,7 +121,7 @@ public final class EntryRows {
 
     /** Moves an entry with everything in it. Fails if the folder has an entry with this key. */
     static void move(Connection connection, int space, long entry, long parent, String key) throws SQLException {
-        Sql.run(connection, MOVE, parent, key, space, entry);
+        Sql.run(connection, MOVE, parent, parent, key, space, entry);
     }
 
     /** Deletes files and empty folders. */

@@ -18,6 +18,10 @@ public final class FileLookup {
               FROM directory.entry JOIN directory.version USING (space, entry, version)
                                   JOIN directory.content USING (space, content)
              WHERE space = ? AND entry = ?""".formatted(FileRows.COLUMNS);
+    private static final String NUMBERED = """
+            SELECT %s FROM directory.version JOIN directory.content USING (space, content)
+             WHERE space = ? AND entry = ? AND version = ? AND %s"""
+            .formatted(FileRows.COLUMNS, VisibleHistory.HAS_VERSION);
 
     private FileLookup() {
     }
@@ -37,13 +41,15 @@ public final class FileLookup {
 
     /**
      * Returns a version of a file; the current one if {@code number} is empty. Throws FILE_NOT_FOUND if the file does
-     * not have this version.
+     * not have this version, or if it is not in the caller's {@link VisibleHistory}.
      */
-    static FileVersion version(Connection connection, Found file, Optional<Integer> number) throws SQLException {
+    static FileVersion version(Connection connection, Found file, Optional<Integer> number, Caller caller)
+            throws SQLException {
         if (number.isEmpty()) {
             return current(connection, file);
         }
-        return FileRows.find(connection, file.space(), file.last(), number.get(), file.path().name())
+        return Sql.first(connection, NUMBERED, row -> FileRows.version(row, file.path().name()), file.space(),
+                        file.last(), number.get(), VisibleHistory.start(connection, file, caller, Right.READ))
                 .orElseThrow(() -> FILE_NOT_FOUND.because("'" + file.path() + "' has no version " + number.get()));
     }
 }

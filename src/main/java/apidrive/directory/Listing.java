@@ -20,8 +20,8 @@ public final class Listing {
     private static final String VERSIONS = """
             SELECT %s, (SELECT name FROM directory.account WHERE account = modified_by) AS author
               FROM directory.version JOIN directory.content USING (space, content)
-             WHERE space = ? AND entry = ? AND version < ?
-             ORDER BY version DESC LIMIT ?""".formatted(FileRows.LISTED_COLUMNS);
+             WHERE space = ? AND entry = ? AND version < ? AND %s
+             ORDER BY version DESC LIMIT ?""".formatted(FileRows.LISTED_COLUMNS, VisibleHistory.HAS_VERSION);
 
     /** A version without metadata, and the name of the account that wrote it. Anonymous callers get no name. */
     public record Authored(FileVersion version, Optional<String> author) {
@@ -47,7 +47,7 @@ public final class Listing {
     /** Returns a version of a file that the caller may read; the current one if {@code version} is empty. */
     public FileVersion open(FilePath file, Caller caller, Optional<Integer> version) {
         return database.inSnapshot(connection ->
-                FileLookup.version(connection, FileLookup.requireRead(connection, file, caller), version));
+                FileLookup.version(connection, FileLookup.requireRead(connection, file, caller), version, caller));
     }
 
     /** Returns the current version of a file that the caller may see. Use {@link #open} to read its bytes. */
@@ -75,14 +75,14 @@ public final class Listing {
                 .filter(one -> one.version().number() == version.number()).findAny().flatMap(Authored::author);
     }
 
-    /** Returns a page of the versions of a file with numbers below {@code before}, the newest first. */
+    /** Returns a page of a file's {@link VisibleHistory} with numbers below {@code before}, the newest first. */
     public Page<Authored> versions(FilePath file, Caller caller, int before, PageLimit limit) {
         return database.inSnapshot(connection -> {
             Found found = PathLookup.require(connection, file, caller);
             PageBuilder<Authored> page = new PageBuilder<>(limit, one -> one.version().textBytes());
             return page.read(connection, VERSIONS, row -> new Authored(FileRows.version(row, file.name()),
                     Optional.ofNullable(seesAuthors(caller) ? row.getString("author") : null)), found.space(),
-                    found.last(), before, page.wanted());
+                    found.last(), before, VisibleHistory.start(connection, found, caller, Right.SEE), page.wanted());
         });
     }
 

@@ -62,6 +62,7 @@ public final class Spaces {
             SELECT quota IS NULL, GREATEST(0, quota - used), %s
               FROM directory.space LEFT JOIN directory.row_usage USING (space) WHERE name = ?"""
             .formatted(RowUsage.COLUMNS);
+    private static final String QUOTA = "SELECT quota FROM directory.space WHERE name = ? AND quota IS NOT NULL";
     private static final String ADD_USED = """
             UPDATE directory.space SET used = used + ? WHERE name = ? AND quota IS NOT NULL RETURNING used > quota""";
     private static final String SET_QUOTA = """
@@ -239,6 +240,15 @@ public final class Spaces {
             }
             return row.getBoolean(1) ? Long.MAX_VALUE : row.getLong(2);
         }, name).orElse(Long.MAX_VALUE);
+    }
+
+    /**
+     * Returns a bound for {@link #remainingQuota} that does not depend on what the space contains: the next power of
+     * two above its quota.
+     */
+    static long quotaBound(Connection connection, String name) throws SQLException {
+        return Sql.first(connection, QUOTA, row -> Long.highestOneBit(row.getLong(1)) << 1, name)
+                .filter(bound -> bound >= 0).orElse(Long.MAX_VALUE);
     }
 
     /**

@@ -26,15 +26,16 @@ public final class Trash {
     /** The expiry time of an item that stays until a client deletes it. */
     public static final Instant NO_END = Instant.parse("9999-01-01T00:00:00Z");
 
-    /** Lists only what the caller may delete. */
+    /** Lists only what the caller may delete, and nothing that was deleted before it was shared with the caller. */
     private static final String ITEMS = """
             SELECT entry, path, deleted_at, ends_at, version IS NOT NULL
               FROM directory.trash JOIN directory.entry USING (space, entry)
              WHERE space = ? AND ends_at > ? AND entry > ?
-               AND (? OR EXISTS (SELECT FROM directory.right AS granted
-                                  WHERE granted.space = trash.space AND granted.entry = trash.entry
-                                    AND subject = ANY (?) AND may_delete
-                                    AND (granted.ends_at IS NULL OR granted.ends_at > now())))
+               AND (? AND COALESCE(moved_at, deleted_at) > ?
+                    OR EXISTS (SELECT FROM directory.right AS granted
+                                WHERE granted.space = trash.space AND granted.entry = trash.entry
+                                  AND subject = ANY (?) AND may_delete
+                                  AND (granted.ends_at IS NULL OR granted.ends_at > now())))
              ORDER BY entry LIMIT ?""";
     private static final String REMOVE = "DELETE FROM directory.trash WHERE space = ? AND entry = ? AND ends_at > ?";
     private static final String SET_END =
@@ -89,7 +90,8 @@ public final class Trash {
             Found top = PathLookup.find(connection, FilePath.parse(space, ""), caller);
             PageBuilder<Item> page = new PageBuilder<>(limit, item -> PageLimit.bytes(item.path().toString()));
             return page.read(connection, ITEMS, row -> item(space, row), top.space(), directory.now(), after,
-                    top.inherited().has(Right.DELETE), caller.subjects(connection), page.wanted());
+                    top.inherited().has(Right.DELETE), VisibleHistory.start(connection, top, caller, Right.DELETE),
+                    caller.subjects(connection), page.wanted());
         });
     }
 

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import apidrive.directory.FileRows;
 import apidrive.directory.FileVersion;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
+import apidrive.directory.VisibleHistory;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
@@ -90,8 +92,8 @@ public final class Catalog {
              ORDER BY entry LIMIT ?""".formatted(WITH_PATH), FileRows.LISTED_COLUMNS, "chosen.entry");
     private static final String OLDER_VERSIONS = """
             SELECT %s FROM directory.version JOIN directory.content USING (space, content)
-             WHERE space = ? AND entry = ? AND version > ? AND version < ?
-             ORDER BY version LIMIT ?""".formatted(FileRows.LISTED_COLUMNS);
+             WHERE space = ? AND entry = ? AND version > ? AND version < ? AND %s
+             ORDER BY version LIMIT ?""".formatted(FileRows.LISTED_COLUMNS, VisibleHistory.HAS_VERSION);
     private static final String IS_OWNER = """
             SELECT 'account ' || account = ANY (?) FROM directory.space WHERE space = ?""";
 
@@ -121,8 +123,8 @@ public final class Catalog {
                 return Optional.empty();
             }
             boolean isOwner = isOwner(connection, found, caller);
-            return Sql.first(connection, ONE, row -> details(row, found), isOwner, isOwner, found.space(),
-                    found.last());
+            return Sql.first(connection, ONE, row -> details(row, found, caller, isOwner), isOwner, isOwner,
+                    found.space(), found.last());
         });
     }
 
@@ -137,8 +139,9 @@ public final class Catalog {
             found.inherited().require(folder, Right.SEE);
             boolean isOwner = isOwner(connection, found, caller);
             PageBuilder<EntryDetails> page = new PageBuilder<>(limit, Catalog::bytes);
-            return page.read(connection, areFolders ? FOLDERS : FILES, row -> details(row, found), isOwner, isOwner,
-                    found.space(), found.last(), last.map(entry -> entry.path().key()).orElse(""), page.wanted());
+            return page.read(connection, areFolders ? FOLDERS : FILES, row -> details(row, found, caller, isOwner),
+                    isOwner, isOwner, found.space(), found.last(), last.map(entry -> entry.path().key()).orElse(""),
+                    page.wanted());
         }));
     }
 
@@ -149,17 +152,26 @@ public final class Catalog {
             Found top = PathLookup.require(connection, FilePath.parse(space, ""), caller);
             boolean isOwner = isOwner(connection, top, caller);
             PageBuilder<EntryDetails> page = new PageBuilder<>(PageLimit.STREAMED, Catalog::bytes);
-            return page.read(connection, TAGGED, row -> details(row, top), isOwner, isOwner, top.space(), tag,
-                    areFolders, last.map(entry -> entry.id().entry()).orElse(0L), page.wanted());
+            return page.read(connection, TAGGED, row -> details(row, top, caller, isOwner), isOwner, isOwner,
+                    top.space(), tag, areFolders, last.map(entry -> entry.id().entry()).orElse(0L), page.wanted());
         }));
     }
 
-    private Page<FileVersion> olderVersions(EntryId file, FileVersion current, int after) {
+    /** The file may have been moved since it was listed. */
+    private Instant historyStart(EntryId file, FilePath path, Caller caller) {
+        return database.inSnapshot(connection -> {
+            Found found = PathLookup.find(connection, path, caller);
+            return found.last() == file.entry() ? VisibleHistory.start(connection, found, caller, Right.SEE)
+                    : VisibleHistory.NONE;
+        });
+    }
+
+    private Page<FileVersion> olderVersions(EntryId file, FileVersion current, int after, Instant start) {
         String name = current.object().label().fileName().orElseThrow();
         return database.inSnapshot(connection -> {
             PageBuilder<FileVersion> page = new PageBuilder<>(VERSIONS_PAGE, version -> 0);  // all share one name
             return page.read(connection, OLDER_VERSIONS, row -> FileRows.version(row, name), file.space(),
-                    file.entry(), after, current.number(), page.wanted());
+                    file.entry(), after, current.number(), start, page.wanted());
         });
     }
 
@@ -173,13 +185,16 @@ public final class Catalog {
                 + PARSED_JSON_FACTOR * Format.JSON.write(entry.attributes()).length;
     }
 
-    private EntryDetails details(ResultSet row, Found base) throws SQLException {
+    private EntryDetails details(ResultSet row, Found base, Caller caller, boolean isOwner) throws SQLException {
         EntryId id = new EntryId(base.space(), row.getLong("entry"));
         FilePath path = base.path().resolve(row.getString("path"));
         Optional<FileVersion> file = row.getObject("file_version") == null ? Optional.empty()
                 : Optional.of(FileRows.version(row, path.name()));
-        Supplier<Stream<FileVersion>> older = !row.getBoolean("has_older") ? Stream::empty : () -> Page.stream(
-                last -> olderVersions(id, file.orElseThrow(), last.map(FileVersion::number).orElse(0)));
+        Supplier<Stream<FileVersion>> older = !row.getBoolean("has_older") ? Stream::empty : () -> {
+            Instant start = isOwner ? VisibleHistory.ALL : historyStart(id, path, caller);
+            return Page.stream(last ->
+                    olderVersions(id, file.orElseThrow(), last.map(FileVersion::number).orElse(0), start));
+        };
         Map<String, Long> pieces = new HashMap<>();
         Format.JSON.readDocument(row.getString("pieces").getBytes(UTF_8)).members()
                 .forEach((store, count) -> pieces.put(store, ((Number) count).longValue()));

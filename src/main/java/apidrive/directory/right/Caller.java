@@ -78,6 +78,10 @@ public record Caller(String name, String client, boolean isAdministrator, Option
         return this;
     }
 
+    public boolean isLink() {
+        return otherSubjects.stream().anyMatch(subject -> subject.startsWith(Subjects.LINK));
+    }
+
     /** The subjects under which the caller may have uploaded public files and objects; new uploads use the first. */
     public List<String> uploaders() {
         return Stream.concat(account.map(Subjects::account).stream(), secret.stream()).toList();

@@ -10,6 +10,7 @@ public final class Subjects {
     public static final String EVERYBODY = "everybody";
     /** Clients of SOS and dtfc, whose protocols decide which files they may write. */
     static final String PROTOCOL = "protocol";
+    static final String LINK = "link ";
 
     private Subjects() {
     }
@@ -30,6 +31,6 @@ public final class Subjects {
     }
 
     public static String link(String secret) {
-        return "link " + Secret.hash(secret);
+        return LINK + Secret.hash(secret);
     }
 }

@@ -68,6 +68,21 @@ class LinksTest {
     }
 
     @Test
+    void a_link_that_collects_files_does_not_reveal_the_free_quota() {
+        TestClient quinn = invite(admin, "quinn");
+        admin.ok("PUT", "/api/admin/spaces/quinn", "Quota", 1_000);
+        quinn.write(FILES + "quinn/inbox/old", "a".repeat(300));
+        String link = createLink(quinn, "quinn/inbox/", "Rights", List.of("add"));
+
+        assertThat(quinn.status("PUT", FILES + "quinn/inbox/new?check&size=701")).isEqualTo(507);
+        assertThat(List.of(700, 701, 1_001))
+                .allMatch(size -> stranger.status("PUT", link + "/new?check&size=" + size) == 204);
+        assertThat(stranger.status("PUT", link + "/new?check&size=2000")).isEqualTo(507);
+        assertThat(stranger.write(link + "/new", "b".repeat(701))).isEqualTo(507);
+        assertThat(stranger.write(link + "/new", "b".repeat(700))).isEqualTo(201);
+    }
+
+    @Test
     void a_link_shows_nothing_outside_its_folder() {
         ada.write(FILES + "ada/hidden/shown/a", "inside");
         ada.write(FILES + "ada/hidden/b", "outside");
