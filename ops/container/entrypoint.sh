@@ -2,6 +2,9 @@
 # Starts the node in the container; with the argument "health", checks whether it is ready.
 set -eu
 
+# Kubernetes sets this variable to the address of a service named apidrive.
+if [[ ${APIDRIVE_PORT:-} == *://* ]]; then unset APIDRIVE_PORT; fi
+
 # With SHARD_KEY, behave like a Hifadhi container: listen on port 80, and refuse anonymous uploads.
 if [ -n "${SHARD_KEY:-}" ]; then
   export APIDRIVE_PORT=${APIDRIVE_PORT:-${HOST_PORT:-80}} APIDRIVE_PUBLIC_ACCESS=${APIDRIVE_PUBLIC_ACCESS:-read}

@@ -113,6 +113,10 @@ public final class NodeListener implements ServletContextListener {
     private void start(boolean isFailFast) {
         try {
             NodeConfig settings = config.get();
+            if (!settings.settings().ignoredVariables().isEmpty()) {
+                LOG.warn("These variables are ignored, because they are not settings of API Drive: {}",
+                        String.join(", ", settings.settings().ignoredVariables()));
+            }
             node = isFailFast ? Node.start(settings, settings.postgres().startTimeout()) : startWithRetries(settings);
             filter.open(node);
             started.complete(null);

@@ -12,9 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The text of every setting and where it came from. Unknown keys and unreadable files are collected as errors. */
+/**
+ * The text of every setting and where it came from. Unknown keys and unreadable files are collected as errors. Other
+ * programs write to the environment too, so an unknown variable is an error only if it resembles a setting.
+ */
 public final class Settings {
     /** The source of a value, highest precedence first. */
     public enum Origin { OPTION, ENVIRONMENT, FILE, DEFAULT }
@@ -38,6 +42,7 @@ public final class Settings {
 
     private final Map<Setting, Value> values = new EnumMap<>(Setting.class);
     private final List<String> errors = new ArrayList<>();
+    private final Set<String> ignoredVariables = new TreeSet<>();
     private final Set<Setting> joined = EnumSet.noneOf(Setting.class);  // those that the joined file has set
     private boolean hasHifadhiDefaults;
 
@@ -106,6 +111,11 @@ public final class Settings {
         return hasHifadhiDefaults;
     }
 
+    /** Returns the names of the variables that begin with APIDRIVE_, but neither are nor resemble a setting. */
+    public List<String> ignoredVariables() {
+        return List.copyOf(ignoredVariables);
+    }
+
     /** Returns messages for the operator about unknown keys and unreadable files. */
     List<String> errors() {
         return errors;
@@ -145,11 +155,22 @@ public final class Settings {
     }
 
     private void readVariable(String key, String text) {
-        if (Setting.isEnvironmentKey(key)) {
-            Setting.ofEnvironmentKey(key).ifPresentOrElse(
-                    setting -> put(setting, text, Origin.ENVIRONMENT),
-                    () -> errors.add(key + " in the environment is not a setting of API Drive"));
+        if (!Setting.isEnvironmentKey(key) || key.equals(ForeignVariables.OF_CLIENT)) {
+            return;
         }
+        if (ForeignVariables.isServiceAddress(key, text)) {
+            ignoredVariables.add(key);
+            return;
+        }
+        Setting.ofEnvironmentKey(key).ifPresentOrElse(setting -> put(setting, text, Origin.ENVIRONMENT),
+                () -> readUnknownVariable(key));
+    }
+
+    private void readUnknownVariable(String key) {
+        ForeignVariables.nearMiss(key).ifPresentOrElse(
+                meant -> errors.add(key + " in the environment is not a setting of API Drive; did you mean "
+                        + meant.environmentKey() + "?"),
+                () -> ignoredVariables.add(key));
     }
 
     private void readProperty(String key, String text) {

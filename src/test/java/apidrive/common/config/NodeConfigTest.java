@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,7 +95,7 @@ class NodeConfigTest {
     void reports_all_invalid_and_unknown_settings_at_once() throws IOException {
         Files.writeString(folder.resolve("apidrive.properties"), "colour = blue\n");
         options.setProperty("apidrive.shape", "round");
-        Map<String, String> environment = Map.of("APIDRIVE_SMELL", "sweet", "APIDRIVE_PORT", "65536",
+        Map<String, String> environment = Map.of("APIDRIVE_SLOTZ", "sweet", "APIDRIVE_PORT", "65536",
                 "APIDRIVE_SLOTS", "many", "APIDRIVE_LIFETIME", "3 days", "APIDRIVE_URL", "ftp://example.org",
                 "APIDRIVE_TRUSTED_PROXIES", "10.0.0.0/8, example.org", "APIDRIVE_CACHE_BYTES", "5 apples",
                 "APIDRIVE_JDBC_URL", "jdbc:mysql://db", "APIDRIVE_JDBC_PASSWORD_FILE",
@@ -103,10 +104,42 @@ class NodeConfigTest {
         assertThatThrownBy(() -> ConfigReader.read(Settings.of(options, environment)))
                 .isInstanceOfSatisfying(ConfigException.class, failure -> {
                     assertThat(failure.errors()).hasSize(11);
-                    assertThat(failure.getMessage()).contains("colour", "apidrive.shape", "APIDRIVE_SMELL",
+                    assertThat(failure.getMessage()).contains("colour", "apidrive.shape", "APIDRIVE_SLOTZ",
                             "APIDRIVE_PORT", "APIDRIVE_SLOTS", "APIDRIVE_LIFETIME", "APIDRIVE_URL", "example.org",
                             "APIDRIVE_CACHE_BYTES", "APIDRIVE_JDBC_URL", "APIDRIVE_JDBC_PASSWORD_FILE");
                 });
+    }
+
+    @Test
+    void starts_among_the_variables_of_kubernetes_and_other_programs() {
+        Map<String, String> environment = new HashMap<>();
+        for (String service : List.of("APIDRIVE", "APIDRIVE_DB", "APIDRIVE_DIRECTORY", "APIDRIVE_MEMBER")) {
+            Map.of("_SERVICE_HOST", "10.0.0.1", "_SERVICE_PORT", "80", "_SERVICE_PORT_HTTP", "80",
+                    "_PORT", "tcp://10.0.0.1:80", "_PORT_80_TCP", "tcp://10.0.0.1:80", "_PORT_80_TCP_PROTO", "tcp",
+                    "_PORT_80_TCP_PORT", "80", "_PORT_80_TCP_ADDR", "10.0.0.1")
+                    .forEach((suffix, text) -> environment.put(service + suffix, text));
+        }
+        List.of("WAR", "HOME", "VERSION", "OPTS", "TOKEN").forEach(name -> environment.put("APIDRIVE_" + name, "a"));
+
+        Settings settings = Settings.of(options, environment);
+
+        assertThat(ConfigReader.read(settings).serve().port()).isEqualTo(8080);
+        assertThat(settings.ignoredVariables()).hasSameElementsAs(environment.keySet());
+    }
+
+    @Test
+    void the_variable_of_the_client_is_neither_an_error_nor_a_warning() {
+        Settings settings = Settings.of(options, Map.of("APIDRIVE_SECRET_FILE", "secret"));
+
+        assertThat(ConfigReader.read(settings).settings().ignoredVariables()).isEmpty();
+    }
+
+    @Test
+    void a_misspelled_variable_is_an_error_that_names_the_setting() {
+        Map.of("SLOT", "SLOTS", "PROT", "PORT", "jdbc-url", "JDBC_URL", "PUBLIC_ACESS", "PUBLIC_ACCESS",
+                "TRUSTED_PROXYS", "TRUSTED_PROXIES", "JDBC_PASSWORD", "JDBC_PASSWORD_FILE").forEach((wrong, right) ->
+                assertThatThrownBy(() -> ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_" + wrong, "1"))))
+                        .hasMessageContainingAll("APIDRIVE_" + wrong, "APIDRIVE_" + right + "?"));
     }
 
     @Test
