@@ -34,6 +34,8 @@ import apidrive.directory.PathLookup;
 import apidrive.directory.Trash;
 import apidrive.directory.s3.MultipartRows;
 import apidrive.drive.Services;
+import apidrive.http.route.Route;
+import apidrive.http.route.RouteTable;
 import apidrive.object.BlockStream;
 import apidrive.object.ContentKey;
 import apidrive.object.read.OpenObject;
@@ -76,7 +78,7 @@ class PackagesTest {
                     .and(not(resideInAnyPackage("apidrive.app.*", "apidrive.client..", "apidrive.common..")))
                     .or(resideInAPackage("apidrive.common.sql"))
                     .and(not(belongToAnyOf(AdminAccess.class, KeyReplacement.class, DirectoryRestore.class,
-                            DirectoryTool.class))));
+                            DirectoryTool.class, RouteTable.class, Route.class))));
 
     /** Only values of the lower layers may pass, and the guarded HTTP client with which dtfc calls its peers. */
     @ArchTest

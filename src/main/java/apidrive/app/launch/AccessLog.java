@@ -1,12 +1,13 @@
 package apidrive.app.launch;
 
+import apidrive.http.route.Route;
+import apidrive.http.route.RouteTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.RequestLog;
@@ -17,13 +18,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs one line per request: client, time, request, status, size of both bodies, and duration. Omits ids and query
- * strings, because an id is enough to download its data.
+ * Logs one line per request: client, time, request, status, size of both bodies, and duration. Of the path it shows
+ * only the row of the {@link RouteTable}, because names are private, and an id is enough to download its data.
  */
 final class AccessLog extends ContainerLifeCycle implements RequestLog {
     private static final Logger LOG = LoggerFactory.getLogger(AccessLog.class);
-    private static final Pattern ID = Pattern.compile("[0-9A-Fa-f-]{32,}");
-    private static final Pattern BLOB = Pattern.compile("^(/sos)?/+(blob|fetch|s|api/drive/files)/.*");
     private static final String HIDDEN = "...";
     private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -41,7 +40,7 @@ final class AccessLog extends ContainerLifeCycle implements RequestLog {
         try {
             writer.write(String.format(Locale.ROOT, "%s %s \"%s %s %s\" %d received=%d sent=%d took=%.3f",
                     Request.getRemoteAddr(request), Instant.now().truncatedTo(ChronoUnit.MILLIS),
-                    request.getMethod(), isS3 ? "/s3/" + HIDDEN : redact(request.getHttpURI().getPath()),
+                    request.getMethod(), isS3 ? "/s3/" + HIDDEN : route(request.getHttpURI().getPath()),
                     request.getConnectionMetaData().getHttpVersion().asString(), response.getStatus(),
                     Request.getContentBytesRead(request), Response.getContentBytesWritten(response),
                     (System.nanoTime() - request.getBeginNanoTime()) / NANOS));
@@ -50,7 +49,19 @@ final class AccessLog extends ContainerLifeCycle implements RequestLog {
         }
     }
 
-    private static String redact(String path) {
-        return path == null ? "-" : ID.matcher(BLOB.matcher(path).replaceFirst("$1/$2/" + HIDDEN)).replaceAll(HIDDEN);
+    /** The result is made of constants: it contains no character that the client chose. */
+    private static String route(String path) {
+        if (path == null) {
+            return "-";
+        }
+        Route row = RouteTable.rows().stream()
+                .filter(one -> one.server() == Route.Server.PROTOCOL && path.startsWith(prefix(one) + "/"))
+                .findFirst().orElseGet(() -> RouteTable.find(path));
+        return row.path().endsWith("/*") && path.length() > prefix(row).length() + 1 ? prefix(row) + "/" + HIDDEN
+                : prefix(row);
+    }
+
+    private static String prefix(Route row) {
+        return row.path().replace("/*", "");
     }
 }

@@ -15,8 +15,8 @@ public enum Setting {
     DATA("~/.apidrive", "The node's own folder, with its keys, the embedded PostgreSQL and its passwords"),
     HOST("127.0.0.1", "Address that `serve` listens on; 0.0.0.0 for all addresses of the machine"),
     PORT("8080", "Port that `serve` listens on, 1 to 65535; 0 for any free one"),
-    ACCESS_LOG("", "File in which `serve` logs each request, without ids and query strings; if the name contains "
-            + "yyyy_mm_dd, it is rotated daily and kept for 31 days; empty: none"),
+    ACCESS_LOG("", "File in which `serve` logs each request, without names, ids and query strings; if the name "
+            + "contains yyyy_mm_dd, it is rotated daily and kept for 31 days; empty: none"),
     URL("", "URL at which others reach this node, http or https; empty: http://localhost:PORT"),
     ZONE("default", "Where this node is, such as a rack or a site: 1 to 64 letters, digits, . _ -; copies of a "
             + "chunk are spread over zones"),

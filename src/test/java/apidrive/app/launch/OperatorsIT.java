@@ -60,7 +60,7 @@ class OperatorsIT {
     }
 
     @Test
-    void logs_requests_without_ids_or_secrets_and_needs_no_external_program() throws Exception {
+    void logs_requests_without_names_or_ids_and_needs_no_external_program() throws Exception {
         Path log = folder.resolve("access.log");
         try (TestDatabase database = TestDatabase.withPartitions();
              WarProcess node = WarProcess.start(List.of("/usr/bin/env", "PATH=/nonexistent"), folder.resolve("log"),
@@ -74,16 +74,17 @@ class OperatorsIT {
             send("GET", url, "/sos/fetch/" + hash("SHA-1", data) + ".txt", null);
             send("GET", url, "/blob/nothing", null);
             send("GET", url, "/api/drive/object/" + "0".repeat(8) + "-1111-8111-8111-" + "0".repeat(12), null);
-            await().untilAsserted(() -> assertThat(Files.readAllLines(log)).hasSize(5));
+            for (String path : List.of("/dav/ada/diary", "/api/v1/me/files/by-path:/diary:",
+                    "/api/v1/download/a@diary", "/api/drive/%66iles/ada/diary", "/api/drive/slots")) {
+                send("GET", url, path, null);
+            }
+            await().untilAsserted(() -> assertThat(Files.readAllLines(log)).hasSize(10));
             List<String> lines = Files.readAllLines(log);
-            String prefix = "127\\.0\\.0\\.1 \\d{4}-\\d\\d-\\d\\dT[0-9:.]*Z ";
-            assertThat(lines.get(0)).matches(prefix
-                    + "\"PUT /dtfc/note\\.txt HTTP/1\\.1\" 200 received=6 sent=\\d{3} took=\\d+\\.\\d{3}");
-            assertThat(lines.get(1))
-                    .matches(prefix + "\"GET /\\.\\.\\./nopeerload HTTP/1\\.1\" 200 received=0 sent=6 took=.*");
-            assertThat(lines.get(2)).matches(prefix + "\"GET /sos/fetch/\\.\\.\\. HTTP/1\\.1\" 200 .*");
-            assertThat(lines.get(3)).matches(prefix + "\"GET /blob/\\.\\.\\. HTTP/1\\.1\" 404 .*");
-            assertThat(lines.get(4)).matches(prefix + "\"GET /api/drive/object/\\.\\.\\. HTTP/1\\.1\" 404 .*");
+            assertThat(lines).anyMatch(line -> line.matches("127\\.0\\.0\\.1 \\d{4}-\\d\\d-\\d\\dT[0-9:.]*Z "
+                    + "\"PUT /dtfc/\\.\\.\\. HTTP/1\\.1\" 200 received=6 sent=\\d{3} took=\\d+\\.\\d{3}"));
+            assertThat(lines.stream().map(line -> line.split(" ")[3])).containsExactlyInAnyOrder("/dtfc/...", "/...",
+                    "/sos/...", "/...", "/api/drive/object/...", "/dav/...", "/api/...", "/api/...", "/api/...",
+                    "/api/drive/slots");
             assertReturnsFileAndMetadata(url);
         }
     }
