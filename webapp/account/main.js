@@ -6,6 +6,7 @@ import { faceTile, icon } from '../shared/icons.js';
 import { router, errorCard } from '../shared/parts.js';
 import { loadSession, missingDirectory, signOut } from '../shared/session.js';
 import { consentForm } from './consent.js';
+import { restorePlace } from './provider-trip.js';
 import { passwordLinkForm, providerFailure, registrationForm, signInForm } from './sign-in.js';
 import { apps } from './views/apps.js';
 import { security } from './views/security.js';
@@ -85,4 +86,5 @@ async function leave() {
 }
 
 byId('sign-out').addEventListener('click', leave);
+restorePlace();
 show();

@@ -5,6 +5,7 @@ import { VERBATIM, field, form, nameField, newPasswordField, submit } from '../s
 import { drive, withMessages, send } from '../shared/http.js';
 import { pageCard } from '../shared/parts.js';
 import { signIn, startSession } from '../shared/session.js';
+import { rememberPlace, returnAddress } from './provider-trip.js';
 
 const ASK_AGAIN = 'Ask your administrator for a new one.';
 
@@ -21,9 +22,10 @@ export async function signInForm(session, done) {
 
 /** After a provider has been asked, the browser comes back to this address. */
 function providerLinks(providers) {
-  const query = new URLSearchParams({ next: location.pathname + location.hash });
+  const query = new URLSearchParams({ next: returnAddress() });
   return el('div', { class: 'providers' }, el('p', {}, 'Or sign in with'),
-    providers.map(({ Name, Url }) => el('a', { class: 'button', href: `${Url}?${query}` }, Name)));
+    providers.map(({ Name, Url }) =>
+      el('a', { class: 'button', href: `${Url}?${query}`, click: rememberPlace }, Name)));
 }
 
 /** Explains why a cloud account could not be connected, or did not sign the visitor in. */

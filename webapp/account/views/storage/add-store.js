@@ -6,6 +6,7 @@ import { el } from '../../../shared/dom.js';
 import { button, field, form, openDialog, submit, VERBATIM } from '../../../shared/forms.js';
 import { drive, send } from '../../../shared/http.js';
 import { icon, iconTile } from '../../../shared/icons.js';
+import { rememberPlace, returnAddress } from '../../provider-trip.js';
 
 const ROOT = new URL('../../../', import.meta.url).href;
 const CLOUDS = drive('storage/clouds');
@@ -74,8 +75,8 @@ const choice = (picture, label, click) => el('button', { type: 'button', class: 
 
 /** Goes to the provider for consent. The server sends the browser back to this page. */
 function connect({ Url }, { Space, IsShared }) {
-  const query = new URLSearchParams({ ...IsShared ? { shared: true } : { space: Space },
-    next: location.pathname + location.hash });
+  const query = new URLSearchParams({ ...IsShared ? { shared: true } : { space: Space }, next: returnAddress() });
+  rememberPlace();
   location.assign(`${Url}?${query}`);
 }
 

@@ -327,6 +327,8 @@ class CloudAccountsIT {
             browser.open(URI.create(url + "/account/#security"));
             assertThat(browser.violations()).isEmpty();
             browser.screenshot("sign-in-providers");
+            assertThat(browser.driver.findElement(By.linkText("Dropbox")).getDomAttribute("href"))
+                    .as("a fragment can have names from an encrypted space").doesNotContain("security");
             consent(browser, () -> browser.click(By.linkText("Dropbox")));
             browser.await("the explanation", () -> text(browser).contains("No account here signs in"));
 
