@@ -47,8 +47,10 @@ import apidrive.http.route.ConfirmationFilter;
 import apidrive.http.route.Dispatcher;
 import apidrive.http.route.ExactPathFilter;
 import apidrive.http.route.Handler;
+import apidrive.http.route.HostFilter;
 import apidrive.http.route.Protocol;
 import apidrive.http.route.ProtocolFilter;
+import apidrive.http.route.UploadedScriptFilter;
 import apidrive.legacy.original.StoreRetrieveHandler;
 import jakarta.servlet.Filter;
 import org.slf4j.Logger;
@@ -294,11 +296,13 @@ public final class Node implements AutoCloseable {
         List<Filter> all = new ArrayList<>();
         all.add(new SlowClientFilter(context.config(), traffic.addresses()));
         all.add(new AbortedResponseFilter());
-        all.add(new ExactPathFilter());
-        all.add(wipedDisk);
+        all.add(new HostFilter(context.config(), traffic.addresses()));
         ProtocolFilter protocols = new ProtocolFilter(drive.protocols(), context.config().protocols(),
                 PageFilter::wantsPage, access.authenticator(), traffic.metrics());
+        all.add(new ExactPathFilter(protocols));
+        all.add(wipedDisk);
         all.add(new CorsFilter(context.config().access().corsOrigins(), protocols::route, traffic.metrics()));
+        all.add(new UploadedScriptFilter(protocols::route));
         if (!context.directory().isFullNode()) {
             all.add(new StorageNodeFilter(protocols, new ServingNodes(network.view()), traffic.metrics()));
         }

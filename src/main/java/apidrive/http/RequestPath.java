@@ -16,7 +16,7 @@ public final class RequestPath {
                 || path.startsWith(route) && path.charAt(route.length()) == '/');
     }
 
-    /** Returns the path as the client sent it: not decoded, and with any dot segments. */
+    /** Returns the path as the client sent it, not decoded. */
     public static String literal(HttpServletRequest request) {
         return request.getRequestURI().substring(request.getContextPath().length());
     }

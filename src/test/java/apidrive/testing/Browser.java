@@ -60,7 +60,7 @@ public class Browser implements AutoCloseable {
         options.addArguments("--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run",
                 "--disable-background-networking", "--disable-component-update", "--disable-sync", "--hide-scrollbars",
                 "--disable-dev-shm-usage", "--force-prefers-reduced-motion",
-                "--host-resolver-rules=MAP drive.test 127.0.0.1",
+                "--host-resolver-rules=MAP drive-test 127.0.0.1",
                 "--disable-features=BackForwardCache");  // leaving a page ends its requests
         driver = new ChromeDriver(new ChromeDriverService.Builder().usingDriverExecutable(DRIVER).build(), options);
         driver.executeCdpCommand("Browser.setDownloadBehavior",

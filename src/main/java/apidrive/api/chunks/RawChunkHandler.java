@@ -134,6 +134,7 @@ public final class RawChunkHandler implements Handler {
     }
 
     private static Answer withHeaders(int status, String tag) {
-        return Answer.of(status).with("ETag", tag).with("Accept-Ranges", "bytes").with("Cache-Control", CACHE_CONTROL);
+        return Answer.of(status).with("ETag", tag).with("Accept-Ranges", "bytes").with("Cache-Control", CACHE_CONTROL)
+                .with("X-Content-Type-Options", "nosniff");
     }
 }

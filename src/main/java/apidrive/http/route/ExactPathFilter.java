@@ -3,6 +3,7 @@ package apidrive.http.route;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.io.IOException;
+import java.util.regex.Pattern;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.http.FileUrl;
@@ -17,12 +18,27 @@ import jakarta.servlet.http.HttpServletResponse;
 /**
  * Gives all routes the path exactly as the client sent it in the request line. Containers and JAX-RS cut a name
  * at a semicolon, so that {@code DELETE report;old} would delete {@code report}. Tomcat may leave {@code %25} encoded.
+ *
+ * <p>Refuses the segments {@code .} and {@code ..}, which containers, proxies and routes resolve in different ways.
  */
 public final class ExactPathFilter extends HttpFilter {
+    /** Containers drop what follows a semicolon, so the name {@code ..;a} must be sent as {@code ..%3Ba}. */
+    private static final Pattern DOT_SEGMENT = Pattern.compile("(?i)(?:/|%2f)(?:\\.|%2e){1,2}(?:/|%2f|;|$)");
+
+    private final transient ProtocolFilter protocols;
+
+    public ExactPathFilter(ProtocolFilter protocols) {
+        this.protocols = protocols;
+    }
+
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         String uri = request.getRequestURI();
+        if (DOT_SEGMENT.matcher(uri).find()) {
+            protocols.refusal(MALFORMED.because("'.' and '..' cannot be segments of a path"), request).write(response);
+            return;
+        }
         HttpServletRequest exact;
         try {
             exact = uri.contains(";") || uri.contains("%25") ? new ExactRequest(request) : request;

@@ -172,7 +172,7 @@ class EncryptedPagesIT extends PageFixture {
 
     @Test
     void says_that_encryption_needs_https() {
-        signInAsNew("otto", URI.create(node.uri("/account/").toString().replaceFirst("//[^:]+", "//drive.test")));
+        signInAsNew("otto", URI.create(node.uri("/account/").toString().replaceFirst("//[^:]+", "//drive-test")));
         browser.click("Encrypt this space");
 
         browser.awaitText("only on a page that comes over https");

@@ -142,7 +142,7 @@ class PageIT extends PageFixture {
 
     @Test
     void chunks_are_verified_without_web_crypto() throws IOException {
-        browser.open(URI.create(node.uri("/").toString().replace("127.0.0.1", "drive.test")));
+        browser.open(URI.create(node.uri("/").toString().replace("127.0.0.1", "drive-test")));
         assertThat(browser.driver.executeScript("return String(crypto.subtle)")).isEqualTo("undefined");
         Path file = file("plain.bin", 5_000_000, 10);
         browser.rememberOffers();

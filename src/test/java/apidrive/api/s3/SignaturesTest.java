@@ -164,6 +164,17 @@ class SignaturesTest {
     }
 
     @Test
+    void a_browser_gets_no_object_as_a_script_but_other_clients_get_its_type() throws IOException {
+        new Call("PUT", "/s3/box/script").with("Content-Type", "text/javascript").body("alert(1)", "").send();
+
+        assertThat(new Call("GET", "/s3/box/script").send()).contains("Content-Type: text/javascript");
+        for (String query : List.of("", "?response-content-type=image/png,text/javascript")) {
+            assertThat(new Call("GET", "/s3/box/script" + query).with("Sec-Fetch-Dest", "script").send())
+                    .contains("Content-Type: text/plain").endsWith("alert(1)");
+        }
+    }
+
+    @Test
     void pages_of_any_origin_may_send_signed_requests() throws IOException {
         TestClient page = TestClient.of(node).with("Origin", "https://app.test");
 
@@ -269,7 +280,7 @@ class SignaturesTest {
 
         Call(String method, String target) {
             http = SdkHttpRequest.builder().method(SdkHttpMethod.fromValue(method))
-                    .uri(URI.create("https://drive.test").resolve(target));
+                    .uri(URI.create("https://localhost").resolve(target));
             body("", "");
         }
 

@@ -53,7 +53,7 @@ class DtfcLimitsTest {
         }
         try (TestNode node = TestNode.start()) {
             String hash = put(TestClient.of(node), "/a.txt", bytes("a"));
-            assertThat(raw(node, "GET /" + hash + " HTTP/1.1\r\nHost: files.example\r\n")).as("off by default")
+            assertThat(raw(node, "GET /" + hash + " HTTP/1.1\r\nHost: files\r\n")).as("off by default")
                     .startsWith("HTTP/1.1 200 ");
         }
     }
