@@ -83,6 +83,8 @@ public final class Credentials {
             throw FORBIDDEN.because("you have " + MAX_PER_ACCOUNT + " tokens, app passwords and keys; delete some");
         }
         lockSession(connection, session);
+        // Credentials that have ended do not count above, so they must not pile up until the job deletes them.
+        Sql.run(connection, DELETE_ENDED + " AND account = ?", draft.account().orElseThrow());
         Audit.recordSuccess(connection, actor, "create-" + draft.kind().text(), draft.name());
         return create(connection, draft);
     }

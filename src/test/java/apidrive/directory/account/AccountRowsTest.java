@@ -133,6 +133,17 @@ class AccountRowsTest {
     }
 
     @Test
+    void a_new_credential_deletes_those_that_have_ended() {
+        UUID session = signIn();
+        Credential.Draft ended = new Credential.Draft(Optional.of(ada), Credential.Kind.APP_PASSWORD, "brief", false,
+                Optional.of(Instant.EPOCH));
+
+        IntStream.range(0, 3).forEach(i -> new Credentials(runner).create(session, ended, ADA));
+
+        assertThat(database.number("SELECT count(*) FROM directory.credential")).isOne();
+    }
+
+    @Test
     void registration_ends_at_100000_accounts_but_invitations_do_not() {
         database.execute("""
                 INSERT INTO directory.account (name, display_name, is_group, is_administrator)
