@@ -42,8 +42,17 @@ public final class Bodies {
         }
     }
 
-    private static byte[] readUpTo(int maxBytes, InputStream body) throws IOException {
-        byte[] bytes = body.readNBytes(maxBytes + 1);
+    /** Reads at most {@code count} bytes. Throws MALFORMED if the body is truncated. */
+    static byte[] readStart(InputStream body, int count) {
+        try {
+            return body.readNBytes(count);
+        } catch (IOException e) {
+            throw MALFORMED.because("the body is truncated", e);
+        }
+    }
+
+    private static byte[] readUpTo(int maxBytes, InputStream body) {
+        byte[] bytes = readStart(body, maxBytes + 1);
         if (bytes.length > maxBytes) {
             throw tooLarge(maxBytes);
         }

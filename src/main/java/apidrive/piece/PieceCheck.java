@@ -14,7 +14,6 @@ import apidrive.common.fsck.Finding;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.NodeId;
-import apidrive.directory.s3.KeyListing.Page;
 import apidrive.directory.store.Piece;
 import apidrive.directory.store.Pieces;
 import apidrive.directory.store.ServerStripes;
@@ -25,7 +24,6 @@ import apidrive.directory.store.Stripe;
  * marks damaged pieces for the repair job. It leaves out members and clouds, where reading costs their owners money.
  */
 public record PieceCheck(ServerStripes stripes, Pieces pieces, StripeReader reader) implements Check {
-
     private static final int PAGE = 16;  // stripes: 96 MiB with 4 + 2 pieces
 
     @Override

@@ -1,11 +1,10 @@
 package apidrive.api.accounts;
 
-import java.util.List;
-
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.account.Identity;
 import apidrive.directory.s3.Multiparts;
+import apidrive.http.DocumentWriter;
 import apidrive.http.Fields;
 import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;
@@ -15,6 +14,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.StreamingOutput;
 
 /** The unfinished S3 multipart uploads in the caller's own space. */
 @Path("/api/drive/account/uploads")
@@ -29,11 +29,11 @@ public final class UnfinishedUploadResource {
     }
 
     @GET
-    public List<Document> list(@Context HttpServletRequest request) {
-        return uploads.unfinished(space(request), authenticator.requireCaller(request)).stream()
+    public StreamingOutput list(@Context HttpServletRequest request) {
+        return DocumentWriter.stream(uploads.unfinished(space(request), authenticator.requireCaller(request))
                 .map(one -> new Document().with("Id", one.id().toString()).with("Path", one.key().path().toString())
-                        .with("Size", one.size()).with("CreatedAt", one.createdAt()).with("EndsAt", one.endsAt()))
-                .toList();
+                        .with("Size", one.size()).with("CreatedAt", one.createdAt()).with("EndsAt", one.endsAt())),
+                request);
     }
 
     @DELETE

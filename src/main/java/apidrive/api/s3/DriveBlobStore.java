@@ -2,7 +2,6 @@ package apidrive.api.s3;
 
 import java.io.InputStream;
 import java.util.List;
-import java.util.regex.Pattern;
 
 import apidrive.directory.Bucket;
 import apidrive.directory.s3.Buckets;
@@ -51,11 +50,6 @@ import software.amazon.awssdk.services.s3.model.UploadPartResponse;
 
 /** The storage that S3Proxy calls during one request. It only delegates, because this interface changes often. */
 final class DriveBlobStore implements BlobStore {
-
-    /** S3Proxy refuses requests for other names, so such folders are not listed. */
-    private static final Pattern BUCKET_NAME =
-            Pattern.compile("(?!(\\d{1,3}\\.){3}\\d{1,3}$)\\p{Alnum}[\\w.-]{1,253}[\\w-]");
-
     private final S3Call call;
     private final Buckets buckets;
     private final ObjectReads reads;
@@ -78,10 +72,7 @@ final class DriveBlobStore implements BlobStore {
 
     @Override
     public ListBucketsResponse list() {
-        return ListBucketsResponse.builder().buckets(buckets.list(call.space(), call.caller()).stream()
-                .filter(folder -> BUCKET_NAME.matcher(folder.name()).matches())
-                .map(folder -> software.amazon.awssdk.services.s3.model.Bucket.builder().name(folder.name())
-                        .creationDate(folder.modifiedAt()).build()).toList()).build();
+        throw new IllegalStateException("BucketListings answers this request");
     }
 
     @Override
@@ -229,7 +220,7 @@ final class DriveBlobStore implements BlobStore {
 
     @Override
     public List<software.amazon.awssdk.services.s3.model.MultipartUpload> listMultipartUploads(String bucket) {
-        return uploads.list(bucket);
+        throw new IllegalStateException("BucketListings answers this request");
     }
 
     @Override

@@ -2,11 +2,10 @@ package apidrive.api.s3;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.reflect.Proxy;
 
 import apidrive.api.s3.request.S3Request;
-import apidrive.http.Bodies;
+import apidrive.http.LargeBodies;
 import jakarta.servlet.http.HttpServletRequest;
 import org.gaul.s3proxy.AccessGrant;
 import org.gaul.s3proxy.S3ProxyHandler;
@@ -21,9 +20,11 @@ final class Handler {
     private final ThreadLocal<BlobStore> current = new ThreadLocal<>();
     /** Authentication, virtual hosts, chunks and CORS are switched off. */
     private final S3ProxyHandler s3Proxy;
+    private final LargeBodies bodies;
 
     /** The constructor of S3Proxy's handler needs a store, but the handler never uses it. */
-    Handler() {
+    Handler(LargeBodies bodies) {
+        this.bodies = bodies;
         BlobStore unused = (BlobStore) Proxy.newProxyInstance(BlobStore.class.getClassLoader(),
                 new Class<?>[] {BlobStore.class}, (store, method, arguments) -> {
                     throw new IllegalStateException("S3Proxy used its default store");
@@ -37,12 +38,17 @@ final class Handler {
             throws IOException {
         // An XML parser may stop before the end of the body, where the digests are checked.
         boolean isStreamed = request.isUpload() && request.body().length().orElse(-1) != 0;
-        InputStream body = isStreamed ? request.body()
-                : new ByteArrayInputStream(Bodies.read(request.body(), -1, MAX_XML_BYTES));
         HandlerRequest translated = new HandlerRequest(http, request);
         current.set(store);
         try {
-            s3Proxy.doHandle(translated, translated, response, body, null);
+            if (isStreamed) {
+                s3Proxy.doHandle(translated, translated, response, request.body(), null);
+            } else {
+                bodies.read(request.body(), MAX_XML_BYTES, body -> {
+                    s3Proxy.doHandle(translated, translated, response, new ByteArrayInputStream(body), null);
+                    return null;
+                });
+            }
         } finally {
             current.remove();
         }

@@ -32,6 +32,9 @@ record ListedPart(int number, String md5, Map<String, String> checksum) {
                     throw new S3ProxyException(S3ErrorCode.INVALID_PART_ORDER);
                 }
                 parts.put(part.number(), part);
+                if (parts.size() > MultipartUploads.MAX_PARTS) {
+                    throw new S3ProxyException(S3ErrorCode.INVALID_PART);
+                }
             }
         } catch (XMLStreamException | NumberFormatException e) {
             throw new S3ProxyException(S3ErrorCode.MALFORMED_X_M_L, e);

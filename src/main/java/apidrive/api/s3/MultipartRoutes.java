@@ -3,10 +3,7 @@ package apidrive.api.s3;
 import static apidrive.api.s3.Xml.element;
 
 import java.io.IOException;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -15,7 +12,7 @@ import apidrive.api.s3.request.S3Request;
 import apidrive.directory.s3.KeyVersion;
 import apidrive.directory.s3.Multipart;
 import apidrive.directory.s3.Multiparts;
-import apidrive.http.Bodies;
+import apidrive.http.LargeBodies;
 import jakarta.servlet.http.HttpServletRequest;
 import org.gaul.s3proxy.checksum.FlexChecksum;
 import org.gaul.s3proxy.checksum.MpuChecksums;
@@ -26,9 +23,6 @@ import org.gaul.s3proxy.checksum.MpuChecksums;
  */
 record MultipartRoutes(S3Storage storage, S3Call call, String objectUrl, HandlerResponse response) {
     private static final int MAX_LISTED = 1_000;
-    /** Some clients need exactly three decimals. */
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     static boolean claims(S3Request request) {
         boolean isCopy = request.method().equals("PUT") && request.header(PartCopy.SOURCE_HEADER).isPresent();
@@ -36,21 +30,22 @@ record MultipartRoutes(S3Storage storage, S3Call call, String objectUrl, Handler
                 && (isCopy || List.of("GET", "POST").contains(request.method()));
     }
 
-    void answer(HttpServletRequest http) throws IOException {
-        byte[] body = Bodies.read(call.request().body(), -1, Handler.MAX_XML_BYTES);
+    void answer(HttpServletRequest http, LargeBodies bodies) throws IOException {
+        List<ListedPart> listed = bodies.read(call.request().body(), Handler.MAX_XML_BYTES,
+                body -> call.request().method().equals("POST") ? ListedPart.parse(body) : List.of());
         new SlowAnswer(http, response).send(onProgress -> switch (call.request().method()) {
             case "GET" -> listParts();
             case "PUT" -> copyPart(onProgress);
-            default -> complete(ListedPart.parse(body), onProgress);
+            default -> complete(listed, onProgress);
         });
     }
 
     private String listParts() {
         int after = call.request().number("part-number-marker").orElse(0);
         int limit = Math.min(MAX_LISTED, call.request().number("max-parts").orElse(MAX_LISTED));
-        Multiparts.WithParts stored = new MultipartUploads(storage, call).withParts();
+        Multiparts.WithParts stored = new MultipartUploads(storage, call).withParts(after, limit + 1);
         Multipart upload = stored.upload().requireUnfinished();
-        List<Multipart.Part> rest = stored.parts().stream().filter(part -> part.number() > after).toList();
+        List<Multipart.Part> rest = stored.parts();
         List<Multipart.Part> page = rest.subList(0, Math.min(limit, rest.size()));
         return Xml.root("ListPartsResult", bucketAndKey(), element("UploadId", upload.id()),
                 element("StorageClass", "STANDARD"), element("PartNumberMarker", after),
@@ -85,7 +80,7 @@ record MultipartRoutes(S3Storage storage, S3Call call, String objectUrl, Handler
     }
 
     private static String details(Multipart.Part part) {
-        return element("LastModified", TIME.format(part.storedAt())) + element("ETag", '"' + part.md5() + '"')
+        return element("LastModified", Xml.TIME.format(part.storedAt())) + element("ETag", '"' + part.md5() + '"')
                 + checksum(part.checksum());
     }
 

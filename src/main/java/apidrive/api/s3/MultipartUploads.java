@@ -5,7 +5,6 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -24,7 +23,6 @@ import org.gaul.s3proxy.checksum.FlexChecksum;
 import software.amazon.awssdk.checksums.SdkChecksum;
 import software.amazon.awssdk.services.s3.model.ChecksumType;
 import software.amazon.awssdk.services.s3.model.CreateMultipartUploadRequest;
-import software.amazon.awssdk.services.s3.model.MultipartUpload;
 import software.amazon.awssdk.services.s3.model.UploadPartResponse;
 
 /** Starts, lists and aborts multipart uploads, and stores their parts. */
@@ -38,14 +36,6 @@ record MultipartUploads(S3Storage storage, S3Call call) {
                 Optional.ofNullable(create.checksumAlgorithmAsString()),
                 create.checksumType() == ChecksumType.FULL_OBJECT);
         return storage.multiparts().start(key(), call.caller(), settings).id().toString();
-    }
-
-    List<MultipartUpload> list(String bucket) {
-        storage.buckets().get(call.space(), bucket, call.caller());
-        return storage.multiparts().unfinished(call.space(), call.caller()).stream()
-                .filter(upload -> upload.key().bucket().equals(bucket))
-                .map(upload -> MultipartUpload.builder().key(upload.key().key()).uploadId(upload.id().toString())
-                        .initiated(upload.createdAt()).build()).toList();
     }
 
     void abort() {
@@ -79,7 +69,12 @@ record MultipartUploads(S3Storage storage, S3Call call) {
 
     /** Returns the upload that the request names, which may be complete. */
     Multiparts.WithParts withParts() {
-        return storage.multiparts().getWithParts(key(), id(), call.caller());
+        return withParts(0, MAX_PARTS);
+    }
+
+    /** Returns the upload that the request names, with at most {@code limit} parts above a number. */
+    Multiparts.WithParts withParts(int after, int limit) {
+        return storage.multiparts().getWithParts(key(), id(), call.caller(), after, limit);
     }
 
     /** Returns the parameter {@code partNumber}. Throws MALFORMED. */

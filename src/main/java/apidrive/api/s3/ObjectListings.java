@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
+import apidrive.common.sql.Page;
 import apidrive.directory.Entry;
 import apidrive.directory.s3.KeyListing;
 import apidrive.directory.s3.KeyListing.Line;
-import apidrive.directory.s3.KeyListing.Page;
 import apidrive.directory.s3.KeyQuery;
 import apidrive.directory.s3.KeyVersion;
 import software.amazon.awssdk.services.s3.model.CommonPrefix;
@@ -32,7 +32,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 record ObjectListings(KeyListing listing, S3Call call) {
 
     ListObjectsResponse list(ListObjectsRequest request) {
-        Page<Entry> page = listing.objects(call.space(), request.bucket(), call.caller(),
+        Page<Line<Entry>> page = listing.objects(call.space(), request.bucket(), call.caller(),
                 query(request.prefix(), request.delimiter(), request.marker(), request.maxKeys()));
         return ListObjectsResponse.builder().contents(objects(page)).commonPrefixes(prefixes(page))
                 .nextMarker(page.continuesAfter().map(Line::name).orElse(null)).build();
@@ -40,19 +40,19 @@ record ObjectListings(KeyListing listing, S3Call call) {
 
     ListObjectsV2Response list(ListObjectsV2Request request) {
         String after = request.continuationToken() == null ? request.startAfter() : name(request.continuationToken());
-        Page<Entry> page = listing.objects(call.space(), request.bucket(), call.caller(),
+        Page<Line<Entry>> page = listing.objects(call.space(), request.bucket(), call.caller(),
                 query(request.prefix(), request.delimiter(), after, request.maxKeys()));
         return ListObjectsV2Response.builder().contents(objects(page)).commonPrefixes(prefixes(page))
                 .nextContinuationToken(page.continuesAfter().map(line -> token(line.name())).orElse(null)).build();
     }
 
     ListObjectVersionsResponse list(ListObjectVersionsRequest request) {
-        Page<KeyVersion> page = listing.versions(call.space(), request.bucket(), call.caller(),
+        Page<Line<KeyVersion>> page = listing.versions(call.space(), request.bucket(), call.caller(),
                 query(request.prefix(), request.delimiter(), request.keyMarker(), request.maxKeys()),
                 Optional.ofNullable(request.versionIdMarker()).filter(id -> !id.isEmpty()));
         List<ObjectVersion> versions = new ArrayList<>();
         List<DeleteMarkerEntry> markers = new ArrayList<>();
-        page.lines().forEach(line -> line.value().ifPresent(version -> {
+        page.items().forEach(line -> line.value().ifPresent(version -> {
             if (version.isDeleteMarker()) {
                 markers.add(DeleteMarkerEntry.builder().key(line.name()).versionId(version.id())
                         .isLatest(version.isLatest()).lastModified(version.modifiedAt()).build());
@@ -73,16 +73,16 @@ record ObjectListings(KeyListing listing, S3Call call) {
                 requireNonNullElse(after, ""), limit);
     }
 
-    private static List<S3Object> objects(Page<Entry> page) {
-        return page.lines().stream().flatMap(line -> line.value().stream())
+    private static List<S3Object> objects(Page<Line<Entry>> page) {
+        return page.items().stream().flatMap(line -> line.value().stream())
                 .map(entry -> S3Object.builder().key(entry.name()).lastModified(entry.modifiedAt())
                         .size(entry.version().map(file -> file.object().size()).orElse(0L))
                         .eTag(ObjectHeaders.entityTag(entry.version())).storageClass(ObjectStorageClass.STANDARD)
                         .build()).toList();
     }
 
-    private static List<CommonPrefix> prefixes(Page<?> page) {
-        return page.lines().stream().filter(line -> line.value().isEmpty())
+    private static <T> List<CommonPrefix> prefixes(Page<Line<T>> page) {
+        return page.items().stream().filter(line -> line.value().isEmpty())
                 .map(line -> CommonPrefix.builder().prefix(line.name()).build()).toList();
     }
 

@@ -19,6 +19,7 @@ import apidrive.directory.right.Caller;
 import apidrive.http.AbortedResponseFilter;
 import apidrive.http.Answer;
 import apidrive.http.Drives;
+import apidrive.http.LargeBodies;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.route.Protocol;
 import com.google.common.base.Suppliers;
@@ -33,8 +34,9 @@ public final class S3Protocol implements Protocol {
     private final Signatures signatures;
     private final Authenticator authenticator;
     private final Optional<String> domain;
+    private final LargeBodies bodies = new LargeBodies();
     /** Created on first use, because it loads hundreds of classes. */
-    private final Supplier<Handler> handler = Suppliers.memoize(Handler::new);
+    private final Supplier<Handler> handler = Suppliers.memoize(() -> new Handler(bodies));
 
     /** {@code domain} is the setting APIDRIVE_S3_DOMAIN. */
     public S3Protocol(Drives drives, S3Storage storage, AccessKeys keys, Authenticator authenticator,
@@ -119,9 +121,13 @@ public final class S3Protocol implements Protocol {
             new Tagging(storage, call).answer(response);
             return;
         }
+        if (BucketListings.claims(request)) {
+            new BucketListings(storage, call, response).answer();
+            return;
+        }
         if (MultipartRoutes.claims(request)) {
             String url = S3Address.of(http, domain).url(authenticator.isSecure(http));
-            new MultipartRoutes(storage, call, url, response).answer(http);
+            new MultipartRoutes(storage, call, url, response).answer(http, bodies);
             return;
         }
         try (DriveBlobStore store = new DriveBlobStore(storage, call, response)) {

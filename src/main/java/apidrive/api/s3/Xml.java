@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static javax.xml.stream.XMLStreamConstants.START_ELEMENT;
 
 import java.io.StringReader;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
@@ -15,6 +18,12 @@ import com.google.common.xml.XmlEscapers;
 /** Reads and writes the small XML documents that do not pass through S3Proxy. */
 final class Xml {
     static final String DECLARATION = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
+    /** Some clients need exactly three decimals. */
+    static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX", Locale.ROOT).withZone(ZoneOffset.UTC);
+    static final String NAMESPACE = "http://s3.amazonaws.com/doc/2006-03-01/";
+
+    private static final int MAX_CHILDREN = 32;  // more than any element of S3 has
 
     private Xml() {
     }
@@ -31,14 +40,16 @@ final class Xml {
         Map<String, String> children = new HashMap<>();
         while (xml.nextTag() == START_ELEMENT) {
             children.put(xml.getLocalName(), xml.getElementText());
+            if (children.size() > MAX_CHILDREN) {
+                throw new XMLStreamException("an element has too many children");
+            }
         }
         return children;
     }
 
     /** Returns a root element in S3's namespace. */
     static String root(String name, String... elements) {
-        return "<%1$s xmlns=\"http://s3.amazonaws.com/doc/2006-03-01/\">%2$s</%1$s>".formatted(name,
-                String.join("", elements));
+        return "<%1$s xmlns=\"%2$s\">%3$s</%1$s>".formatted(name, NAMESPACE, String.join("", elements));
     }
 
     /** Returns an element with the escaped text of {@code value}. */

@@ -2,11 +2,14 @@ package apidrive.directory.s3;
 
 import static apidrive.common.problem.Problem.FOLDER_NOT_EMPTY;
 
-import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
+import apidrive.common.sql.Page;
+import apidrive.common.sql.PageBuilder;
+import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.directory.Action;
 import apidrive.directory.Bucket;
@@ -19,9 +22,11 @@ import apidrive.directory.right.Right;
 
 /** Creates, lists and deletes S3 buckets. Methods throw BUCKET_NOT_FOUND and FORBIDDEN. Thread-safe. */
 public final class Buckets {
-    private static final String ALL = """
+    private static final String PAGE = """
             SELECT left(key, -1), created_at FROM directory.entry
-             WHERE space = ? AND parent = ? AND version IS NULL AND entry = COALESCE(?::bigint, entry) ORDER BY key""";
+             WHERE space = ? AND parent = ? AND right(key, 1) = '/' AND entry = COALESCE(?::bigint, entry)
+               AND key > ? AND starts_with(key, ?)
+             ORDER BY key LIMIT ?""";
     private static final String SET_VERSIONING =
             "UPDATE directory.entry SET versioning = ? WHERE space = ? AND entry = ?";
 
@@ -33,15 +38,21 @@ public final class Buckets {
         this.database = database;
     }
 
-    /** Returns the folders at the top of a space; for a caller that is limited to a folder, the one on its path. */
-    public List<Entry> list(String space, Caller caller) {
-        return database.inSnapshot(connection -> {
+    /**
+     * Returns the folders at the top of a space, page by page; for a caller that is limited to a folder, the one on
+     * its path. Their {@linkplain Entry#path paths} begin with {@code prefix}, and sort behind {@code after}.
+     */
+    public Stream<Entry> list(String space, Caller caller, String prefix, String after) {
+        FilePath.requireCharacters(prefix + after);
+        return Page.stream(last -> database.inSnapshot(connection -> {
             PathLookup.Found start = PathLookup.require(connection,
                     caller.limit().path().orElse(FilePath.parse(space, "")), caller);
             Long only = start.path().isTop() ? null : start.entries().get(1);
-            return Sql.rows(connection, ALL, row -> new Entry(row.getString(1), Instants.instant(row, 2),
-                    Optional.empty()), start.space(), start.entries().get(0), only);
-        });
+            PageBuilder<Entry> page = new PageBuilder<>(PageLimit.STREAMED, Entry::textBytes);
+            return page.read(connection, PAGE, row -> new Entry(row.getString(1), Instants.instant(row, 2),
+                    Optional.empty()), start.space(), start.entries().get(0), only,
+                    last.map(Entry::path).orElse(after), prefix, page.wanted());
+        }));
     }
 
     public Bucket get(String space, String name, Caller caller) {
@@ -77,7 +88,8 @@ public final class Buckets {
         directory.run(Action.DELETE, path, caller, change -> {
             Bucket bucket = Bucket.require(change.connection(), space, name, caller, Right.DELETE);
             PathLookup.find(change.connection(), path, caller).require(Right.DELETE);
-            if (!new KeyWalk(change.connection(), bucket, new KeyQuery("", "", "", 1)).withDeleted().isEmpty()) {
+            if (!new KeyWalk(change.connection(), bucket, new KeyQuery("", "", "", 1)).withDeleted().items()
+                    .isEmpty()) {
                 throw FOLDER_NOT_EMPTY.because("the bucket still has objects, versions or delete markers");
             }
             change.moveToTrash(change.target(path), change.now());  // TrashCleanupJob also deletes empty subfolders

@@ -35,12 +35,14 @@ record KeyHistory(Connection connection, Bucket bucket, String key, long entry) 
             (entry IS NULL OR (SELECT ends_at = '%s' FROM directory.trash
                                 WHERE space = deleted.space AND entry = deleted.entry))""".formatted(Trash.NO_END);
     /** The columns that {@link #item} reads, after the six that each query provides. */
-    private static final String DETAILS = """
+    private static final String JOIN = """
             LEFT JOIN LATERAL (
-                SELECT s3_tags::text, s3_checksum::text, %s
+                SELECT %s, s3_checksum::text, %s
                   FROM directory.version JOIN directory.content USING (space, content)
                  WHERE space = item.space AND entry = item.entry AND version = item.version LIMIT 1) AS details ON true
-            """.formatted(FileRows.COLUMNS);
+            """;
+    private static final String DETAILS = JOIN.formatted("s3_tags::text", FileRows.COLUMNS);
+    private static final String LISTED = JOIN.formatted("'{}' AS s3_tags", FileRows.LISTED_COLUMNS);
     private static final String CURRENT = """
             SELECT 0 AS number, entry, item.version, s3_id AS id, true AS is_first, item.modified_at AS at, details.*
               FROM directory.entry AS item JOIN directory.version USING (space, entry, version) %s
@@ -63,7 +65,7 @@ record KeyHistory(Connection connection, Bucket bucket, String key, long entry) 
     private static final String HAS_ID = "COALESCE(id::text, 'null') = ?";
     private static final String WITH_ID = HISTORY.formatted(IS_KEPT, HAS_ID, DETAILS);
     private static final String AFTER_ID = HISTORY.formatted(IS_KEPT,
-            "rank > (SELECT COALESCE(max(rank), 0) FROM history WHERE " + HAS_ID + ")", DETAILS);
+            "rank > (SELECT COALESCE(max(rank), 0) FROM history WHERE " + HAS_ID + ")", LISTED);
     private static final String DELETE_MARKER =
             "DELETE FROM directory.deleted_key WHERE space = ? AND bucket = ? AND key = ? AND number = ?";
 
@@ -97,7 +99,10 @@ record KeyHistory(Connection connection, Bucket bucket, String key, long entry) 
                 : after("", 1).stream().filter(item -> item.version().isLatest()).findFirst();
     }
 
-    /** Returns the versions that are older than one with this id; if there is no such id, begins at the newest. */
+    /**
+     * Returns the versions that are older than one with this id, without their metadata and tags. If there is no such
+     * id, begins at the newest.
+     */
     List<Item> after(String id, int limit) throws SQLException {
         return items(AFTER_ID, id, limit);
     }

@@ -2,12 +2,13 @@ package apidrive.directory.s3;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Page;
+import apidrive.common.sql.PageBuilder;
+import apidrive.common.sql.PageLimit;
 import apidrive.directory.Bucket;
 import apidrive.directory.Entry;
 import apidrive.directory.right.Caller;
@@ -15,24 +16,13 @@ import apidrive.directory.right.Right;
 
 /** Lists the objects of S3 buckets, and their versions. Methods throw BUCKET_NOT_FOUND. Thread-safe. */
 public final class KeyListing {
-
     /** A key with its object or version; a common prefix if {@code value} is empty. */
     public record Line<T>(String name, Optional<T> value) {
     }
 
-    /** The lines of a page in order, and its last line if another page follows. */
-    public record Page<T>(List<Line<T>> lines, Optional<Line<T>> continuesAfter) {
-
-        private static <T> Page<T> of(List<Line<T>> found, int limit) {
-            boolean isTruncated = limit > 0 && found.size() > limit;
-            return new Page<>(found.subList(0, Math.min(limit, found.size())),
-                    isTruncated ? Optional.of(found.get(limit - 1)) : Optional.empty());
-        }
-    }
-
-    /** Reads the lines of a page, and one more if another page follows. */
+    /** Reads a page. */
     private interface Lines<T> {
-        List<Line<T>> read(Connection connection, Bucket bucket, KeyQuery query) throws SQLException;
+        Page<Line<T>> read(Connection connection, Bucket bucket, KeyQuery query) throws SQLException;
     }
 
     private final Database database;
@@ -42,10 +32,13 @@ public final class KeyListing {
     }
 
     /** Returns a page of the current objects. */
-    public Page<Entry> objects(String space, String name, Caller caller, KeyQuery wanted) {
-        return page(space, name, caller, wanted, (connection, bucket, query) ->
-                new KeyWalk(connection, bucket, query).current().stream().map(row -> new Line<>(row.listed().name(),
-                        Optional.of(row.listed()).filter(any -> row.entry() != KeyHistory.NO_ENTRY))).toList());
+    public Page<Line<Entry>> objects(String space, String name, Caller caller, KeyQuery wanted) {
+        return page(space, name, caller, wanted, (connection, bucket, query) -> {
+            Page<KeyWalk.Row> rows = new KeyWalk(connection, bucket, query).current();
+            return new Page<>(rows.items().stream().map(row -> new Line<>(row.listed().name(),
+                    Optional.of(row.listed()).filter(any -> row.entry() != KeyHistory.NO_ENTRY))).toList(),
+                    rows.hasMore());
+        });
     }
 
     /**
@@ -54,29 +47,30 @@ public final class KeyListing {
      * @param afterId continues within the key {@code wanted.after()}: after this version, or, if it has been deleted,
      *                at the newest one
      */
-    public Page<KeyVersion> versions(String space, String name, Caller caller, KeyQuery wanted,
+    public Page<Line<KeyVersion>> versions(String space, String name, Caller caller, KeyQuery wanted,
             Optional<String> afterId) {
         return page(space, name, caller, wanted, (connection, bucket, query) -> {
-            List<Line<KeyVersion>> lines = new ArrayList<>();
+            PageBuilder<Line<KeyVersion>> lines = builder(query);
             String after = query.after();
             if (afterId.isPresent() && after.startsWith(query.prefix()) && query.commonPrefix(after).isEmpty()) {
                 add(lines, KeyHistory.of(connection, new ObjectKey(space, name, after), caller, Right.SEE),
-                        afterId.get(), query.limit());
+                        afterId.get());
             }
-            for (Map.Entry<String, Long> key : new KeyWalk(connection, bucket, query).withDeleted().entrySet()) {
+            Page<Map.Entry<String, Long>> keys = new KeyWalk(connection, bucket, query).withDeleted();
+            for (Map.Entry<String, Long> key : keys.items()) {
                 if (query.commonPrefix(key.getKey()).isPresent()) {
                     lines.add(new Line<>(key.getKey(), Optional.empty()));
-                } else if (lines.size() <= query.limit()) {
-                    add(lines, new KeyHistory(connection, bucket, key.getKey(), key.getValue()), "", query.limit());
+                } else if (!lines.isComplete()) {
+                    add(lines, new KeyHistory(connection, bucket, key.getKey(), key.getValue()), "");
                 }
             }
-            return lines;
+            return new Page<>(lines.page().items(), lines.isComplete() || keys.hasMore());
         });
     }
 
     /** A caller that is limited to a folder in the bucket gets its keys, or the common prefix on the way to it. */
-    private <T> Page<T> page(String space, String name, Caller caller, KeyQuery wanted, Lines<T> lines) {
-        return Page.of(database.inSnapshot(connection -> {
+    private <T> Page<Line<T>> page(String space, String name, Caller caller, KeyQuery wanted, Lines<T> lines) {
+        return database.inSnapshot(connection -> {
             Bucket bucket = Bucket.requireVisible(connection, space, name, caller);
             String allowed = Bucket.keyPrefix(space, name, caller);
             if (wanted.prefix().startsWith(allowed)) {
@@ -86,17 +80,24 @@ public final class KeyListing {
                 throw caller.limit().refusal();
             }
             Optional<String> way = wanted.commonPrefix(allowed);
-            return way.isPresent()
-                    ? way.filter(common -> KeyQuery.ORDER.compare(common, wanted.after()) > 0).stream()
-                            .map(common -> new Line<T>(common, Optional.empty())).toList()
-                    : lines.read(connection, bucket,
-                            new KeyQuery(allowed, wanted.delimiter(), wanted.after(), wanted.limit()));
-        }), wanted.limit());
+            if (way.isEmpty()) {
+                return lines.read(connection, bucket,
+                        new KeyQuery(allowed, wanted.delimiter(), wanted.after(), wanted.limit()));
+            }
+            PageBuilder<Line<T>> page = builder(wanted);
+            way.filter(common -> KeyQuery.ORDER.compare(common, wanted.after()) > 0)
+                    .ifPresent(common -> page.add(new Line<>(common, Optional.empty())));
+            return page.page();
+        });
     }
 
-    private static void add(List<Line<KeyVersion>> lines, KeyHistory history, String afterId, int limit)
+    private static <T> PageBuilder<Line<T>> builder(KeyQuery query) {
+        return new PageBuilder<>(PageLimit.ofAnswer(query.limit()), line -> PageLimit.bytes(line.name()));
+    }
+
+    private static void add(PageBuilder<Line<KeyVersion>> lines, KeyHistory history, String afterId)
             throws SQLException {
-        history.after(afterId, limit + 1 - lines.size())
+        history.after(afterId, lines.wanted())
                 .forEach(item -> lines.add(new Line<>(history.key(), Optional.of(item.version()))));
     }
 }

@@ -10,6 +10,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 import apidrive.common.sql.Instants;
+import apidrive.common.sql.Page;
+import apidrive.common.sql.PageBuilder;
+import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.directory.Bucket;
 import apidrive.directory.Entry;
@@ -18,11 +21,9 @@ import apidrive.directory.FileRows;
 import apidrive.directory.FileVersion;
 
 /**
- * Finds the keys and common prefixes for a page of an S3 listing, and one more if there is another page. The calling
- * method owns the transaction.
+ * Finds the keys and common prefixes for a page of an S3 listing. The calling method owns the transaction.
  */
 record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
-
     /**
      * Walks the tree in the order of the keys. {@code folders} and {@code paths} are a stack of height {@code depth}.
      * Each step reads one index row: the first child of the current folder whose path is at least {@code lowest}. It
@@ -62,7 +63,7 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
                    SELECT %s FROM directory.version JOIN directory.content USING (space, content)
                     WHERE space = given.space AND entry = page.entry AND version = page.version LIMIT 1) AS current
                 ON true
-             ORDER BY name""".formatted(FileRows.COLUMNS);
+             ORDER BY name""".formatted(FileRows.LISTED_COLUMNS);
     private static final String NEXT_DELETED = """
             SELECT key FROM directory.deleted_key AS deleted
              WHERE space = ? AND bucket = ? AND key >= ? AND key < ? AND %s
@@ -73,18 +74,22 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
     }
 
     /** Returns the keys that have an object now, and their common prefixes, in order. */
-    List<Row> current() throws SQLException {
+    Page<Row> current() throws SQLException {
         String lowest = query.lowestAfter(query.after());
         Map<String, Long> folders = foldersAbove(lowest);
-        return Sql.rows(connection, WALK, KeyWalk::row, bucket.space(), query.prefix(), query.delimiter(),
+        PageBuilder<Row> page = new PageBuilder<>(PageLimit.ofAnswer(query.limit()), row -> row.listed().textBytes());
+        return page.read(connection, WALK, KeyWalk::row, bucket.space(), query.prefix(), query.delimiter(),
                 connection.createArrayOf("bigint", folders.values().toArray()),
                 connection.createArrayOf("text", folders.keySet().toArray()), folders.size(), lowest,
-                query.limit() + 1);
+                page.wanted());
     }
 
-    /** Returns the keys that have any version or marker, and their common prefixes, in order, with their entries. */
-    Map<String, Long> withDeleted() throws SQLException {
-        Map<String, Long> names = new TreeMap<>(KeyQuery.ORDER);
+    /**
+     * Returns the keys that have any version or marker, and their common prefixes, in order, with their entries. The
+     * page may have more of them than the limit.
+     */
+    Page<Map.Entry<String, Long>> withDeleted() throws SQLException {
+        TreeMap<String, Long> names = new TreeMap<>(KeyQuery.ORDER);
         String last = query.after();
         while (names.size() <= query.limit()) {
             Optional<String> key = Sql.first(connection, NEXT_DELETED, row -> row.getString(1), bucket.space(),
@@ -95,8 +100,11 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
             last = query.commonPrefix(key.get()).orElse(key.get());
             names.put(last, KeyHistory.NO_ENTRY);
         }
-        current().forEach(row -> names.put(row.listed().name(), row.entry()));
-        return names;
+        Page<Row> current = current();
+        current.items().forEach(row -> names.put(row.listed().name(), row.entry()));
+        // A deleted key beyond the end of that page would make the next page skip the current keys in between.
+        current.continuesAfter().ifPresent(end -> names.tailMap(end.listed().name(), false).clear());
+        return new Page<>(List.copyOf(names.entrySet()), current.hasMore());
     }
 
     /** Returns the paths and numbers of the existing folders above a key, from the bucket down. */

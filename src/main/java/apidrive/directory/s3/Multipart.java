@@ -12,6 +12,7 @@ import java.util.UUID;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.Label;
 import apidrive.common.wire.Digest;
+import apidrive.directory.FilePath;
 import apidrive.object.PartList;
 
 /**
@@ -44,6 +45,17 @@ public record Multipart(int space, UUID id, ObjectKey key, Settings settings, Op
 
     /** An unfinished upload in a list; {@code size} counts the bytes of its parts. */
     public record Summary(UUID id, ObjectKey key, long size, Instant createdAt, Instant endsAt) {
+    }
+
+    /**
+     * Selects a page of the unfinished uploads of a bucket. Throws MALFORMED.
+     *
+     * @param afterId also selects the uploads of {@code afterKey} whose ids sort behind this text
+     */
+    public record Query(String bucket, String prefix, String afterKey, Optional<String> afterId, int limit) {
+        public Query {
+            FilePath.requireCharacters(prefix + afterKey + afterId.orElse(""));
+        }
     }
 
     /** Returns the ETag, without quotes, of an object whose parts have these hexadecimal MD5s. */

@@ -5,11 +5,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.Instants;
+import apidrive.common.sql.Page;
+import apidrive.common.sql.PageBuilder;
+import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.common.tree.Label;
 import apidrive.directory.Change;
@@ -46,7 +48,12 @@ public final class MultipartRows {
                    listed.created_at, ends_at
               FROM directory.multipart_upload AS listed JOIN directory.space USING (space)
              WHERE space = ? AND entity_tag IS NULL AND ends_at > ? AND (NOT ? OR credential = ?::uuid)
-             ORDER BY listed.created_at""";
+               AND %s
+             ORDER BY %s, upload LIMIT ?""";
+    private static final String BY_AGE =
+            UNFINISHED.formatted("(listed.created_at, upload) > (?, ?)", "listed.created_at");
+    private static final String BY_KEY = UNFINISHED.formatted(
+            "bucket = ? AND starts_with(key, ?) AND (key, upload::text COLLATE \"C\") > (?, ?)", "key");
     private static final String OF_SPACE = """
             SELECT space, upload, ends_at FROM directory.multipart_upload JOIN directory.space USING (space)
              WHERE name = ?""";
@@ -94,12 +101,33 @@ public final class MultipartRows {
         return Sql.first(connection, COUNT, row -> row.getLong(1), space).orElseThrow();
     }
 
-    static List<Multipart.Summary> unfinished(Connection connection, int space, Caller caller, Instant now)
-            throws SQLException {
-        return Sql.rows(connection, UNFINISHED, row -> new Multipart.Summary(row.getObject(1, UUID.class),
+    /** Returns a page of the unfinished uploads of a space, the oldest first. */
+    static Page<Multipart.Summary> byAge(Connection connection, int space, Caller caller, Instant now,
+            Optional<Multipart.Summary> after) throws SQLException {
+        PageBuilder<Multipart.Summary> page = new PageBuilder<>(PageLimit.STREAMED, MultipartRows::textBytes);
+        return page.read(connection, BY_AGE, MultipartRows::summary, space, now, caller.limit().isLimited(),
+                caller.credential().orElse(null), after.map(Multipart.Summary::createdAt).orElse(Instant.EPOCH),
+                after.map(Multipart.Summary::id).orElse(new UUID(0, 0)), page.wanted());
+    }
+
+    /** Returns a page of the unfinished uploads of a bucket, by key and id. */
+    static Page<Multipart.Summary> byKey(Connection connection, int space, Caller caller, Instant now,
+            Multipart.Query query) throws SQLException {
+        PageBuilder<Multipart.Summary> page =
+                new PageBuilder<>(PageLimit.ofAnswer(query.limit()), MultipartRows::textBytes);
+        return page.read(connection, BY_KEY, MultipartRows::summary, space, now, caller.limit().isLimited(),
+                caller.credential().orElse(null), query.bucket(), query.prefix(), query.afterKey(),
+                query.afterId().orElse(KeyQuery.HIGHEST), page.wanted());
+    }
+
+    private static Multipart.Summary summary(ResultSet row) throws SQLException {
+        return new Multipart.Summary(row.getObject(1, UUID.class),
                 new ObjectKey(row.getString(2), row.getString(3), row.getString(4)), row.getLong(5),
-                Instants.instant(row, 6), Instants.instant(row, 7)), space, now, caller.limit().isLimited(),
-                caller.credential().orElse(null));
+                Instants.instant(row, 6), Instants.instant(row, 7));
+    }
+
+    private static int textBytes(Multipart.Summary upload) {
+        return PageLimit.bytes(upload.key().bucket() + upload.key().key());
     }
 
     /** Deletes a locked upload with the parts that it still has; returns the bytes that this frees. */

@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import apidrive.cluster.release.PendingReleases;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Page;
 import apidrive.directory.Action;
 import apidrive.directory.Bucket;
 import apidrive.directory.Change;
@@ -73,19 +75,24 @@ public final class Multiparts {
         return database.inSnapshot(connection -> get(connection, key, id, caller));
     }
 
-    /** Returns an upload of this key, which may be complete, with its parts. */
-    public WithParts getWithParts(ObjectKey key, UUID id, Caller caller) {
+    /** Returns an upload of this key, which may be complete, with at most {@code limit} parts above a number. */
+    public WithParts getWithParts(ObjectKey key, UUID id, Caller caller, int after, int limit) {
         return database.inSnapshot(connection -> {
             Multipart upload = get(connection, key, id, caller);
-            return new WithParts(upload, PartRows.ofUpload(connection, upload));
+            return new WithParts(upload, PartRows.ofUpload(connection, upload, after, limit));
         });
     }
 
-    /** Returns the unfinished uploads of a space, the oldest first. */
-    public List<Multipart.Summary> unfinished(String space, Caller caller) {
-        return database.inSnapshot(connection ->
-                MultipartRows.unfinished(connection, requireSpace(connection, space, caller), caller,
-                        directory.now()));
+    /** Returns the unfinished uploads of a space, the oldest first. Reads them page by page. */
+    public Stream<Multipart.Summary> unfinished(String space, Caller caller) {
+        return Page.stream(last -> database.inSnapshot(connection -> MultipartRows.byAge(connection,
+                requireSpace(connection, space, caller), caller, directory.now(), last)));
+    }
+
+    /** Returns a page of the unfinished uploads of a bucket, sorted by the UTF-8 bytes of their keys, then by id. */
+    public Page<Multipart.Summary> unfinished(String space, Caller caller, Multipart.Query query) {
+        return database.inSnapshot(connection -> MultipartRows.byKey(connection,
+                requireSpace(connection, space, caller), caller, directory.now(), query));
     }
 
     /** Returns the parts of an object in order; none if it does not exist or was not uploaded in parts. */
@@ -131,7 +138,8 @@ public final class Multiparts {
         return directory.change(Action.WRITE, key.path(), caller, change -> {
             Connection connection = change.connection();
             Multipart upload = lock(change, key.space(), chosen.upload().id());
-            if (!PartRows.pins(PartRows.ofUpload(connection, upload)).containsAll(PartRows.pins(chosen.parts()))) {
+            List<Multipart.Part> stored = PartRows.ofUpload(connection, upload, 0, Integer.MAX_VALUE);
+            if (!PartRows.pins(stored).containsAll(PartRows.pins(chosen.parts()))) {
                 PendingReleases.schedule(connection, List.of(list.content()), change.now());
                 return upload.result();
             }

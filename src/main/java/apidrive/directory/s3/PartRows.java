@@ -25,9 +25,9 @@ import apidrive.object.PartList;
 final class PartRows {
     private static final String SELECT = """
             SELECT number, pin, root, size, aes_key, deflated, encode(md5, 'hex') AS md5, checksum::text, stored_at
-              FROM directory.part WHERE space = ? AND %s = ? ORDER BY number""";
-    private static final String OF_UPLOAD = SELECT.formatted("upload");
-    private static final String OF_CONTENT = SELECT.formatted("content");
+              FROM directory.part WHERE space = ? AND %s""";
+    private static final String OF_UPLOAD = SELECT.formatted("upload = ? AND number > ? ORDER BY number LIMIT ?");
+    private static final String OF_CONTENT = SELECT.formatted("content = ? ORDER BY number");
     private static final String SIZE = "SELECT size FROM directory.part WHERE space = ? AND upload = ? AND number = ?";
     private static final String INSERT = """
             INSERT INTO directory.part
@@ -46,8 +46,9 @@ final class PartRows {
     private PartRows() {
     }
 
-    static List<Multipart.Part> ofUpload(Connection connection, Multipart upload) throws SQLException {
-        return Sql.rows(connection, OF_UPLOAD, PartRows::part, upload.space(), upload.id());
+    static List<Multipart.Part> ofUpload(Connection connection, Multipart upload, int after, int limit)
+            throws SQLException {
+        return Sql.rows(connection, OF_UPLOAD, PartRows::part, upload.space(), upload.id(), after, limit);
     }
 
     static List<Multipart.Part> ofContent(Connection connection, int space, UUID content) throws SQLException {
