@@ -24,6 +24,7 @@ import apidrive.chunk.ChunkStore;
 import apidrive.chunk.GetResult;
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.cluster.replication.write.WriteResult;
+import apidrive.common.batch.Bulkhead;
 import apidrive.common.job.Futures;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.SqlFailure;
@@ -63,9 +64,11 @@ public final class BatchResource {
     private static final int MAX_ID_BYTES = 1_024;
     private static final int MAX_IN_FLIGHT = 128;  // chunks of one request that wait to be stored: 8 MiB
     private static final int RENEW_BATCH = 1_000;
+    private static final int MAX_RETRIEVALS = 64;  // each keeps 1 MiB of chunks while its client reads
 
     private final ReplicatedChunks chunks;
     private final UploadRateLimit rateLimit;
+    private final Bulkhead retrievals = new Bulkhead("batch retrievals", MAX_RETRIEVALS);
 
     public BatchResource(ReplicatedChunks chunks, UploadRateLimit rateLimit) {
         this.chunks = chunks;
@@ -76,22 +79,22 @@ public final class BatchResource {
     @Path("store")
     public StreamingOutput store(InputStream body, @Context HttpServletRequest httpRequest) {
         BsonSequence items = new BsonSequence(body, MAX_STORE_BYTES);
-        List<Document> results = new ArrayList<>();
+        List<byte[]> results = new ArrayList<>();  // encoded, which takes a quarter of the memory
         Deque<CompletableFuture<Document>> inFlight = new ArrayDeque<>();
         try {
             for (Optional<byte[]> next = items.next(); next.isPresent(); next = items.next()) {
                 requireBelowLimit(results.size() + inFlight.size());
                 if (inFlight.size() == MAX_IN_FLIGHT) {
-                    results.add(inFlight.remove().join());
+                    results.add(Format.BSON.write(inFlight.remove().join()));
                 }
                 inFlight.add(submit(next.get(), httpRequest, inFlight, results));
             }
         } finally {
-            inFlight.forEach(result -> results.add(result.join()));
+            inFlight.forEach(result -> results.add(Format.BSON.write(result.join())));
         }
         return out -> {
-            for (Document result : results) {
-                Format.BSON.write(result, out);
+            for (byte[] result : results) {
+                out.write(result);
             }
         };
     }
@@ -100,9 +103,12 @@ public final class BatchResource {
     @Path("retrieve")
     public StreamingOutput retrieve(InputStream body) {
         List<Object> wanted = ids(body);
+        Bulkhead.Permit permit = retrievals.acquire();
         return out -> {
-            for (int from = 0; from < wanted.size(); from += ChunkStore.MAX_GET) {
-                retrieve(wanted.subList(from, Math.min(wanted.size(), from + ChunkStore.MAX_GET)), out);
+            try (permit) {
+                for (int from = 0; from < wanted.size(); from += ChunkStore.MAX_GET) {
+                    retrieve(wanted.subList(from, Math.min(wanted.size(), from + ChunkStore.MAX_GET)), out);
+                }
             }
         };
     }
@@ -120,7 +126,7 @@ public final class BatchResource {
 
     /** Starts one store; the future never fails. If the queue is full, waits for earlier chunks of this request. */
     private CompletableFuture<Document> submit(byte[] item, HttpServletRequest httpRequest,
-            Deque<CompletableFuture<Document>> inFlight, List<Document> results) {
+            Deque<CompletableFuture<Document>> inFlight, List<byte[]> results) {
         try {
             DriveRequest request = Format.BSON.readRequest(item);
             Chunk chunk = Chunk.of(request.requireData());
@@ -133,7 +139,7 @@ public final class BatchResource {
                     if (failure.problem() != BUSY || inFlight.isEmpty()) {
                         return CompletableFuture.completedFuture(ChunkDocuments.failed(chunk.id(), failure));
                     }
-                    results.add(inFlight.remove().join());
+                    results.add(Format.BSON.write(inFlight.remove().join()));
                 }
             }
         } catch (ProblemException failure) {
@@ -184,11 +190,15 @@ public final class BatchResource {
             answer = id -> failed(id, failure);
         }
         for (Object one : wanted) {
-            write(one instanceof ChunkId id ? answer.apply(id) : (Document) one, out);
+            if (one instanceof ChunkId id) {
+                Format.BSON.write(answer.apply(id), out);
+            } else {
+                out.write((byte[]) one);
+            }
         }
     }
 
-    /** Returns the ids of all items in order, with an error document in place of each malformed item. */
+    /** Returns the ids of all items in order, with an encoded error in place of each malformed item. */
     private static List<Object> ids(InputStream body) {
         BsonSequence items = new BsonSequence(body, MAX_ID_BYTES);
         List<Object> ids = new ArrayList<>();
@@ -204,7 +214,7 @@ public final class BatchResource {
             DriveRequest request = Format.BSON.readRequest(item);
             return request.requireId();
         } catch (ProblemException failure) {
-            return ChunkDocuments.failed(null, failure);
+            return Format.BSON.write(ChunkDocuments.failed(null, failure));
         }
     }
 
@@ -216,9 +226,5 @@ public final class BatchResource {
         if (count == MAX_ITEMS) {
             throw TOO_LARGE.because("a batch has at most " + MAX_ITEMS + " items");
         }
-    }
-
-    private static void write(Document result, OutputStream out) throws IOException {
-        Format.BSON.write(result, out);
     }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
 
+import apidrive.common.sql.PageLimit;
 import apidrive.http.BufferOutput;
 import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.WriteListener;
@@ -16,6 +17,8 @@ import jakarta.servlet.WriteListener;
  */
 final class ResponseBody extends ServletOutputStream implements WriteListener, BufferOutput.Queue {
     private static final int MAX_QUEUED_BYTES = 256 * 1024;  // a smaller answer never makes its route wait
+    /** A write up to this size waits only before it is queued, so a route does not keep a page for a slow client. */
+    private static final int MAX_WRITE_BYTES = 2 * PageLimit.ANSWER_BYTES;
     private static final int COMMIT_BYTES = 32 * 1024;  // a larger answer begins before its route has ended
     private static final int MIN_PART_BYTES = 8 * 1024;
     private static final int MAX_PART_BYTES = 64 * 1024;
@@ -124,9 +127,12 @@ final class ResponseBody extends ServletOutputStream implements WriteListener, B
         Objects.checkFromIndexSize(offset, length, bytes.length);
         synchronized (exchange) {
             for (int done = 0; done < length; done += MAX_PART_BYTES) {
+                if (done % MAX_WRITE_BYTES == 0) {
+                    awaitRoom();
+                }
                 copy(bytes, offset + done, Math.min(MAX_PART_BYTES, length - done));
                 isCommitted |= queuedBytes > COMMIT_BYTES;
-                sendAndAwaitRoom();
+                sendOrThrow();
             }
         }
     }
@@ -137,7 +143,7 @@ final class ResponseBody extends ServletOutputStream implements WriteListener, B
             if (!exchange.isGone()) {  // a cancellation replaces the route's error
                 commit(true);
             }
-            sendAndAwaitRoom();
+            sendOrThrow();
         }
     }
 
@@ -182,11 +188,14 @@ final class ResponseBody extends ServletOutputStream implements WriteListener, B
         }
     }
 
-    private void sendAndAwaitRoom() throws IOException {
-        send();
+    private void awaitRoom() throws IOException {
         while (failure == null && isCommitted && queuedBytes > MAX_QUEUED_BYTES && exchange.mayBlock()) {
             exchange.awaitEvent();
         }
+    }
+
+    private void sendOrThrow() throws IOException {
+        send();
         if (failure != null && isCommitted) {  // Jersey would log each short answer that a client did not wait for
             throw new IOException("the client does not receive the answer", failure);
         }
