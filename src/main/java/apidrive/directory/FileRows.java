@@ -71,6 +71,12 @@ public final class FileRows {
             "DELETE FROM directory.version WHERE space = ? AND entry = ? AND version = ? RETURNING content";
     private static final String DELETE_ALL =
             "DELETE FROM directory.version WHERE space = ? AND entry = ANY (?) RETURNING content";
+    private static final String DELETE_OLDER = """
+            DELETE FROM directory.version WHERE (space, entry, version) IN (
+                SELECT space, entry, older.version
+                  FROM directory.entry JOIN directory.version AS older USING (space, entry)
+                 WHERE space = ? AND entry = ANY (?) AND older.version < entry.version LIMIT ?)
+            RETURNING content""";
     /**
      * If another transaction adds a version with the content at the same time, the deletion violates the foreign key,
      * and {@link apidrive.common.sql.Database} retries the transaction. Returns each pin, and the bytes that it frees.
@@ -181,6 +187,18 @@ public final class FileRows {
             throws SQLException {
         return release(connection, space, Sql.rows(connection, DELETE_ONE, FileRows::content, space, entry, version),
                 releaseAt);
+    }
+
+    /** How many versions were deleted, and the bytes that this has freed. */
+    record Deleted(int versions, long bytes) {
+    }
+
+    /** Deletes at most {@code limit} versions of these files, but no current one. */
+    static Deleted deleteOlder(Connection connection, int space, List<Long> entries, int limit, Instant releaseAt)
+            throws SQLException {
+        List<UUID> contents = Sql.rows(connection, DELETE_OLDER, FileRows::content, space,
+                connection.createArrayOf("bigint", entries.toArray()), limit);
+        return new Deleted(contents.size(), release(connection, space, contents, releaseAt));
     }
 
     /** Deletes all versions of these files; returns the bytes that this frees. */

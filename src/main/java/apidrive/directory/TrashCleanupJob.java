@@ -18,6 +18,7 @@ import apidrive.common.sql.Sql;
  */
 public final class TrashCleanupJob implements Job {
     private static final int BATCH = 1_000;
+    private static final int OLDER_VERSIONS = 10_000;  // in one step; the files of a batch can have millions
     private static final Duration IDLE = Duration.ofSeconds(1);  // until the next search for deleted folders
     private static final Duration PAUSE = Duration.ofMillis(5);  // between batches, so that clients do not wait
     private static final Duration LOG_INTERVAL = Duration.ofHours(1);
@@ -90,7 +91,11 @@ public final class TrashCleanupJob implements Job {
                 if (children.size() < BATCH) {
                     deleted.add(entry);
                 }
-                long freed = FileRows.deleteAll(connection, space, deleted, releaseAt);
+                FileRows.Deleted older = FileRows.deleteOlder(connection, space, deleted, OLDER_VERSIONS, releaseAt);
+                if (older.versions() == OLDER_VERSIONS) {
+                    return older.bytes();
+                }
+                long freed = older.bytes() + FileRows.deleteAll(connection, space, deleted, releaseAt);
                 EntryRows.delete(connection, space, deleted);
                 return freed;
             }

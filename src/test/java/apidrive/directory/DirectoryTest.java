@@ -2,6 +2,7 @@ package apidrive.directory;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -266,6 +267,28 @@ class DirectoryTest {
 
             assertThat(copy.get()).isEqualTo("MALFORMED");
         }
+    }
+
+    @Test
+    void the_cleanup_deletes_very_many_versions_in_several_steps() {
+        put("a/file", "x");
+        database.execute("""
+                INSERT INTO directory.version (space, entry, version, content, media_type, metadata, modified_at)
+                SELECT space, entry, generate_series(2, 10005), content, 'a/a', '{}', now() FROM directory.version;
+                UPDATE directory.entry SET version = 10005 WHERE key = 'file'""");
+        directory.delete(file("a/"), CALLER, Precondition.NONE, true);
+
+        cleanup.step(NOON);
+        assertThat(database.number("SELECT count(*) FROM directory.version")).isEqualTo(5);
+        clean();
+        assertThat(database.number("SELECT count(*) FROM directory.content")).isZero();
+    }
+
+    @Test
+    void the_error_for_a_long_path_explains_encrypted_names() {
+        String name = "a".repeat(59) + ".01234567.e1/";
+
+        assertThatThrownBy(() -> file(name.repeat(57))).hasMessageContaining("after encryption");
     }
 
     @Test
