@@ -44,12 +44,20 @@ public final class WarProcess implements AutoCloseable {
     /** Starts {@code serve} for uploads of hundreds of MiB. Fast digests need the optimizing compiler. */
     public static WarProcess startOptimized(Path log, String... options) throws IOException {
         copyPrograms(List.of(options));
-        return start(List.of(), OPTIMIZED, log, Path.of(System.getProperty("apidrive-test.war")), serve(options));
+        return start(List.of(), List.of(OPTIMIZED), log,
+                Path.of(System.getProperty("apidrive-test.war")), serve(options));
+    }
+
+    /** Starts {@code serve} with a heap such as {@code 128m}. As in production, the process ends if that is full. */
+    public static WarProcess startWithHeap(String heap, Path log, String... options) throws IOException {
+        return start(List.of(), List.of(QUICK, "-Xmx" + heap, "-XX:+ExitOnOutOfMemoryError"), log,
+                Path.of(System.getProperty("apidrive-test.war")), serve(options));
     }
 
     /** Starts any command, and prepares nothing for it; the first argument is its name. */
     public static WarProcess command(Path log, String... arguments) throws IOException {
-        return start(List.of(), QUICK, log, Path.of(System.getProperty("apidrive-test.war")), List.of(arguments));
+        return start(List.of(), List.of(QUICK), log,
+                Path.of(System.getProperty("apidrive-test.war")), List.of(arguments));
     }
 
     /** Starts {@code serve} through a wrapper program, for example one that changes the user. */
@@ -57,7 +65,7 @@ public final class WarProcess implements AutoCloseable {
         if (wrapper.isEmpty()) {  // after a change of the user, the copy would have the wrong owner
             copyPrograms(List.of(options));
         }
-        return start(wrapper, QUICK, log, war, serve(options));
+        return start(wrapper, List.of(QUICK), log, war, serve(options));
     }
 
     private static void copyPrograms(List<String> options) throws IOException {
@@ -72,12 +80,13 @@ public final class WarProcess implements AutoCloseable {
         return arguments;
     }
 
-    private static WarProcess start(List<String> wrapper, String compilation, Path log, Path war,
+    private static WarProcess start(List<String> wrapper, List<String> javaOptions, Path log, Path war,
             List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>(wrapper);
         command.addAll(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
-                "-XX:+UseSerialGC", FEW_COLLECTIONS, compilation,
-                "-Djava.io.tmpdir=" + log.toAbsolutePath().getParent(), "-jar", war.toString()));
+                "-XX:+UseSerialGC", FEW_COLLECTIONS, "-Djava.io.tmpdir=" + log.toAbsolutePath().getParent()));
+        command.addAll(javaOptions);
+        command.addAll(List.of("-jar", war.toString()));
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(Files.writeString(log, "").toFile()));

@@ -1,0 +1,266 @@
+package apidrive.app.launch;
+
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestFiles.FILES;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import apidrive.common.sql.Database;
+import apidrive.common.sql.PageLimit;
+import apidrive.common.wire.Document;
+import apidrive.directory.account.Credential;
+import apidrive.directory.account.Credentials;
+import apidrive.legacy.cloudstrype.CloudstrypeRequests;
+import apidrive.testing.OpenApi;
+import apidrive.testing.Reply;
+import apidrive.testing.TestAccounts;
+import apidrive.testing.TestClient;
+import apidrive.testing.TestDatabase;
+import apidrive.testing.TestFiles;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.Bucket;
+import software.amazon.awssdk.services.s3.model.DeleteMarkerEntry;
+import software.amazon.awssdk.services.s3.model.EncodingType;
+import software.amazon.awssdk.services.s3.model.MultipartUpload;
+import software.amazon.awssdk.services.s3.model.ObjectVersion;
+import software.amazon.awssdk.services.s3.model.S3Object;
+
+/**
+ * Runs every route that lists on the worst legal tree, with a small heap. {@code worst-tree.sql} builds the tree; each
+ * list has {@link #ITEMS} items, whose texts contain "item" and a number.
+ */
+class WorstTreeIT {
+    private static final String HEAP = "128m";
+    private static final int ITEMS = 600;
+    /** The last item of a page may exceed the limit. */
+    private static final int MAX_PAGE_BYTES = PageLimit.ANSWER_BYTES + (64 << 10);
+    private static final Pattern ITEM = Pattern.compile("item\\d{4}");
+    private static final String ADAS_FOLDER = "bkt/" + ("%01".repeat(1_023) + "/").repeat(3);
+    /** Containers refuse control characters in the path of a URL, so these names have none. */
+    private static final String PUBLIC_FOLDER = "public/bkt/" + ("%26".repeat(1_023) + "/").repeat(3);
+    private static final String MANY_VERSIONS = "ada/versions" + "%22".repeat(1_000);
+    private static final String KEY = "the key of the shard";
+
+    private static TestDatabase database;
+    private static WarProcess node;
+    private static URI url;
+    private static TestClient stranger;
+    private static TestClient admin;
+    private static TestClient ada;
+    private static TestClient bob;
+    private static String adasPassword;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws Exception {
+        database = TestDatabase.withPartitions();
+        node = WarProcess.startWithHeap(HEAP, folder.resolve("log"), "--port", "0", "--data", folder.toString(),
+                "--jdbc-url", database.jdbcUrl(), "--jdbc-user", TestDatabase.RUNNER, "--jdbc-owner",
+                TestDatabase.OWNER, "--cache-bytes", "0", "--hifadhi-instance-name", "K", "--hifadhi-shard-key", KEY);
+        url = node.awaitUrl();
+        stranger = TestClient.of(url);
+        admin = stranger.bearer(new Database(database.runner()).inTransaction(connection ->
+                Credentials.create(connection, Credential.Draft.nodeToken("test", true)).text()));
+        ada = invite(admin, "ada");
+        bob = invite(admin, "bob");
+        adasPassword = TestAccounts.appPassword(ada);
+        ada.put(FILES + "ada/seed", "x").is(201);
+        ada.put(FILES + "public/seed", "x").is(201);
+        stranger.post("/blob/seed", "x").is(200);
+        CloudstrypeRequests.postParts(stranger.with("SHARD-KEY", KEY), "/api/v1/store", "filename=seed", new byte[1])
+                .is(200);
+        try (InputStream sql = WorstTreeIT.class.getResourceAsStream("worst-tree.sql")) {
+            database.execute(new String(sql.readAllBytes(), UTF_8).replace(":items", Integer.toString(ITEMS)));
+        }
+    }
+
+    @AfterEach
+    void requireNodeAlive() throws IOException {
+        assertThat(node.output()).doesNotContain("OutOfMemoryError", "answer aborted");
+        stranger.get("/health/live").is(200);
+    }
+
+    @AfterAll
+    static void stop() throws InterruptedException {
+        node.close();
+        database.close();
+    }
+
+    @Test
+    void pages_are_small_and_together_have_every_item() {
+        requirePages(ada, FILES + "ada/bkt/?recursive&limit=10000");
+        requirePages(ada, FILES + "ada/comb/?recursive&limit=10000");
+        requirePages(stranger, FILES + PUBLIC_FOLDER + "?limit=10000");
+        requirePages(stranger, TestFiles.createLink(ada, "ada/") + "/?limit=10000&prefix=" + ADAS_FOLDER);
+        requirePages(ada, FILES + "ada/?trash&limit=10000");
+        requirePages(ada, FILES + MANY_VERSIONS + "?versions");
+        requirePages(ada, "/api/drive/shares?");
+        requirePages(bob, "/api/drive/shares/received?");
+        requirePages(admin, "/api/admin/shares?");
+        requirePages(admin, "/api/admin/files/ada?limit=1000&path=" + ADAS_FOLDER);
+    }
+
+    @Test
+    void a_search_says_that_it_has_left_out_matches() {
+        for (TestClient client : List.of(stranger, ada, bob)) {
+            Reply found = client.get("/api/drive/search?q=item&limit=1000");
+
+            assertThat(found.bytes().length).isBetween(PageLimit.ANSWER_BYTES / 4, MAX_PAGE_BYTES);
+            assertThat(found.one("IsComplete")).isEqualTo("false");
+        }
+    }
+
+    @Test
+    void lists_without_pages_have_every_item() {
+        String folder = "/api/v1/me/dirs/by-uid:" + uid(ADAS_FOLDER) + ":?format=";
+        String me = "/api/v1/me/";
+        Stream.of(folder + "json", folder + "html", me + "files/by-tag:item0001:?format=json",
+                me + "tags/?format=json", me + "trash/?format=json", me + "shares/?format=json",
+                "/api/filesystem/info?path=comb&depth=999", "/api/filesystem/info?path=" + MANY_VERSIONS.substring(4),
+                "/api/drive/account/uploads").forEach(path -> requireAll(ada.get(path)));
+        requireAll(bob.get(me + "shares/received/?format=json"));
+        requireAll(admin.get("/api/admin/accounts"));
+        requireAll(admin.get("/api/auth/user/"));
+        requireAll(stranger.get("/blobs"));
+        requireAll(stranger.get("/api/v1/information", "SHARD-KEY", KEY));
+        requireAll(stranger.call("PROPFIND", "/dav/" + PUBLIC_FOLDER, null, "Depth", "1"));
+        requireAll(ada.get(FILES + "ada/comb/?zip"));
+    }
+
+    @Test
+    void pages_of_s3_are_small_and_together_have_every_item() {
+        Document key = ada.ok("POST", "/api/drive/account/credentials", "Kind", "access-key", "Name", "test");
+        try (S3Client s3 = S3Client.builder().endpointOverride(url.resolve("/s3")).region(Region.US_EAST_1)
+                .forcePathStyle(true).credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(
+                        key.text("User").orElseThrow(), key.text("Secret").orElseThrow()))).build()) {
+            requireKeys(ITEMS, s3.listObjectsV2Paginator(list -> list.bucket("bkt").encodingType(EncodingType.URL))
+                    .stream().map(page -> page.contents().stream().map(S3Object::key)));
+            requireKeys(2 * ITEMS, s3.listObjectVersionsPaginator(list -> list.bucket("bkt")
+                    .encodingType(EncodingType.URL)).stream().map(page -> Stream.concat(page.versions().stream()
+                            .map(ObjectVersion::key), page.deleteMarkers().stream().map(DeleteMarkerEntry::key))));
+            requireKeys(ITEMS, s3.listMultipartUploadsPaginator(list -> list.bucket("bkt")
+                    .encodingType(EncodingType.URL)).stream().map(page -> page.uploads().stream()
+                            .map(MultipartUpload::key)));
+            requireKeys(ITEMS, s3.listBucketsPaginator(list -> list.prefix("item").maxBuckets(250)).stream()
+                    .map(page -> page.buckets().stream().map(Bucket::name)));
+            assertThat(s3.listBuckets().buckets()).hasSizeGreaterThan(ITEMS);
+        }
+    }
+
+    /** Also tries the routes that are added later. Name a route here only if another test shows that it streams. */
+    @Test
+    void no_other_route_of_the_api_has_a_large_answer() {
+        Set<String> streamed = Set.of("/api/admin/events", "/api/admin/backup/snapshot", "/api/drive/account/uploads");
+        OpenApi.routes().stream().filter(route -> route.startsWith("GET ")).map(route -> route.substring(4))
+                .filter(path -> !streamed.contains(path)).forEach(path -> {
+                    Reply reply = (path.startsWith("/api/admin") ? admin : ada).get(path.replace("{path}", "")
+                            .replaceAll("\\{(space|name)}", "ada").replaceAll("\\{\\w+}", UUID.randomUUID().toString())
+                            + "?limit=1000");
+
+                    assertThat(reply.status()).as(path).isLessThan(500);
+                    assertThat(reply.bytes().length).as(path).isLessThan(MAX_PAGE_BYTES);
+                });
+    }
+
+    @Test
+    void many_clients_that_never_read_do_not_fill_the_heap() throws IOException {
+        List<Socket> sockets = new ArrayList<>();
+        try {
+            for (int i = 0; i < 12; i++) {
+                for (String request : List.of("GET /api/drive/shares", "GET " + FILES + "ada/bkt/?recursive",
+                        "GET /api/v1/me/shares/", "PROPFIND /dav/" + PUBLIC_FOLDER)) {
+                    Socket socket = new Socket();
+                    sockets.add(socket);
+                    socket.setReceiveBufferSize(1_024);
+                    socket.connect(new InetSocketAddress(url.getHost(), url.getPort()));
+                    socket.getOutputStream().write(("%s HTTP/1.1\r\nHost: %s\r\nDepth: 1\r\nAuthorization: Bearer %s"
+                            + "\r\n\r\n").formatted(request, url.getAuthority(), adasPassword).getBytes(UTF_8));
+                }
+            }
+            for (Socket socket : sockets) {
+                assertThat(new String(socket.getInputStream().readNBytes(12), UTF_8)).matches("HTTP/1.1 (20.|503)");
+            }
+        } finally {
+            for (Socket socket : sockets) {
+                socket.close();
+            }
+        }
+    }
+
+    @Test
+    void no_protocol_makes_the_longest_path_longer() {
+        TestClient dav = stranger.basic(adasPassword).under("/dav/");
+        String link = TestFiles.createLink(ada, "ada/bkt/", "Rights", List.of("add"));
+        String cloudstrype = "/api/v1/me/dirs/by-uid:" + uid("bkt/") + ":/";
+
+        assertThat(Stream.of(ada.post(FILES + "ada/bkt/?move=bkt2/"), ada.post(FILES + "ada/bkt/?copy=bkt2/"),
+                ada.post(FILES + "ada/bkt/?move=bkt2/&space=public"),
+                ada.put(FILES + PUBLIC_FOLDER + "a".repeat(1_021), "x"),
+                stranger.put(link + "/" + ("a".repeat(1_023) + "/").repeat(3) + "a".repeat(1_021), "x"),
+                dav.call("MOVE", "ada/bkt/", null, "Destination", "/dav/ada/bkt2/"),
+                dav.call("COPY", "ada/bkt/", null, "Destination", "/dav/public/bkt2/"),
+                CloudstrypeRequests.post(ada, cloudstrype + "move/", "{'path': '/bkt2'}"),
+                CloudstrypeRequests.post(ada, "/api/filesystem/info/" + uid("bkt/"), "{'name': 'bkt2'}")))
+                .allSatisfy(reply -> assertThat(reply.is(400).text()).contains("4096 bytes"));
+        assertThat(database.number("SELECT count(*) FROM directory.entry WHERE key = 'bkt2/'")).isZero();
+    }
+
+    private static void requirePages(TestClient client, String path) {
+        Set<String> items = new HashSet<>();
+        Optional<String> after = Optional.of("");
+        while (after.isPresent()) {
+            Reply page = client.get(path + after.get()).is(200);
+            assertThat(page.bytes().length).as("%.40s", path).isLessThan(MAX_PAGE_BYTES);
+            items.addAll(items(page));
+            after = page.document().text("Next").map(next -> "&after=" + URLEncoder.encode(next, UTF_8));
+        }
+        assertThat(items.size()).as("%.40s", path).isEqualTo(ITEMS);
+    }
+
+    private static void requireAll(Reply reply) {
+        assertThat(reply.status()).as("%.80s", reply).isIn(200, 207);
+        assertThat(Set.copyOf(items(reply)).size()).as("%.80s", reply).isEqualTo(ITEMS);
+    }
+
+    private static void requireKeys(int count, Stream<Stream<String>> pages) {
+        List<String> keys = new ArrayList<>();
+        pages.map(Stream::toList).forEach(page -> {
+            assertThat(URLEncoder.encode(String.join("", page), UTF_8).length()).isLessThan(MAX_PAGE_BYTES);
+            keys.addAll(page);
+        });
+        assertThat(List.of(keys.size(), Set.copyOf(keys).size())).containsOnly(count);
+    }
+
+    private static List<String> items(Reply reply) {
+        return ITEM.matcher(new String(reply.bytes(), ISO_8859_1)).results().map(MatchResult::group).toList();
+    }
+
+    private static String uid(String folder) {
+        return ada.get("/api/filesystem/info?depth=0&path=" + folder).one("id");
+    }
+}
