@@ -135,9 +135,9 @@ class FilesTest {
             put("many", ("version " + i).getBytes(UTF_8));
         }
         assertThat(names("many?versions")).hasSize(10);
-        assertThat(node.database().number("""
+        Awaitility.await().until(() -> node.database().number("""
                 SELECT count(*) FROM apidrive.released_pin LEFT JOIN directory.content ON content = pin
-                 WHERE content IS NULL""")).isPositive();
+                 WHERE content IS NULL""") > 0);
         assertThat(node.database().number("""
                 SELECT count(*) FROM directory.content LEFT JOIN directory.version USING (space, content)
                  WHERE entry IS NULL""")).isZero();

@@ -51,15 +51,17 @@ class AbortedTransferTest {
     @Test
     void an_aborted_upload_creates_no_blob() throws Exception {
         byte[] half = random(70_000);
+        ChunkId leaf = Chunk.of(Arrays.copyOf(half, Chunk.MAX_BYTES)).id();
+        String leaves = "SELECT count(*) FROM apidrive.chunk WHERE id = '" + leaf + "'";
         try (Socket socket = new Socket("127.0.0.1", web.uri("/").getPort())) {
             socket.getOutputStream()
                     .write("POST /blob/half HTTP/1.1\r\nHost: x\r\nContent-Length: 140000\r\n\r\n".getBytes(
                             StandardCharsets.US_ASCII));
             socket.getOutputStream().write(half);
+            Awaitility.await().until(() -> node.database().number(leaves) == 1);
         }
-        ChunkId leaf = Chunk.of(Arrays.copyOf(half, Chunk.MAX_BYTES)).id();
         Awaitility.await().until(() -> node.database().number("SELECT count(*) FROM apidrive.released_pin") > 0
-                && node.database().number("SELECT count(*) FROM apidrive.chunk WHERE id = '" + leaf + "'") == 0);
+                && node.database().number(leaves) == 0);
         assertThat(web.get("/blob/half").status()).isEqualTo(404);
         assertThat(web.get("/fetch/" + Sha1.of(half)).status()).isEqualTo(404);
     }
