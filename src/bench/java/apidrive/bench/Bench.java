@@ -96,6 +96,8 @@ public final class Bench implements Callable<Integer> {
                 List.of(new ManyKeys(testbed)),
                 List.of(new ProtocolMemory(testbed, plan)),
                 List.of(new IdleConnections(testbed, plan)),
+                List.of(Floods.inJetty(testbed, plan)),
+                Floods.inTomcat(testbed, plan),
                 List.of(new Expiry(testbed, plan)),
                 List.of(new RetentionCost(testbed)),
                 List.of(new FullDisk(testbed, plan)),

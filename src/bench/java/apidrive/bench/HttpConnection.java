@@ -12,7 +12,7 @@ import java.util.Locale;
 
 /**
  * A keep-alive connection to a server on loopback. It sends ready-made requests and reads each response, chunked or
- * not, into one buffer. Any status but 2xx is a failure. Not thread-safe.
+ * not, into one buffer. Not thread-safe.
  */
 final class HttpConnection implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 60_000;
@@ -35,8 +35,13 @@ final class HttpConnection implements AutoCloseable {
 
     /** {@code capacity} is the initial size of the buffer, which grows as needed. */
     HttpConnection(int port, int capacity) throws IOException {
+        this(port, null, capacity);
+    }
+
+    /** Connects from a loopback address such as 127.0.1.1; null lets the system choose. */
+    HttpConnection(int port, InetAddress from, int capacity) throws IOException {
         buffer = new byte[capacity];
-        socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        socket = new Socket(InetAddress.getLoopbackAddress(), port, from, 0);
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(TIMEOUT_MILLIS);
         in = socket.getInputStream();
@@ -64,6 +69,13 @@ final class HttpConnection implements AutoCloseable {
 
     /** Sends a request and reads its answer, which {@link #body()} then shows; throws for any status but 2xx. */
     void exchange(byte[] request) throws IOException {
+        if (status(request) / 100 != 2) {
+            throw new IOException(new String(buffer, 0, bodyFrom + bodyLength, StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Sends a request and reads its answer; returns its status, whatever it is. */
+    int status(byte[] request) throws IOException {
         out.write(request);
         filled = 0;
         int headEnd = readHead();
@@ -71,12 +83,10 @@ final class HttpConnection implements AutoCloseable {
         int length = contentLength(head);
         bodyFrom = headEnd;
         bodyLength = length < 0 ? readChunked(headEnd) : readUntil(headEnd + length) - headEnd;
-        if (!head.startsWith("HTTP/1.1 2")) {
-            throw new IOException(head + new String(body(), StandardCharsets.UTF_8));
-        }
         if (length >= 0 && filled != headEnd + length) {
             throw new IOException("the body is longer than its Content-Length");
         }
+        return Integer.parseInt(head, "HTTP/1.1 ".length(), "HTTP/1.1 200".length(), 10);
     }
 
     /** Bytes of the last answer's body. */

@@ -12,9 +12,11 @@ import java.util.Map;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import com.google.common.hash.Hashing;
+import com.google.common.primitives.Bytes;
 
 /** Makes requests for a private space. It signs them itself: an SDK would take much CPU time from the node. */
 final class SpaceClient {
+    static final String PASSWORD = "correct horse battery";
     static final String NO_BODY = sha256("");
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'");
     private static final String SIGNED_HEADERS = "host;x-amz-content-sha256;x-amz-date";
@@ -38,7 +40,7 @@ final class SpaceClient {
     /** Registers an account at a node that allows registration. */
     SpaceClient(Server node) throws IOException {
         this.node = node;
-        Document account = new Document().with("Name", "ada").with("Password", "correct horse battery");
+        Document account = new Document().with("Name", "ada").with("Password", PASSWORD);
         post("registration", Map.of(), account);
         String jwt = post("jwt", Map.of(), account).text("AccessToken").orElseThrow();
         String password = credential(jwt, "app-password").text("Secret").orElseThrow();
@@ -55,9 +57,19 @@ final class SpaceClient {
         return head(protocol, method, path, 0, NO_BODY);
     }
 
+    /** Returns a whole request to any route. */
+    byte[] request(String method, String target, Map<String, String> headers, String type, byte[] body) {
+        return Bytes.concat(head(method, target, headers, type, body.length), body);
+    }
+
+    /** Returns the header with the account's app password. */
+    Map<String, String> basic() {
+        return Map.of("Authorization", basic);
+    }
+
     /** Returns a request that searches names; {@code text} must need no encoding. */
     byte[] search(String text) {
-        return head("GET", "/api/drive/search?q=" + text, Map.of("Authorization", basic), FileStore.TYPE, 0);
+        return head("GET", "/api/drive/search?q=" + text, basic(), FileStore.TYPE, 0);
     }
 
     /** Returns the start of a request whose body has this length and SHA-256. */
@@ -69,7 +81,7 @@ final class SpaceClient {
     /** Returns the headers that authenticate a request. A query in {@code path} must be sorted and encoded. */
     Map<String, String> authorization(Protocol protocol, String method, String path, String sha256) {
         if (protocol != Protocol.S3) {
-            return Map.of("Authorization", basic);
+            return basic();
         }
         String time = TIME.format(ZonedDateTime.now(ZoneOffset.UTC));
         String scope = time.split("T")[0] + "/us-east-1/s3/aws4_request";
@@ -91,18 +103,19 @@ final class SpaceClient {
         return "127.0.0.1:" + node.port();
     }
 
-    private Document credential(String jwt, String kind) throws IOException {
-        return post("account/credentials", Map.of("Authorization", "Bearer " + jwt),
-                new Document().with("Kind", kind).with("Name", kind));
-    }
-
-    private Document post(String route, Map<String, String> headers, Document document) throws IOException {
+    /** Posts to a route below {@code /api/drive/}, and returns the answer. */
+    Document post(String route, Map<String, String> headers, Document document) throws IOException {
         byte[] body = Format.JSON.write(document);
         try (HttpConnection connection = new HttpConnection(node.port())) {
             connection.send(head("POST", "/api/drive/" + route, headers, Format.JSON_TYPE, body.length));
             connection.exchange(body);
             return Format.JSON.readDocument(connection.body());
         }
+    }
+
+    private Document credential(String jwt, String kind) throws IOException {
+        return post("account/credentials", Map.of("Authorization", "Bearer " + jwt),
+                new Document().with("Kind", kind).with("Name", kind));
     }
 
     private byte[] head(String method, String target, Map<String, String> headers, String type, long length) {

@@ -7,7 +7,6 @@ import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -30,8 +29,6 @@ import apidrive.directory.store.Stores;
  */
 public final class Spaces {
     private static final int MAX_SCANS = 2;  // one large space does not hold up the others
-    private static final int WAITING_SCANS = 64;
-    private static final Duration RETRY = Duration.ofSeconds(5);
     private static final int LOCK_CLASS = 0x64697265;  // any number that no other advisory lock uses
     /** Also disables sequential scans in the same round trip, as {@link Database#inTransactionByIndex} does. */
     private static final String LOCK = """
@@ -130,13 +127,13 @@ public final class Spaces {
     }
 
     private final Database database;
-    private final Bulkhead scans = new Bulkhead(MAX_SCANS, WAITING_SCANS, "too many spaces are being counted", RETRY);
+    private final Bulkhead scans = new Bulkhead(MAX_SCANS, "too many spaces are being counted");
 
     public Spaces(Database database) {
         this.database = database;
     }
 
-    /** Runs work that scans a whole space. Only a few scans run at a time. Throws BUSY if too many are waiting. */
+    /** Runs work that scans a whole space. Only a few scans run at a time. Throws BUSY after a long wait. */
     public <T> T scan(Supplier<T> work) {
         return scans.run(work);
     }

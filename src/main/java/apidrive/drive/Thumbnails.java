@@ -5,7 +5,6 @@ import static apidrive.common.problem.Problem.UNSUPPORTED_MEDIA_TYPE;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
@@ -24,14 +23,12 @@ public final class Thumbnails {
     private static final long CACHE_BYTES = Runtime.getRuntime().maxMemory() / 32;
     private static final int CACHE_ENTRY_BYTES = 512;
     private static final int MAX_RUNNING = 2;
-    private static final int MAX_WAITING = 50;  // a screen full of pictures
 
     /** Equal private files have different roots, so a quick answer reveals nothing about other people's files. */
     private record Key(Digest root, String sha256, long size) {
     }
 
-    private final Bulkhead decoderLimit = new Bulkhead(MAX_RUNNING, MAX_WAITING, "too many thumbnails are waiting",
-            Duration.ofSeconds(1));
+    private final Bulkhead decoderLimit = new Bulkhead(MAX_RUNNING, "too many thumbnails are waiting");
     private final Cache<Key, Optional<Thumbnail>> cache = Caffeine.newBuilder().maximumWeight(CACHE_BYTES)
             .weigher((Key key, Optional<Thumbnail> value) ->
                     CACHE_ENTRY_BYTES + value.map(thumbnail -> thumbnail.bytes().length).orElse(0))
@@ -53,10 +50,20 @@ public final class Thumbnails {
         Key key = new Key(file.object().root(), file.object().digests().sha256(), size);
         Optional<Thumbnail> thumbnail = cache.getIfPresent(key);
         if (thumbnail == null) {
-            thumbnail = decoderLimit.run(() -> cache.get(key, missing -> Thumbnail.of(read(file), (int) size)));
+            thumbnail = decoderLimit.run(() -> decodeOnce(key, file));
         }
         return thumbnail.orElseThrow(() -> UNSUPPORTED_MEDIA_TYPE.because(
                 "this file is not a JPEG, PNG or GIF picture, or it is too large for a thumbnail"));
+    }
+
+    /** Decodes outside the cache, whose lock would make requests for other pictures wait. */
+    private Optional<Thumbnail> decodeOnce(Key key, OpenObject file) {
+        Optional<Thumbnail> thumbnail = cache.getIfPresent(key);
+        if (thumbnail == null) {
+            thumbnail = Thumbnail.of(read(file), (int) key.size());
+            cache.put(key, thumbnail);
+        }
+        return thumbnail;
     }
 
     private static byte[] read(OpenObject file) {

@@ -1,14 +1,11 @@
 package apidrive.drive;
 
-import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
-import static apidrive.common.problem.Problem.TOO_LARGE;
 
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.attribute.FileTime;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -32,8 +28,6 @@ import apidrive.object.read.RangeReader;
  * a zip file ends with a list of them. Adding entries throws TOO_LARGE and BUSY if that memory is used up.
  */
 public final class ZipArchive implements AutoCloseable {
-    /** The memory for the names in all archives of a node: a quarter of the heap. One archive may use half of it. */
-    public static final int SHARED_KIB = (int) (Runtime.getRuntime().maxMemory() / 4 / 1_024);
     private static final int PATH_CHARACTERS_PER_KIB = 100;  // each path is kept in several forms
 
     /** {@code path} is relative to the folder, and {@code name} is its safe form. */
@@ -42,13 +36,13 @@ public final class ZipArchive implements AutoCloseable {
 
     private final Drive drive;
     private final FilePath folder;
-    private final Semaphore memory;
+    private final ZipMemory memory;
     private final ZipNames names = new ZipNames();
     private final List<Item> items = new ArrayList<>();
     private int usedKib;
 
-    /** {@code memory} is shared by all archives, and has {@link #SHARED_KIB} permits. */
-    public ZipArchive(Drive drive, FilePath folder, Semaphore memory) {
+    /** {@code memory} is shared by all archives. */
+    public ZipArchive(Drive drive, FilePath folder, ZipMemory memory) {
         this.drive = drive;
         this.folder = folder;
         this.memory = memory;
@@ -91,19 +85,14 @@ public final class ZipArchive implements AutoCloseable {
 
     @Override
     public void close() {
-        memory.release(usedKib);
+        memory.release(drive.caller().client(), usedKib);
         usedKib = 0;
     }
 
     private void add(Entry entry) {
         String path = entry.path();
         int kib = 1 + path.length() / PATH_CHARACTERS_PER_KIB;
-        if (usedKib + kib > SHARED_KIB / 2) {
-            throw TOO_LARGE.because("these are too many files for one zip file; download them in parts");
-        }
-        if (!memory.tryAcquire(kib)) {
-            throw BUSY.because("this node is sending too many zip files", Duration.ofMinutes(1));
-        }
+        memory.acquire(drive.caller().client(), usedKib, kib);
         usedKib += kib;
         items.add(new Item(path, names.assign(path, suffix(entry)), entry.modifiedAt()));
     }

@@ -62,7 +62,7 @@ public final class SpaceStorage {
         policies.requireStores(space, layout, caller);
     }
 
-    /** Scans the whole space; throws BUSY if too many scans are waiting. */
+    /** Scans the whole space; throws BUSY after a long wait for other scans. */
     public StorageStatus status(String space, Caller caller) {
         return new StorageStatus(policy(space, caller), spaces.scan(() -> StorageReport.of(database, space, caller)),
                 spaces.fewestCopies(space, network.defaultCopies()), network.servers().getAsInt(),

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 @Path("/api/admin")
 public final class HistoryResource {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryResource.class);
-    private static final int MAX_STREAMS = 16;  // each holds a thread
+    private static final int MAX_STREAMS = 24;  // each holds a thread; one credential gets 16
     private static final Duration MAX_DURATION = Duration.ofMinutes(5);  // then the browser must authenticate again
     private static final Duration HEARTBEAT = Duration.ofSeconds(15);
 
@@ -33,9 +33,7 @@ public final class HistoryResource {
     private static final String UNBUFFERED = "X-Accel-Buffering";
 
     private final MetricHistory history;
-    private final Bulkhead streams =
-            new Bulkhead(MAX_STREAMS, 0, "at most " + MAX_STREAMS + " event streams can be open at the same time",
-                    HEARTBEAT);
+    private final Bulkhead streams = new Bulkhead(MAX_STREAMS, 0, "too many event streams are open", HEARTBEAT);
 
     public HistoryResource(MetricHistory history) {
         this.history = history;

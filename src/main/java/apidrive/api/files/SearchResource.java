@@ -1,6 +1,5 @@
 package apidrive.api.files;
 
-import java.time.Duration;
 import java.util.Optional;
 
 import apidrive.common.batch.Bulkhead;
@@ -24,12 +23,10 @@ import jakarta.ws.rs.core.Context;
 public final class SearchResource {
     private static final int MAX_LIMIT = 1_000;
     private static final int MAX_RUNNING = 2;  // each search keeps a processor of the database busy
-    private static final int MAX_WAITING = 20;
 
     private final Authenticator authenticator;
     private final Search search;
-    private final Bulkhead searchLimit = new Bulkhead(MAX_RUNNING, MAX_WAITING, "too many searches are waiting",
-            Duration.ofSeconds(1));
+    private final Bulkhead searchLimit = new Bulkhead(MAX_RUNNING, "too many searches are waiting");
 
     public SearchResource(Authenticator authenticator, Search search) {
         this.authenticator = authenticator;

@@ -8,7 +8,6 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.wire.Disposition;
@@ -20,6 +19,7 @@ import apidrive.directory.right.Right;
 import apidrive.directory.secret.Secret;
 import apidrive.drive.Drive;
 import apidrive.drive.ZipArchive;
+import apidrive.drive.ZipMemory;
 import apidrive.http.AbortedResponseFilter;
 import apidrive.http.Answer;
 import apidrive.http.Bodies;
@@ -40,7 +40,9 @@ public final class ZipDownloads {
 
     private final Listing listing;
     private final ObjectResponder responder;
-    private final Semaphore memory = new Semaphore(ZipArchive.SHARED_KIB);
+    private final ZipMemory memory = new ZipMemory();
+    /** One body at a time, because hostile JSON can take 30 times its size in memory. */
+    private final Bulkhead parsers = new Bulkhead(1, "too many selections are waiting");
     /** The posted bodies, which take less memory than their parsed names. */
     private final Cache<String, byte[]> selections = Caffeine.newBuilder().maximumWeight(CACHE_BYTES)
             .weigher((String id, byte[] body) -> CACHE_ENTRY_BYTES + body.length)
@@ -95,12 +97,15 @@ public final class ZipDownloads {
     }
 
     private List<String> selection(String id) {
-        return Optional.ofNullable(selections.getIfPresent(id)).map(ZipDownloads::names)
+        return Optional.ofNullable(selections.getIfPresent(id)).map(this::names)
                 .orElseThrow(() -> NOT_FOUND.because("this selection has expired; start the download again"));
     }
 
-    /** Parses one body at a time, because hostile JSON can take 30 times its size in memory. */
-    private static synchronized List<String> names(byte[] body) {
+    private List<String> names(byte[] body) {
+        return parsers.run(() -> parseNames(body));
+    }
+
+    private static List<String> parseNames(byte[] body) {
         List<?> names = Format.JSON.readDocument(body).get("Names", List.class).orElse(List.of());
         if (names.isEmpty() || !names.stream().allMatch(String.class::isInstance)) {
             throw MALFORMED.because("Names must be a list of one or more strings");

@@ -19,6 +19,7 @@ import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerFailure;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
+import apidrive.directory.connection.ConnectionShares;
 import apidrive.directory.connection.DirectoryRefusal;
 import apidrive.directory.connection.DirectorySource;
 import apidrive.directory.connection.DirectoryState;
@@ -136,6 +137,11 @@ public final class DirectoryFinder implements DirectorySource {
             return Failover.EXTERNAL;
         }
         return hasMajority.getAsBoolean() ? Failover.POSSIBLE : Failover.NO_MAJORITY;
+    }
+
+    @Override
+    public ConnectionShares shares() {
+        return location.shares();
     }
 
     @Override

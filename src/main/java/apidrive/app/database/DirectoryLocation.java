@@ -16,6 +16,7 @@ import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Schema;
 import apidrive.common.sql.SqlFailure;
+import apidrive.directory.connection.ConnectionShares;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +31,7 @@ public final class DirectoryLocation implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryLocation.class);
     private static final Pattern SERVERS = Pattern.compile("jdbc:postgresql://([^/?]+)");
     private static final String IDENTITY = "SELECT FROM directory.identity";
+    private static final int CHUNK_CONNECTIONS = 2;  // of a shared pool, which requests for names cannot occupy
 
     enum Kind { CONFIGURED, FROM_PEER, EMBEDDED, NODE_DATABASE }
 
@@ -43,6 +45,8 @@ public final class DirectoryLocation implements AutoCloseable {
     private final DirectoryPort port;
     private final Optional<EmbeddedDirectory> embedded;
     private final boolean isCommand;
+    private final ConnectionShares nodePoolShares;
+    private final ConnectionShares directoryPoolShares;
     private volatile Optional<Place> place = Optional.empty();
     private volatile NodeKey nodeKey;
     private boolean isClosed;
@@ -58,11 +62,18 @@ public final class DirectoryLocation implements AutoCloseable {
         this.port = new DirectoryPort(config, this::nodeKey);
         this.embedded = isEmbedded ? Optional.of(new EmbeddedDirectory(config.data())) : Optional.empty();
         this.isCommand = isCommand;
+        this.nodePoolShares = new ConnectionShares(config.postgres().pool() - CHUNK_CONNECTIONS);
+        this.directoryPoolShares = new ConnectionShares(config.directory().pool());
     }
 
     /** Returns how the place in use was found, at once; empty if there is none. */
     Optional<Kind> kind() {
         return place.map(Place::kind);
+    }
+
+    /** Returns the shares that clients have of the pool in use, at once. */
+    ConnectionShares shares() {
+        return kind().equals(Optional.of(Kind.NODE_DATABASE)) ? nodePoolShares : directoryPoolShares;
     }
 
     /** Returns the node on whose machine the directory is; empty for a database of its own, or if unknown. */

@@ -37,6 +37,7 @@ import apidrive.cluster.replication.replica.ReplicaStores;
 import apidrive.cluster.replication.write.ReplicatedWriter;
 import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.cluster.replication.write.WriteResult;
+import apidrive.common.batch.Client;
 import apidrive.common.job.Futures;
 import apidrive.common.placement.Placement;
 import apidrive.common.problem.ProblemException;
@@ -114,7 +115,9 @@ public final class ReplicatedChunks {
      */
     public WriteResult store(Chunk chunk, WriteConcern writeConcern) {
         try {
-            return submit(chunk, writeConcern).get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            CompletableFuture<WriteResult> stored = submit(chunk, writeConcern);
+            Client.current().ifPresent(Client::endTurn);  // so that more of the client's chunks share a commit
+            return stored.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw Futures.cause(e);
         } catch (TimeoutException e) {

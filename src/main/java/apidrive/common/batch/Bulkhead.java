@@ -4,19 +4,17 @@ import static apidrive.common.problem.Problem.BUSY;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-/** A semaphore with a bounded queue: some calls run, some wait, and all others fail with BUSY at once. Thread-safe. */
+/**
+ * A semaphore with a queue, in which each {@link Client} has a share: see {@link FairQueue}. A call that finds the
+ * queue full, or waits too long, fails with BUSY. Thread-safe.
+ */
 public final class Bulkhead {
-    /** The length of the queue of a bulkhead for transfers. Each waiting transfer occupies a thread. */
-    public static final int WAITING_TRANSFERS = 128;
-
+    /** Without a client. For clients also the least, unless the bulkhead is for transfers. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(10);
     private static final Duration DATABASE_RETRY = Duration.ofSeconds(1);
-    private static final Duration TRANSFER_RETRY = Duration.ofSeconds(5);
+    private static final Duration RETRY = Duration.ofSeconds(5);
 
     /** The permission for one call to run. */
     public final class Permit implements AutoCloseable {
@@ -38,6 +36,11 @@ public final class Bulkhead {
     private final String busyDetail;
     private final Duration retryAfter;
 
+    /** Creates a bulkhead in which any number of requests may wait. After too long a wait, they get this text. */
+    public Bulkhead(int maxRunning, String busyDetail) {
+        this(maxRunning, FairQueue.UNLIMITED, busyDetail, RETRY);
+    }
+
     /** Creates a bulkhead that refuses calls with this text and Retry-After. */
     public Bulkhead(int maxRunning, int maxWaiting, String busyDetail, Duration retryAfter) {
         this(new FairQueue(maxRunning, maxWaiting), false, busyDetail, retryAfter);
@@ -56,20 +59,23 @@ public final class Bulkhead {
     }
 
     /**
-     * Creates a bulkhead for transfers, whose duration depends on their {@link Client}. Each address has a share, and
-     * slow clients give way to waiting ones: see {@link FairQueue}.
+     * Creates a bulkhead for transfers, whose duration depends on their {@link Client}. Slow clients give way to
+     * waiting ones.
      *
      * @param transfers what error messages call them, such as "uploads"
      */
     public Bulkhead(String transfers, int maxRunning) {
-        this(new FairQueue(maxRunning, WAITING_TRANSFERS), true,
-                "this node serves at most " + maxRunning + " " + transfers + " at the same time", TRANSFER_RETRY);
+        this(new FairQueue(maxRunning, FairQueue.UNLIMITED), true,
+                "this node serves at most " + maxRunning + " " + transfers + " at the same time", RETRY);
     }
 
     /** Returns a permit, which the caller must close. Throws BUSY if the queue is full, or the wait is too long. */
     public Permit acquire() {
-        Optional<Client> client = isForTransfers ? Client.current() : Optional.empty();
+        Optional<Client> client = Client.current();
         FairQueue.Ticket ticket = queue.enter(client);
+        if (!ticket.admitted().isDone()) {
+            client.ifPresent(Client::endTurn);
+        }
         if (!await(ticket, client)) {
             ticket.release();
             throw BUSY.because(busyDetail, retryAfter);
@@ -96,18 +102,20 @@ public final class Bulkhead {
     }
 
     private boolean await(FairQueue.Ticket ticket, Optional<Client> client) {
-        Duration maxWait = client.map(Client::maxWait).orElse(MAX_WAIT);
+        Duration maxWait = client.map(Client::maxWait).filter(wait -> isForTransfers || wait.compareTo(MAX_WAIT) > 0)
+                .orElse(MAX_WAIT);
         long start = System.nanoTime();
-        while (System.nanoTime() - start < maxWait.toNanos() && client.filter(Client::isGone).isEmpty()) {
-            try {
-                return ticket.admitted().get(FairQueue.CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-            } catch (TimeoutException | ExecutionException e) {
-                queue.evictSlowClients();
-            } catch (InterruptedException e) {
-                ticket.release();
-                Thread.currentThread().interrupt();
-                throw BUSY.because("the node is stopping", retryAfter, e);
+        try {
+            while (System.nanoTime() - start < maxWait.toNanos() && client.filter(Client::isGone).isEmpty()
+                    && !ticket.awaitBriefly()) {
+                if (isForTransfers) {
+                    queue.evictSlowClients();
+                }
             }
+        } catch (InterruptedException e) {
+            ticket.release();
+            Thread.currentThread().interrupt();
+            throw BUSY.because("the node is stopping", retryAfter, e);
         }
         return ticket.admitted().getNow(false);
     }

@@ -5,16 +5,35 @@ import java.util.Optional;
 
 import apidrive.common.problem.ProblemException;
 
-/** The client of a request, as far as a limit on concurrent transfers must know it. Thread-safe. */
+/** The client of a request, as far as a {@link FairQueue} must know it. Thread-safe. */
 public interface Client {
-    /** The client of the request that this thread serves; not set on threads that never wait for a client. */
+    /** The client of the request that this thread serves; not set for jobs and authenticated peers. */
     ThreadLocal<Client> CURRENT = new ThreadLocal<>();
 
     static Optional<Client> current() {
         return Optional.ofNullable(CURRENT.get());
     }
 
+    /** Frees the rest of this thread's request from the shares of a client. A peer acts for many clients. */
+    static void exemptCurrent() {
+        current().ifPresent(Client::endTurn);
+        CURRENT.remove();
+    }
+
+    /** The address; for IPv6 its /64 network. */
     String address();
+
+    /**
+     * Tells apart the clients at one address; empty text if the request has no credential. It is not verified, so a
+     * client that invents credentials gets more of its own address's share, and never more than that.
+     */
+    String credential();
+
+    /**
+     * Lets the client's next request start, if this one was among the few that the node runs for it at a time. Call
+     * this before a wait that may be long. Does nothing the second time.
+     */
+    void endTurn();
 
     /** How long the request may wait in a queue. */
     Duration maxWait();

@@ -13,29 +13,43 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
- * Hands out a limited number of places without blocking. One address gets at most three quarters of them, and a free
- * place goes to the address that has the fewest. Thread-safe.
+ * Hands out a limited number of places without blocking. Of the places that the others do not use, an address gets
+ * three quarters, and one credential at that address two thirds, but always one (Choudhury and Hahne, "Dynamic queue
+ * length thresholds", 1998). A free place goes to the address that has the fewest, and there to the credential that
+ * has the fewest; equal ones take turns. Thread-safe.
  */
 public final class FairQueue {
     /** How often to call {@link #evictSlowClients} while tickets wait. */
     public static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
+    /** The limit for a queue whose tickets all hold a thread, so that the number of threads already limits it. */
+    public static final int UNLIMITED = Integer.MAX_VALUE;
 
+    /** The places that an address, and a credential, may have for each one that stays free. */
+    private static final long ADDRESS_FACTOR = 3;
+    private static final long CREDENTIAL_FACTOR = 2;
     private static final Duration TOLERATED_LAG = Duration.ofSeconds(3);  // a few lost packets
-    private static final String NO_ADDRESS = "";
+    private static final Comparator<Share> FEWEST_PLACES =
+            Comparator.<Share>comparingInt(share -> share.places).thenComparingLong(share -> share.position);
+    private static final Comparator<Ticket> NEXT = Comparator.comparing((Ticket each) -> each.address, FEWEST_PLACES)
+            .thenComparing(each -> each.credential, FEWEST_PLACES);
+    private static final Comparator<Ticket> MOST_WAITING = Comparator.<Ticket>comparingInt(
+            each -> each.address.waiting()).thenComparingInt(each -> each.credential.waiting());
 
     /** A request for a place. */
     public final class Ticket {
         private final Optional<Client> client;
-        private final String address;
         private final CompletableFuture<Boolean> admitted = new CompletableFuture<>();
+        private Share address;
+        private Share credential;
         private boolean isEvicted;
 
         private Ticket(Optional<Client> client) {
             this.client = client;
-            this.address = client.map(Client::address).orElse(NO_ADDRESS);
         }
 
         /** Completes with true when the ticket gets a place, and with false if the queue overflows. */
@@ -43,9 +57,40 @@ public final class FairQueue {
             return admitted;
         }
 
+        /** Waits for at most {@link #CHECK_INTERVAL}; returns whether {@link #admitted} is complete. */
+        public boolean awaitBriefly() throws InterruptedException {
+            try {
+                admitted.get(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                return true;
+            } catch (TimeoutException | ExecutionException e) {
+                return false;
+            }
+        }
+
         /** Frees the place, or leaves the queue; does nothing the second time. */
         public void release() {
-            remove(this).ifPresent(next -> next.admitted.complete(true));
+            remove(this).forEach(next -> next.admitted.complete(true));
+        }
+    }
+
+    /** The tickets of an address, or of one credential at an address. Equal shares are served by position. */
+    private static final class Share {
+        private final List<String> key;
+        private int tickets;
+        private int places;
+        private long position;
+
+        Share(List<String> key, long position) {
+            this.key = key;
+            this.position = position;
+        }
+
+        int waiting() {
+            return tickets - places;
+        }
+
+        boolean mayGrow(long limit) {
+            return places == 0 || places < limit;
         }
     }
 
@@ -57,22 +102,36 @@ public final class FairQueue {
     private final int maxWaiting;
     private final Set<Ticket> running = new HashSet<>();
     private final Set<Ticket> waiting = new LinkedHashSet<>();
-    private final Map<String, Integer> runningByAddress = new HashMap<>();
+    private final Map<List<String>, Share> shares = new HashMap<>();
+    private long lastPosition;
 
     public FairQueue(int maxRunning, int maxWaiting) {
+        this(maxRunning, UNLIMITED, maxWaiting);
+    }
+
+    private FairQueue(int maxRunning, int maxPerAddress, int maxWaiting) {
         this.maxRunning = maxRunning;
-        this.maxPerAddress = maxRunning - maxRunning / 4;
+        this.maxPerAddress = maxPerAddress;
         this.maxWaiting = maxWaiting;
+    }
+
+    /** Returns a queue without a total: each address has these places, and one credential two thirds of them. */
+    public static FairQueue perAddress(int places) {
+        return new FairQueue(UNLIMITED, places, UNLIMITED);
     }
 
     /** Asks for a place. The caller must release the ticket. Without a client, only the total limit applies. */
     public Ticket enter(Optional<Client> client) {
         Ticket ticket = new Ticket(client);
-        add(ticket).ifPresent(refused -> refused.admitted.complete(false));
+        add(ticket, client.map(Client::address).orElse(""), client.map(Client::credential).orElse(""))
+                .ifPresent(refused -> refused.admitted.complete(false));
         return ticket;
     }
 
-    /** For each waiting ticket, cancels one client that is below the minimum data rate, the slowest first. */
+    /**
+     * For each waiting ticket, cancels one client that is below the minimum data rate, the slowest first. A client
+     * does not give way to one that has more places.
+     */
     public void evictSlowClients() {
         chooseSlowClients().forEach(client -> client.cancel(
                 REQUEST_TIMEOUT.because("the transfer was too slow while other requests were waiting")));
@@ -86,9 +145,11 @@ public final class FairQueue {
         return waiting.size();
     }
 
-    /** Returns the ticket that no longer fits into the queue: the newest of the address that has the most. */
-    private synchronized Optional<Ticket> add(Ticket ticket) {
-        if (running.size() < maxRunning && isBelowShare(ticket)) {
+    /** Returns the ticket that no longer fits into the queue: the newest of the client that has the most. */
+    private synchronized Optional<Ticket> add(Ticket ticket, String address, String credential) {
+        ticket.address = join(List.of(address));
+        ticket.credential = join(List.of(address, credential));
+        if (mayRun(ticket)) {
             occupy(ticket);
             ticket.admitted.complete(true);
             return Optional.empty();
@@ -97,30 +158,60 @@ public final class FairQueue {
         if (waiting.size() <= maxWaiting) {
             return Optional.empty();
         }
-        Map<String, Long> counts =
-                waiting.stream().collect(Collectors.groupingBy(each -> each.address, Collectors.counting()));
-        Optional<Ticket> refused = waiting.stream()
-                .reduce((older, newer) -> counts.get(older.address) > counts.get(newer.address) ? older : newer);
-        refused.ifPresent(waiting::remove);
+        Optional<Ticket> refused =
+                waiting.stream().reduce((older, newer) -> MOST_WAITING.compare(older, newer) > 0 ? older : newer);
+        refused.ifPresent(this::remove);
         return refused;
     }
 
-    /** Returns the ticket that gets the free place. */
-    private synchronized Optional<Ticket> remove(Ticket ticket) {
-        if (!running.remove(ticket)) {
-            waiting.remove(ticket);
-            return Optional.empty();
+    /** Returns the tickets that get a place now. */
+    private synchronized List<Ticket> remove(Ticket ticket) {
+        boolean hadPlace = running.remove(ticket);
+        if (hadPlace || waiting.remove(ticket)) {
+            leave(ticket.address, hadPlace);
+            leave(ticket.credential, hadPlace);
         }
-        runningByAddress.compute(ticket.address, (address, count) -> count == 1 ? null : count - 1);
-        Optional<Ticket> next = waiting.stream().filter(this::isBelowShare).min(Comparator.comparingInt(this::places));
-        next.ifPresent(this::occupy);
-        return next;
+        List<Ticket> admitted = new ArrayList<>();
+        while (hadPlace && !waiting.isEmpty()) {
+            Optional<Ticket> next = waiting.stream().filter(this::mayRun).min(NEXT);
+            if (next.isEmpty()) {
+                break;
+            }
+            occupy(next.get());
+            admitted.add(next.get());
+        }
+        return admitted;
+    }
+
+    private Share join(List<String> key) {
+        Share share = shares.computeIfAbsent(key, absent -> new Share(key, ++lastPosition));
+        share.tickets++;
+        return share;
+    }
+
+    private void leave(Share share, boolean hadPlace) {
+        if (hadPlace) {
+            share.places--;
+            share.position = ++lastPosition;
+        }
+        if (--share.tickets == 0) {
+            shares.remove(share.key);
+        }
+    }
+
+    private boolean mayRun(Ticket ticket) {
+        long staysFree = maxRunning - running.size() - 1;
+        long maxPerCredential = maxPerAddress * CREDENTIAL_FACTOR / ADDRESS_FACTOR;
+        return staysFree >= 0 && (ticket.client.isEmpty()
+                || ticket.address.mayGrow(Math.min(maxPerAddress, ADDRESS_FACTOR * staysFree))
+                && ticket.credential.mayGrow(Math.min(maxPerCredential, CREDENTIAL_FACTOR * staysFree)));
     }
 
     private void occupy(Ticket ticket) {
         waiting.remove(ticket);
         running.add(ticket);
-        runningByAddress.merge(ticket.address, 1, Integer::sum);
+        ticket.address.places++;
+        ticket.credential.places++;
     }
 
     private synchronized List<Client> chooseSlowClients() {
@@ -143,17 +234,11 @@ public final class FairQueue {
                 .sorted(Comparator.comparing(Lagging::lag).reversed()).map(Lagging::ticket).toList();
     }
 
-    /** Removes one of the {@code candidates} that could use the place of {@code leaving}; false if there is none. */
-    private boolean removeSuccessor(Ticket leaving, List<Ticket> candidates) {
-        return candidates.stream().filter(next -> isBelowShare(next) || next.address.equals(leaving.address))
+    /** Removes one of the {@code candidates} to which {@code leaving} must give way; false if there is none. */
+    private static boolean removeSuccessor(Ticket leaving, List<Ticket> candidates) {
+        return candidates.stream().filter(next -> next.address == leaving.address
+                        ? next.credential.places <= leaving.credential.places
+                        : next.address.places <= leaving.address.places)
                 .findFirst().map(candidates::remove).orElse(false);
-    }
-
-    private boolean isBelowShare(Ticket ticket) {
-        return ticket.client.isEmpty() || places(ticket) < maxPerAddress;
-    }
-
-    private int places(Ticket ticket) {
-        return runningByAddress.getOrDefault(ticket.address, 0);
     }
 }

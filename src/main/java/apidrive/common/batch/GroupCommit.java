@@ -3,9 +3,7 @@ package apidrive.common.batch;
 import static apidrive.common.problem.Problem.BUSY;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * write is committed at once. After a batch of several writes, the next transaction waits a few milliseconds for a
  * batch of the same size. (PostgreSQL's {@code commit_delay} has the same purpose, but shares only the flush.) The
  * more transactions are running, the larger a batch must be to start another, because PostgreSQL is fastest with a few
- * large transactions. The queue is bounded, and a write that has waited too long is refused.
+ * large transactions. The queue is bounded, clients take turns in it, and a write that has waited too long is refused.
  *
  * @param <W> what is written, such as a chunk
  * @param <R> the result of a write
@@ -54,7 +52,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
     private final long maxWaitNanos;
     private final int capacity;
     private final LongSupplier clock;
-    private final Deque<QueuedWrite<W, R>> queue = new ArrayDeque<>();
+    private final RoundRobinQueue<QueuedWrite<W, R>> queue;
     private final List<Thread> writers = new ArrayList<>();
     private int inFlight;
     private int expected = 1;
@@ -62,7 +60,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
     private boolean stopping;
 
     /**
-     * Starts the threads. At most {@code capacity} writes wait, each for at most {@code maxWait}.
+     * Starts the threads. The queue is full with {@code capacity} writes. Each waits for at most {@code maxWait}.
      *
      * @param name        part of the names of the threads
      * @param transaction commits writes, and returns a result for each, in order; if it throws, all of them fail
@@ -79,6 +77,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
         this.limits = limits;
         this.maxWaitNanos = maxWait.toNanos();
         this.capacity = capacity;
+        this.queue = new RoundRobinQueue<>(capacity);
         this.clock = clock;
         this.expectedUntil = clock.getAsLong();
         for (int i = 0; i < limits.writers(); i++) {
@@ -140,11 +139,10 @@ public final class GroupCommit<W, R> implements AutoCloseable {
     }
 
     private CompletableFuture<R> add(W write) {
-        if (stopping || queue.size() >= capacity) {
+        QueuedWrite<W, R> waiting = new QueuedWrite<>(write, clock.getAsLong(), new CompletableFuture<>());
+        if (stopping || !queue.offer(Client.current().map(Client::address).orElse(""), waiting)) {
             throw busy(stopping ? "the node is stopping" : "too many writes are waiting");
         }
-        QueuedWrite<W, R> waiting = new QueuedWrite<>(write, clock.getAsLong(), new CompletableFuture<>());
-        queue.add(waiting);
         return waiting.result();
     }
 
@@ -185,7 +183,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
         }
         List<QueuedWrite<W, R>> group = new ArrayList<>(Math.min(queue.size(), limits.maxBatch()));
         while (!queue.isEmpty() && group.size() < limits.maxBatch()) {
-            group.add(queue.remove());
+            group.add(queue.poll());
         }
         inFlight++;
         return group;

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 /**
@@ -49,26 +50,37 @@ public final class Database {
         void workEnded(boolean hasWritten);
     }
 
+    /** Runs each work with its connection, possibly after a wait. */
+    public interface Limit {
+        <T> T run(Supplier<T> work);
+    }
+
     private final Connections connections;
+    private final Limit limit;
     private final Optional<Step> beforeCommit;
     private final Listener listener;
 
     public Database(DataSource source) {
-        this(source::getConnection, Optional.empty(), hasWritten -> { });
+        this(source::getConnection, Supplier::get, Optional.empty(), hasWritten -> { });
     }
 
-    private Database(Connections connections, Optional<Step> beforeCommit, Listener listener) {
+    private Database(Connections connections, Limit limit, Optional<Step> beforeCommit, Listener listener) {
+        this.limit = limit;
         this.connections = connections;
         this.beforeCommit = beforeCommit;
         this.listener = listener;
     }
 
     public static Database of(Connections connections) {
-        return new Database(connections, Optional.empty(), hasWritten -> { });
+        return new Database(connections, Supplier::get, Optional.empty(), hasWritten -> { });
     }
 
     public Database withListener(Listener next) {
-        return new Database(connections, beforeCommit, next);
+        return new Database(connections, limit, beforeCommit, next);
+    }
+
+    public Database withLimit(Limit next) {
+        return new Database(connections, next, beforeCommit, listener);
     }
 
     /**
@@ -76,7 +88,7 @@ public final class Database {
      * the work of {@link #autocommit} is one transaction.
      */
     public Database withCheckBeforeCommit(Step check) {
-        return new Database(connections, Optional.of(check), listener);
+        return new Database(connections, limit, Optional.of(check), listener);
     }
 
     /** Runs a transaction at READ COMMITTED. Commits if {@code work} returns, and rolls back if it throws. */
@@ -155,6 +167,10 @@ public final class Database {
     }
 
     private <T> T onConnection(Work<T> work) {
+        return limit.run(() -> connectAndRun(work));
+    }
+
+    private <T> T connectAndRun(Work<T> work) {
         try (Connection connection = connect(); WriteWatch watch = new WriteWatch(connection)) {
             boolean hasWritten = false;
             try {

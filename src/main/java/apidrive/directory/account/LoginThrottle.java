@@ -2,18 +2,20 @@ package apidrive.directory.account;
 
 import static apidrive.common.problem.Problem.LOCKED_OUT;
 
+import java.lang.ref.Reference;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.directory.secret.Secret;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 
 /**
  * Limits how fast clients can guess passwords. It counts failures in the database, so all WARs on it agree, and
@@ -24,9 +26,7 @@ public final class LoginThrottle {
     private static final int PER_ADDRESS = 50;  // an attacker tries one password with many accounts
     private static final int PER_TARGET = 100;  // an attacker has many addresses
     private static final Duration LOCKOUT = Duration.ofMinutes(15);
-    private static final int MONITORS = 64;
-    private static final int MAX_WAITING = 32;  // concurrent attempts; each holds a container thread
-
+    private static final String TOO_MANY = "there were too many attempts";
     private static final String LOCKED = """
             SELECT failed_at FROM directory.sign_in_failure WHERE counter = ? AND failures >= ? AND failed_at > ?""";
     private static final String COUNT = """
@@ -47,9 +47,8 @@ public final class LoginThrottle {
 
     private final Database database;
     private final InstantSource clock;
-    private final Bulkhead waiting =
-            new Bulkhead(MAX_WAITING, 0, "too many clients are signing in at the moment", Duration.ofSeconds(1));
-    private final Object[] monitors = Stream.generate(Object::new).limit(MONITORS).toArray();
+    private final LoadingCache<String, Bulkhead> addresses = Caffeine.newBuilder().weakValues()
+            .executor(Runnable::run).build(address -> new Bulkhead(1, "too many sign-ins come from your address"));
 
     public LoginThrottle(Database database, InstantSource clock) {
         this.database = database;
@@ -63,17 +62,10 @@ public final class LoginThrottle {
      * @param target what the password protects, such as {@code account ada}
      */
     public <T> Optional<T> attempt(String target, String client, Supplier<Optional<T>> check) {
-        Bulkhead.Permit permit = waiting.acquire();
-        try (permit) {
-            return attemptSerially(target, client, check);
-        }
-    }
-
-    private <T> Optional<T> attemptSerially(String target, String client, Supplier<Optional<T>> check) {
         Counter both = new Counter(client + " " + target, PER_ADDRESS_AND_TARGET);
         List<Counter> counters = List.of(both, new Counter(client, PER_ADDRESS), new Counter(target, PER_TARGET));
-        synchronized (monitor(client)) {
-            counters.forEach(this::requireBelowLimit);
+        return runSerially(client, () -> {
+            counters.forEach(counter -> requireBelowLimit(counter, TOO_MANY));
             Optional<T> result = check.get();
             if (result.isPresent()) {
                 database.update(RESET, (Object) both.key());
@@ -81,16 +73,18 @@ public final class LoginThrottle {
                 counters.forEach(this::add);
             }
             return result;
-        }
+        });
     }
 
-    /** Counts an event, such as a wrong token, against an address. Throws LOCKED_OUT after five of them. */
+    /** Counts an event, such as a wrong token, against an address. Throws LOCKED_OUT after five of them, and BUSY. */
     public void count(String event, String client) {
-        Counter counter = new Counter(client + " " + event, PER_ADDRESS_AND_TARGET);
-        synchronized (monitor(client)) {
-            requireBelowLimit(counter);
-            add(counter);
-        }
+        count(event, client, TOO_MANY);
+    }
+
+    /** Counts an attempt to register an account, like {@link #count(String, String)}. */
+    public void countRegistration(String client) {
+        count("registration", client, "at most " + PER_ADDRESS_AND_TARGET + " registrations in "
+                + LOCKOUT.toMinutes() + " minutes are allowed from one address");
     }
 
     /** Deletes expired counters. */
@@ -98,8 +92,23 @@ public final class LoginThrottle {
         database.update(DELETE_OLD, now.minus(LOCKOUT));
     }
 
-    private Object monitor(String client) {
-        return monitors[Math.floorMod(client.hashCode(), MONITORS)];
+    private void count(String event, String client, String refusal) {
+        Counter counter = new Counter(client + " " + event, PER_ADDRESS_AND_TARGET);
+        runSerially(client, () -> {
+            requireBelowLimit(counter, refusal);
+            add(counter);
+            return counter;
+        });
+    }
+
+    /** Each address has a queue of its own, so it waits for no other address. */
+    private <T> T runSerially(String client, Supplier<T> work) {
+        Bulkhead queue = addresses.get(client);
+        try {
+            return queue.run(work);
+        } finally {
+            Reference.reachabilityFence(queue);  // the cache forgets a queue that no thread refers to
+        }
     }
 
     private void add(Counter counter) {
@@ -107,13 +116,13 @@ public final class LoginThrottle {
         database.update(COUNT, counter.key(), now, now.minus(LOCKOUT), now.minus(LOCKOUT), counter.limit());
     }
 
-    private void requireBelowLimit(Counter counter) {
+    private void requireBelowLimit(Counter counter, String refusal) {
         Instant now = clock.instant();
         Optional<Instant> failedAt = database.first(LOCKED, row -> Instants.instant(row, 1), counter.key(),
                 counter.limit(), now.minus(LOCKOUT));
         if (failedAt.isPresent()) {
             Duration left = Duration.between(now, failedAt.get().plus(LOCKOUT));
-            throw LOCKED_OUT.because("there were too many attempts; try again in " + (left.toMinutes() + 1) + " min",
+            throw LOCKED_OUT.because(refusal + "; try again in " + (left.toMinutes() + 1) + " min",
                     left.plusSeconds(1));
         }
     }

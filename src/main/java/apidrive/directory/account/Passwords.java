@@ -80,7 +80,7 @@ public final class Passwords {
     /** Creates an account, and opens a session. An address can do this five times in 15 minutes. Throws NAME_TAKEN. */
     public Sessions.Opened register(Accounts.Draft draft, String password, Sessions.Device device) {
         requireLength(password);
-        throttle.count("registration", device.client());
+        throttle.countRegistration(device.client());
         String hash = hash(password);
         return database.inTransaction(connection -> open(connection, Accounts.create(connection, draft,
                 new Audit.Actor(Subjects.EVERYBODY, device.client())), hash, device));

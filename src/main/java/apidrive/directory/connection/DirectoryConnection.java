@@ -9,6 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 import apidrive.common.job.Threads;
 import apidrive.common.problem.ProblemException;
@@ -51,7 +52,8 @@ public final class DirectoryConnection implements AutoCloseable {
     private final DirectorySource source;
     private final DirectoryCheck check;
     private final ServerConnections connections;
-    private final Database database = Database.of(this::open).withListener(UnconfirmedReads::recordEnd);
+    private final Database database =
+            Database.of(this::open).withLimit(this::runInShare).withListener(UnconfirmedReads::recordEnd);
     private final ScheduledExecutorService timer =
             Executors.newScheduledThreadPool(2, Threads.named("apidrive-directory"));
     private volatile Verdict verdict = new Verdict(DirectoryState.UNREACHABLE, Optional.empty(), System.nanoTime());
@@ -148,6 +150,10 @@ public final class DirectoryConnection implements AutoCloseable {
     @Override
     public void close() {
         timer.shutdownNow();
+    }
+
+    private <T> T runInShare(Supplier<T> work) {
+        return source.shares().run(this::isUp, work);
     }
 
     /** No statement has run before this returns, so it can wait out a failover. */

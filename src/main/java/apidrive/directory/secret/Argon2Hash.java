@@ -4,16 +4,16 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
-import java.util.concurrent.Semaphore;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import apidrive.common.batch.Bulkhead;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
 /**
  * Argon2id (RFC 9106) in PHC string format, {@code $argon2id$v=19$m=19456,t=2,p=1$salt$hash}. A hash takes 19 MiB and
- * about 40 ms; at most two are computed concurrently.
+ * about 40 ms; at most two are computed concurrently, and one for each address. Methods throw BUSY.
  */
 public final class Argon2Hash {
     private static final int MEMORY_KIB = 19_456;  // OWASP's minimum for t = 2, p = 1
@@ -23,7 +23,7 @@ public final class Argon2Hash {
     private static final int HASH_BYTES = 32;
     private static final Pattern PHC = Pattern.compile(
             "\\$argon2id\\$v=19\\$m=(\\d{1,7}),t=(\\d{1,3}),p=(\\d{1,2})\\$([A-Za-z0-9+/]+)\\$([A-Za-z0-9+/]+)");
-    private static final Semaphore PERMITS = new Semaphore(2, true);
+    private static final Bulkhead HASHES = new Bulkhead(2, "too many passwords are being checked");
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private Argon2Hash() {
@@ -52,17 +52,15 @@ public final class Argon2Hash {
     }
 
     private static byte[] hash(String secret, byte[] salt, int memory, int iterations, int lanes, int length) {
-        Argon2BytesGenerator generator = new Argon2BytesGenerator();
-        generator.init(new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
+        Argon2Parameters parameters = new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
                 .withVersion(Argon2Parameters.ARGON2_VERSION_13).withMemoryAsKB(memory).withIterations(iterations)
-                .withParallelism(lanes).withSalt(salt).build());
-        byte[] hash = new byte[length];
-        PERMITS.acquireUninterruptibly();
-        try {
+                .withParallelism(lanes).withSalt(salt).build();
+        return HASHES.run(() -> {
+            Argon2BytesGenerator generator = new Argon2BytesGenerator();
+            generator.init(parameters);
+            byte[] hash = new byte[length];
             generator.generateBytes(secret.getBytes(StandardCharsets.UTF_8), hash);
-        } finally {
-            PERMITS.release();
-        }
-        return hash;
+            return hash;
+        });
     }
 }

@@ -7,8 +7,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import apidrive.common.problem.ProblemException;
@@ -30,6 +32,7 @@ public final class AuthHeaders {
     /** The value of WWW-Authenticate that asks for a name and a password (RFC 7617). */
     public static final String BASIC_CHALLENGE = "Basic realm=\"apidrive\", charset=\"UTF-8\"";
     static final String CSRF = "X-CSRF-Token";
+    private static final Pattern BEFORE_SIGNATURE = Pattern.compile("[,:]");
     private static final String CLOUDSTRYPE_CSRF = "X-CSRFToken";
     static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS", "PROPFIND");
 
@@ -102,6 +105,16 @@ public final class AuthHeaders {
         }
         return password.or(() -> scheme(request, "Bearer "))
                 .or(() -> scheme(request, "Token "));  // as clients of Cloudstrype spell it
+    }
+
+    /**
+     * Returns a text that is the same for all requests with one credential, in any protocol; empty text if there is
+     * none. In S3's header, a comma or a colon separates the access key from the signature.
+     */
+    public static String unverifiedCredential(HttpServletRequest request) {
+        String authorization = request.getHeader("Authorization");
+        return authorization == null ? Objects.requireNonNullElse(request.getHeader("Cookie"), "")
+                : BEFORE_SIGNATURE.split(authorization, 2)[0];
     }
 
     /** Returns the token, or else the cookie of the session. */

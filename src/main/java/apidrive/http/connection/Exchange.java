@@ -14,6 +14,7 @@ import apidrive.common.config.NodeConfig;
 import apidrive.common.problem.ProblemException;
 import apidrive.http.Answer;
 import apidrive.http.ProblemAnswers;
+import apidrive.http.auth.AuthHeaders;
 import apidrive.http.limit.ClientAddressResolver;
 import apidrive.http.limit.ClientAddresses;
 import apidrive.http.route.Route;
@@ -40,6 +41,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private static final Duration CONTAINER_CALL_TIME = Duration.ofSeconds(1);  // a longer one waits for a lock
     private static final Duration SOCKET_TIMEOUT_MARGIN = Duration.ofMinutes(1);  // the node's 408 comes first
     private static final Duration THREAD_START_TIME = Duration.ofSeconds(5);  // on an overloaded machine
+    private static final Duration MAX_TURN = Duration.ofSeconds(2);  // a longer request waits for something
     private static final int CONNECTION_BYTES = 16 * 1024;  // counted for the container's own buffers
     private static final int DISCARD_BYTES = 16 * 1024;
     private static final Runnable NOTHING = () -> { };
@@ -53,6 +55,8 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
 
     private final Shared shared;
     private final Route row;
+    private final String address;
+    private final String credential;
     private final FilterChain route;
     private final AsyncContext async;
     private final HttpServletResponse containerResponse;
@@ -62,6 +66,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private final BlockingRequest request;
     private final BlockingResponse response;
     private final CompletableFuture<Void> routeSkipped = new CompletableFuture<>();
+    private final CompletableFuture<Void> turnEnded = new CompletableFuture<>();
     private State state = State.RECEIVING;
     private long stateSince;
     private Thread routeThread;
@@ -73,6 +78,8 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
             throws IOException {
         this.shared = shared;
         this.row = RouteTable.ofBothPaths(request);
+        this.address = ClientAddressResolver.client(shared.addresses(), request);
+        this.credential = AuthHeaders.unverifiedCredential(request);
         this.route = route;
         this.async = request.startAsync();
         this.containerResponse = response;
@@ -114,6 +121,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
 
     @Override
     public synchronized void awaitEvent() throws InterruptedIOException {
+        endTurn();
         try {
             wait();
         } catch (InterruptedException e) {
@@ -144,6 +152,9 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     }
 
     void checkTimeouts() {
+        if (hasRunLong()) {
+            endTurn();
+        }
         overdue().ifPresent(this::cancel);
     }
 
@@ -169,7 +180,22 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
 
     @Override
     public String address() {
-        return ClientAddressResolver.client(shared.addresses(), request);
+        return address;
+    }
+
+    @Override
+    public String credential() {
+        return credential;
+    }
+
+    @Override
+    public void endTurn() {
+        turnEnded.complete(null);
+    }
+
+    @Override
+    public CompletableFuture<Void> turnEnded() {
+        return turnEnded;
     }
 
     @Override
@@ -287,6 +313,10 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
             }
         }
         update(NOTHING);
+    }
+
+    private synchronized boolean hasRunLong() {
+        return state == State.RUNNING && isInStateLongerThan(MAX_TURN);
     }
 
     private synchronized Optional<ProblemException> overdue() {

@@ -5,7 +5,9 @@ import static apidrive.common.problem.Problem.NOT_READY;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -100,12 +102,17 @@ public final class SlowClientFilter implements Filter {
         }
     }
 
-    /** Keeps the fastest clients whose buffers fit into the limit, and cancels the others. */
+    /** Cancels the requests whose buffers exceed the limit: the slowest of the addresses that use the most. */
     private void limitMemory() {
         List<Idle> fastestFirst = shared.open().stream().map(each -> new Idle(each, each.idleBytes(), each.lag()))
                 .filter(idle -> idle.bytes() > 0).sorted(Comparator.comparing(Idle::lag)).toList();
-        long bytes = 0;
+        Map<String, Long> bytesByAddress = new HashMap<>();
+        Map<Idle, Long> ranks = new HashMap<>();
         for (Idle idle : fastestFirst) {
+            ranks.put(idle, bytesByAddress.merge(idle.exchange().address(), idle.bytes(), Long::sum));
+        }
+        long bytes = 0;
+        for (Idle idle : fastestFirst.stream().sorted(Comparator.comparing(ranks::get)).toList()) {
             bytes += idle.bytes();
             if (bytes > MAX_IDLE_BYTES) {
                 idle.exchange().cancel(Workers.busy());

@@ -4,12 +4,15 @@ import static apidrive.common.problem.Problem.BUSY;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-import apidrive.common.batch.Bulkhead;
 import apidrive.common.batch.Client;
 import apidrive.common.batch.FairQueue;
 import apidrive.common.config.NodeConfig;
@@ -17,13 +20,20 @@ import apidrive.common.problem.ProblemException;
 import apidrive.http.route.Route.Threads;
 
 /**
- * Chooses the thread that runs a route. Administrators, peers, uploads and all other requests have separate limits,
- * so that none of these groups can lock out another. Requests over a limit wait without a thread. Thread-safe.
+ * Chooses the thread that runs a route. Administrators, peers, chunks, uploads and all other requests have separate
+ * limits, so that none of these groups can lock out another. Requests over a limit wait without a thread. Thread-safe.
+ *
+ * <p>A share of the threads does not protect the processors, because there are enough threads for slow transfers. So
+ * a request also needs one of its client's few turns. A turn ends when the route ends or begins a long wait
+ * ({@link Client#endTurn}), and after two seconds at the latest.
  */
 final class Workers {
     /** Of usually 200. Chunk requests wait for peers, so two nodes without a free thread would wait for each other. */
     private static final int CONTAINER_THREADS_FOR_CHUNKS = 64;
     private static final int THREADS = 96;  // for each group, in addition to those for uploads and downloads
+    private static final int WAITING_THREADS = 128;  // for requests that wait in a bulkhead
+    /** For each address. Fewer would slow down clients whose requests wait for commits. */
+    private static final int TURNS = Math.max(24, 4 * Runtime.getRuntime().availableProcessors());
     private static final int MAX_WAITING = 2_000;
     private static final Duration RETRY = Duration.ofSeconds(5);
 
@@ -34,20 +44,26 @@ final class Workers {
 
         /** Completes, under the request's lock, if it stops waiting for a thread. */
         CompletableFuture<Void> routeSkipped();
+
+        /** Completes at the first {@link #endTurn}. */
+        CompletableFuture<Void> turnEnded();
     }
 
     private final Executor threads;
     private final Semaphore containerThreads = new Semaphore(CONTAINER_THREADS_FOR_CHUNKS);
     private final FairQueue admin = new FairQueue(THREADS, MAX_WAITING);
     private final FairQueue peers = new FairQueue(THREADS, MAX_WAITING);
+    private final FairQueue chunks = new FairQueue(THREADS, MAX_WAITING);
     private final FairQueue uploads;
     private final FairQueue others;
+    private final Map<Threads, FairQueue> turns = Stream.of(Threads.values())
+            .collect(Collectors.toUnmodifiableMap(group -> group, group -> FairQueue.perAddress(TURNS)));
 
     /** {@code threads} must start each task at once. */
     Workers(Executor threads, NodeConfig.Objects limits) {
         this.threads = threads;
         this.uploads = new FairQueue(THREADS + limits.uploads(), MAX_WAITING);
-        this.others = new FairQueue(THREADS + limits.downloads() + Bulkhead.WAITING_TRANSFERS, MAX_WAITING);
+        this.others = new FairQueue(THREADS + limits.downloads() + WAITING_THREADS, MAX_WAITING);
     }
 
     static ProblemException busy() {
@@ -57,43 +73,76 @@ final class Workers {
     /** Runs the route now or later. */
     void run(Task exchange, Threads group, boolean isBodyPending) {
         if (isBodyPending) {
-            enqueue(exchange, group == Threads.PEER ? peers : uploads);
-        } else if (group == Threads.HEALTH || group == Threads.PEER) {
-            exchange.runRoute(false);
-        } else if (group == Threads.CHUNK && containerThreads.tryAcquire()) {
-            try {
-                exchange.runRoute(false);
-            } finally {
-                containerThreads.release();
-            }
-        } else {
-            enqueue(exchange, group == Threads.ADMIN ? admin : others);
+            enqueue(exchange, group, group == Threads.PEER ? peers : uploads);
+        } else if (!runOnThisThread(exchange, group)) {
+            enqueue(exchange, group, switch (group) {
+                case HEALTH, PEER -> peers;
+                case CHUNK -> chunks;
+                case ADMIN -> admin;
+                case CLIENT -> others;
+            });
         }
     }
 
     void evictSlowClients() {
-        List.of(admin, peers, uploads, others).forEach(FairQueue::evictSlowClients);
+        List.of(admin, peers, chunks, uploads, others).forEach(FairQueue::evictSlowClients);
     }
 
-    private void enqueue(Task exchange, FairQueue queue) {
+    /** Runs the route on the container's thread, if its group allows that and it need not wait. */
+    private boolean runOnThisThread(Task exchange, Threads group) {
+        if (group != Threads.CHUNK) {
+            return (group == Threads.HEALTH || group == Threads.PEER) && runIfTurnIsFree(exchange, group);
+        }
+        if (!containerThreads.tryAcquire()) {
+            return false;
+        }
+        try {
+            return runIfTurnIsFree(exchange, group);
+        } finally {
+            containerThreads.release();
+        }
+    }
+
+    private boolean runIfTurnIsFree(Task exchange, Threads group) {
+        FairQueue.Ticket turn = turns.get(group).enter(Optional.of(exchange));
+        if (!turn.admitted().isDone()) {
+            turn.release();
+            return false;
+        }
+        work(exchange, false, turn);
+        return true;
+    }
+
+    private void enqueue(Task exchange, Threads group, FairQueue queue) {
+        enter(exchange, queue, place -> enter(exchange, turns.get(group), turn -> threads.execute(() -> {
+            try {
+                work(exchange, true, turn);
+            } finally {
+                place.release();
+            }
+        })));
+    }
+
+    private void enter(Task exchange, FairQueue queue, Consumer<FairQueue.Ticket> whenAdmitted) {
         FairQueue.Ticket ticket = queue.enter(Optional.of(exchange));
         exchange.routeSkipped().thenRunAsync(ticket::release, threads);
         ticket.admitted().thenAccept(isAdmitted -> {
             if (isAdmitted) {
-                threads.execute(() -> work(exchange, ticket));
+                whenAdmitted.accept(ticket);
             } else {
                 exchange.cancel(busy());
             }
         });
     }
 
-    private static void work(Task exchange, FairQueue.Ticket ticket) {
+    private static void work(Task exchange, boolean isWorker, FairQueue.Ticket turn) {
+        exchange.turnEnded().thenRun(turn::release);
         Client.CURRENT.set(exchange);
         try {
-            exchange.runRoute(true);
+            exchange.runRoute(isWorker);
         } finally {
             Client.CURRENT.remove();
-            ticket.release();
+            exchange.endTurn();
         }
     }
 }

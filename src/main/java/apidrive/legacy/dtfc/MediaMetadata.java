@@ -57,8 +57,7 @@ final class MediaMetadata {
             "org.apache.xmpbox.XMPMetadata", "org.apache.commons.io.IOUtils", "org.apache.commons.logging.Log",
             "org.slf4j.Logger");
 
-    private final Bulkhead probeLimit = new Bulkhead(MAX_PROCESSES, 0, "too many media probes are running",
-            Duration.ofSeconds(5));
+    private final Bulkhead probeLimit = new Bulkhead(MAX_PROCESSES, "too many media probes are waiting");
     private final Cache<ChunkId, Optional<Map<String, Object>>> cache =
             Caffeine.newBuilder().maximumSize(MAX_CACHED_FILES).executor(Runnable::run).build();
 
@@ -72,9 +71,12 @@ final class MediaMetadata {
         if (metadata == null) {
             Bulkhead.Permit permit = probeLimit.acquire();
             try (permit) {
-                metadata = probe(object, fileName);
+                metadata = cache.getIfPresent(root);  // an earlier request in the queue may have probed the file
+                if (metadata == null) {
+                    metadata = probe(object, fileName);
+                    cache.put(root, metadata);
+                }
             }
-            cache.put(root, metadata);
         }
         return metadata;
     }

@@ -99,7 +99,7 @@ public final class CloudAccounts {
 
     /** Creates an account with this store, and opens a session. Throws MALFORMED, NAME_TAKEN and LOCKED_OUT. */
     public Sessions.Opened register(Grant grant, Sessions.Device device) {
-        throttle.count("registration", device.client());
+        throttle.countRegistration(device.client());
         return database.inTransaction(connection -> {
             Profile profile = grant.profile();
             Account account = ExternalSignIn.register(connection, profile.name(), profile.email(), device.client());

@@ -29,10 +29,10 @@ public final class Clouds implements StoreConnector, AutoCloseable {
     private final CloudHttp http;
     private final Providers providers;
     private final StoreSecrets secrets;
-    private final Bulkhead checks = new Bulkhead(MAX_CHECKS, MAX_CHECKS, "too many clouds are being checked", TIMEOUT);
+    private final Bulkhead checks = new Bulkhead(MAX_CHECKS, "too many clouds are being checked");
     private final Set<String> checkingCallers = ConcurrentHashMap.newKeySet();
     /** Separate, so that slow buckets of users cannot keep others from signing in. */
-    private final Bulkhead signIns = new Bulkhead(MAX_CHECKS, MAX_CHECKS, "too many people are signing in", TIMEOUT);
+    private final Bulkhead signIns = new Bulkhead(MAX_CHECKS, "too many people are signing in");
 
     public Clouds(CloudConfig config, StoreSecrets secrets, InstantSource clock) {
         this.http = new CloudHttp(config.allowsPrivate(), InetAddress::getAllByName, TIMEOUT);

@@ -57,6 +57,22 @@ class BulkheadTest {
     }
 
     @Test
+    void a_client_waits_behind_its_own_call_while_another_passes() throws Exception {
+        Bulkhead bulkhead = new Bulkhead(2, "busy");
+        FixedClient greedy = new FixedClient("a", "");
+        others.submit(() -> greedy.serve(() -> bulkhead.run(this::stay)));
+        inside.await();
+        Future<String> second = others.submit(() -> greedy.serve(() -> bulkhead.run(() -> "second")));
+        await().until(() -> bulkhead.waiting() == 1);
+
+        assertThat(new FixedClient("b", "").serve(() -> bulkhead.run(() -> "other"))).isEqualTo("other");
+
+        assertThat(second).isNotDone();
+        leave.countDown();
+        assertThat(second.get()).isEqualTo("second");
+    }
+
+    @Test
     void work_that_throws_releases_its_permit() {
         Bulkhead bulkhead = new Bulkhead(1, 0);
         assertThatThrownBy(() -> bulkhead.run(() -> {

@@ -3,45 +3,72 @@ package apidrive.common.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import apidrive.common.problem.ProblemException;
 import org.junit.jupiter.api.Test;
 
 class FairQueueTest {
     private final FairQueue queue = new FairQueue(4, 2);
     private final Set<String> cancelled = new HashSet<>();
 
-    private record FixedClient(String address, Duration lag, Duration maxWait, Set<String> log) implements Client {
-        @Override
-        public boolean isGone() {
-            return log.contains(address);
-        }
+    @Test
+    void an_address_gets_three_quarters_whatever_credentials_it_invents() {
+        FairQueue large = new FairQueue(32, 100);
 
-        @Override
-        public void cancel(ProblemException reason) {
-            log.add(address);
-        }
+        IntStream.range(0, 50).forEach(number -> enter(large, "a", "credential " + number));
+
+        assertThat(large.running()).isEqualTo(24);
     }
 
     @Test
-    void one_address_leaves_a_quarter_of_the_places_to_others() {
-        Stream.of("a", "a", "a").forEach(address -> enter(address, 0));
+    void a_credential_leaves_places_to_others_at_its_address() {
+        FairQueue large = new FairQueue(32, 100);
+        IntStream.range(0, 50).forEach(number -> enter(large, "office", "ada"));
 
-        assertThat(enter("a", 0).admitted()).isNotDone();
-        assertThat(enter("b", 0).admitted()).isCompletedWithValue(true);
+        assertThat(large.running()).isEqualTo(21);
+        assertThat(enter(large, "office", "ben").admitted()).isCompletedWithValue(true);
+    }
+
+    @Test
+    void two_greedy_addresses_leave_a_place_to_a_third() {
+        FairQueue large = new FairQueue(32, 100);
+        IntStream.range(0, 100).forEach(number -> enter(large, number < 50 ? "a" : "b", "credential " + number));
+
+        assertThat(enter(large, "c", "").admitted()).isCompletedWithValue(true);
+    }
+
+    @Test
+    void addresses_and_their_credentials_take_turns_at_one_place() {
+        FairQueue single = new FairQueue(1, 100);
+        FairQueue.Ticket first = enter(single, "office", "ada");
+        List<String> order = new ArrayList<>();
+        for (String name : List.of("ada", "ada", "ben", "ben", "cy", "cy")) {
+            FairQueue.Ticket ticket = enter(single, name.equals("cy") ? "home" : "office", name);
+            ticket.admitted().thenRun(() -> {
+                order.add(name);
+                ticket.release();
+            });
+        }
+
+        first.release();
+
+        assertThat(order).containsExactly("cy", "ben", "cy", "ada", "ben", "ada");
+        assertThat(single.running()).isZero();
     }
 
     @Test
     void a_new_address_goes_before_one_that_fills_the_queue() {
         FairQueue.Ticket first = enter("a", 0);
-        Stream.of("a", "a", "b", "a").forEach(address -> enter(address, 0));
+        Stream.of("a", "b", "c", "a").forEach(address -> enter(address, 0));
         FairQueue.Ticket last = enter("a", 0);
-        FairQueue.Ticket other = enter("c", 0);
 
+        FairQueue.Ticket other = enter("d", 0);
         first.release();
 
         assertThat(last.admitted()).isCompletedWithValue(false);
@@ -49,19 +76,23 @@ class FairQueueTest {
     }
 
     @Test
-    void an_address_over_its_share_evicts_no_other_address() {
+    void an_address_with_more_places_evicts_no_other_address() {
         enter("paused", 300);
-        Stream.of("a", "a", "a", "a").forEach(address -> enter(address, 0));
+        Stream.of("a", "a", "a", "b").forEach(address -> enter(address, 0));
+
         queue.evictSlowClients();
         assertThat(cancelled).isEmpty();
 
-        enter("b", 0);
+        enter("c", 0);
         queue.evictSlowClients();
         assertThat(cancelled).containsExactly("paused");
     }
 
     private FairQueue.Ticket enter(String address, int lagSeconds) {
-        Duration lag = Duration.ofSeconds(lagSeconds);
-        return queue.enter(Optional.of(new FixedClient(address, lag, Duration.ZERO, cancelled)));
+        return queue.enter(Optional.of(new FixedClient(address, "", Duration.ofSeconds(lagSeconds), cancelled)));
+    }
+
+    private static FairQueue.Ticket enter(FairQueue into, String address, String credential) {
+        return into.enter(Optional.of(new FixedClient(address, credential)));
     }
 }

@@ -132,6 +132,11 @@ class JobLockTest {
         }
 
         @Override
+        public ConnectionShares shares() {
+            return new ConnectionShares(1);
+        }
+
+        @Override
         public boolean isInNodeDatabase() {
             return true;
         }

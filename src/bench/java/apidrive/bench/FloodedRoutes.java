@@ -1,0 +1,148 @@
+package apidrive.bench;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
+import javax.imageio.ImageIO;
+
+import apidrive.bench.SpaceClient.Protocol;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+
+/** The requests with which the owner of a space floods a node, and the files that they need. */
+final class FloodedRoutes {
+    private static final String API = "/api/drive/";
+    private static final String OWN = Protocol.NATIVE.root;
+    private static final int FILES = 100;  // in each of ten folders
+    private static final int LARGE_BYTES = 512 << 10;  // every connection holds one such body
+    private static final int BATCH = 16;
+
+    private SpaceClient owner;
+    private String link;
+    private String chunk;
+    private byte[] picture;
+
+    /** Returns the floods by name. They work after {@link #prepare}. */
+    Map<String, Flood.Requests> all() {
+        Map<String, Flood.Requests> all = new LinkedHashMap<>();
+        all.put("sign-in", number -> post(API + "jwt", "Name", "ada", "Password", SpaceClient.PASSWORD));
+        all.put("wrong password", number -> post(API + "jwt", "Name", "nobody" + number, "Password", "wrong"));
+        all.put("wrong token", number -> get(OWN, Map.of("Authorization", "Bearer " + number)));
+        all.put("admin sign-in", number -> post("/api/admin/session", "Token", "wrong"));
+        all.put("link password", number -> get(link, Map.of("Authorization", "Basic "
+                + Base64.getEncoder().encodeToString((":" + SpaceClient.PASSWORD).getBytes(UTF_8)))));
+        all.put("new link", number -> List.of(newLink()));
+        all.put("search", number -> List.of(owner.search("file")));
+        all.put("thumbnail", number -> List.of(put("pictures/" + number, numbered(picture, number)),
+                get(OWN + "pictures/" + number + "?thumbnail=96").get(0)));
+        all.put("zip", number -> get(OWN + "tree/0/?zip"));
+        all.put("usage", number -> get(API + "account"));
+        all.put("storage status", number -> get(API + "storage/spaces/ada"));
+        all.put("large listing", number -> get(OWN + "tree/?recursive&limit=1000"));
+        all.put("S3 listing", number -> List.of(owner.request(Protocol.S3, "GET", "tree?list-type=2")));
+        all.put("PROPFIND", number -> List.of(dav("PROPFIND", "tree/0/", "Depth", "1")));
+        all.put("folder copy", number -> List.of(copy("tree/0/", "copy" + number + "/")));
+        all.put("folder move", number -> List.of(owner.request(Protocol.DAV, "MKCOL", "old" + number),
+                dav("MOVE", "old" + number + "/", "Destination", Protocol.DAV.root + "new" + number + "/")));
+        all.put("upload of 4 KiB", number -> List.of(put("small/" + number, random(4_096))));
+        all.put("upload of 512 KiB", number -> List.of(put("large/" + number, random(LARGE_BYTES))));
+        all.put("download of 512 KiB", number -> get(OWN + "download"));
+        all.put("chunk store", number -> List.of(signed("PUT", API + "chunk", FileStore.TYPE, random(65_536))));
+        all.put("chunk batch", number -> List.of(signed("POST", API + "batch/store", Format.BSON_TYPE, batch())));
+        all.put("chunk retrieval", number -> get(API + "chunk/" + chunk));
+        for (String path : List.of(API + "openapi.json", "/docs/api.html", "/metrics", "/health/ready")) {
+            all.put(path, number -> get(path, Map.of()));
+        }
+        all.put("peer call", number -> post("/api/peer/ping", "From", "stranger"));
+        return all;
+    }
+
+    /** Stores the files in the space of {@code client}. */
+    void prepare(SpaceClient client) throws IOException {
+        owner = client;
+        ByteArrayOutputStream jpeg = new ByteArrayOutputStream();
+        ImageIO.write(new BufferedImage(1_600, 1_200, BufferedImage.TYPE_INT_RGB), "jpeg", jpeg);
+        picture = jpeg.toByteArray();
+        try (HttpConnection connection = new HttpConnection(owner.node().port())) {
+            connection.exchange(put("download", random(LARGE_BYTES)));
+            for (int file = 0; file < FILES; file++) {
+                connection.exchange(put("tree/0/file" + file, random(1_024)));
+            }
+            for (int folder = 1; folder < 10; folder++) {
+                connection.exchange(copy("tree/0/", "tree/" + folder + "/"));
+            }
+            connection.exchange(newLink());
+            link = URI.create(Format.JSON.readDocument(connection.body()).text("Url").orElseThrow()).getPath();
+            connection.exchange(signed("PUT", API + "chunk", FileStore.TYPE, random(65_536)));
+            chunk = Format.JSON.readDocument(connection.body()).text("Id").orElseThrow();
+        }
+    }
+
+    static byte[] random(int size) {
+        byte[] bytes = new byte[size];
+        ThreadLocalRandom.current().nextBytes(bytes);
+        return bytes;
+    }
+
+    private List<byte[]> get(String target) {
+        return get(target, owner.basic());
+    }
+
+    private List<byte[]> get(String target, Map<String, String> headers) {
+        return List.of(owner.request("GET", target, headers, FileStore.TYPE, new byte[0]));
+    }
+
+    private List<byte[]> post(String target, String... members) {
+        Document body = new Document();
+        for (int i = 0; i < members.length; i += 2) {
+            body.with(members[i], members[i + 1]);
+        }
+        return List.of(owner.request("POST", target, Map.of(), Format.JSON_TYPE, Format.JSON.write(body)));
+    }
+
+    private byte[] put(String path, byte[] body) {
+        return signed("PUT", OWN + path, FileStore.TYPE, body);
+    }
+
+    private byte[] newLink() {
+        return signed("POST", API + "shares", Format.JSON_TYPE, Format.JSON.write(new Document().with("Space", "ada")
+                .with("Path", "tree/0/file0").with("Password", SpaceClient.PASSWORD)));
+    }
+
+    private byte[] copy(String from, String to) {
+        return dav("COPY", from, "Destination", Protocol.DAV.root + to);
+    }
+
+    private byte[] dav(String method, String path, String field, String value) {
+        Map<String, String> headers = new LinkedHashMap<>(owner.basic());
+        headers.put(field, value);
+        return owner.request(method, Protocol.DAV.root + path, headers, "application/xml", new byte[0]);
+    }
+
+    private byte[] signed(String method, String target, String type, byte[] body) {
+        return owner.request(method, target, owner.basic(), type, body);
+    }
+
+    private static byte[] batch() {
+        ByteArrayOutputStream items = new ByteArrayOutputStream();
+        IntStream.range(0, BATCH).forEach(item ->
+                items.writeBytes(Format.BSON.write(new Document().with("Data", random(LARGE_BYTES / BATCH)))));
+        return items.toByteArray();
+    }
+
+    /** Appends a number, which decoders ignore, so that no thumbnail comes from the cache. */
+    private static byte[] numbered(byte[] file, long number) {
+        return ByteBuffer.wrap(Arrays.copyOf(file, file.length + Long.BYTES)).putLong(file.length, number).array();
+    }
+}
