@@ -68,7 +68,7 @@ class CloudAccountsIT {
         int port = Ports.next();
         url = "http://localhost:" + port;
         PROVIDERS.forEach(provider -> SETTINGS.putAll(provider.settings()));
-        SETTINGS.putAll(Map.of("url", url, "public-access", "none"));
+        SETTINGS.putAll(Map.of("url", url, "public-access", "none", "registration", "false"));
         node = TestNode.start(settingsWith("port", Integer.toString(port)));
         allowStores(node, true);
         withRegistration = TestNode.start(node.database(), settingsWith("registration", "true"));
