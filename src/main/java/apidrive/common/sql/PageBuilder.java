@@ -8,6 +8,11 @@ import java.util.function.ToIntFunction;
 
 /** Collects items until a page has reached its {@link PageLimit}. Not thread-safe. */
 public final class PageBuilder<T> {
+    /** The default page of an answer needs one round trip. 128 of the largest rows have 2 MiB. */
+    private static final Sql.Fetch OF_ANSWER = new Sql.Fetch(128, 128);
+    /** A few large rows fill a small page, and the rest of a fetch is wasted. */
+    private static final Sql.Fetch OF_SMALL_PAGE = new Sql.Fetch(16, 128);
+
     private final PageLimit limit;
     private final ToIntFunction<T> textBytes;
     private final List<T> items = new ArrayList<>();
@@ -43,7 +48,8 @@ public final class PageBuilder<T> {
     /** Adds the rows of a query as far as they fit, and returns the page. The connection must be in a transaction. */
     public Page<T> read(Connection connection, String sql, Sql.Reader<T> reader, Object... values)
             throws SQLException {
-        Sql.eachWhile(connection, sql, row -> add(reader.read(row)), values);
+        Sql.eachWhile(connection, sql, limit.bytes() < PageLimit.ANSWER_BYTES ? OF_SMALL_PAGE : OF_ANSWER,
+                row -> add(reader.read(row)), values);
         return page();
     }
 

@@ -11,9 +11,6 @@ import java.util.Optional;
 
 /** Runs single statements. Parameters are bound by position; an {@link Instant} is bound as {@code timestamptz}. */
 public final class Sql {
-    /** Rows that the driver buffers at a time. The default page needs one round trip; 128 large rows have 2 MiB. */
-    private static final int FETCH_ROWS = 128;
-
     /** Converts the current row of a result. */
     @FunctionalInterface
     public interface Reader<T> {
@@ -24,6 +21,10 @@ public final class Sql {
     @FunctionalInterface
     public interface Visitor {
         void visit(ResultSet row) throws SQLException;
+    }
+
+    /** How many rows the driver gets and buffers in the first round trip, and in each further one. */
+    record Fetch(int first, int further) {
     }
 
     private Sql() {
@@ -61,15 +62,16 @@ public final class Sql {
      * Hands rows to {@code visitor} until it returns false. Unlike the other methods, this does not buffer the whole
      * result. The connection must be in a transaction, and PostgreSQL does not run the query in parallel.
      */
-    static void eachWhile(Connection connection, String sql, Reader<Boolean> visitor, Object... values)
+    static void eachWhile(Connection connection, String sql, Fetch fetch, Reader<Boolean> visitor, Object... values)
             throws SQLException {
         if (connection.getAutoCommit()) {
             throw new IllegalStateException("outside a transaction, the driver would buffer all rows");
         }
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             bind(statement, values);
-            statement.setFetchSize(FETCH_ROWS);
+            statement.setFetchSize(fetch.first());
             try (ResultSet rows = statement.executeQuery()) {
+                rows.setFetchSize(fetch.further());
                 boolean wantsMore = true;
                 while (wantsMore && rows.next()) {
                     wantsMore = visitor.read(rows);
