@@ -29,6 +29,7 @@ import apidrive.object.read.RangeReader;
  */
 public final class ZipArchive implements AutoCloseable {
     private static final int PATH_CHARACTERS_PER_KIB = 100;  // each path is kept in several forms
+    private static final int SELECTED_NAME_BYTES = 100;  // a string in a list and a set, without its characters
 
     /** {@code path} is relative to the folder, and {@code name} is its safe form. */
     private record Item(String path, String name, Instant modifiedAt) {
@@ -55,6 +56,7 @@ public final class ZipArchive implements AutoCloseable {
 
     /** Adds some of the folder's files and subfolders, such as {@code a} and {@code b/}. Throws FILE_NOT_FOUND. */
     public void add(List<String> selection) {
+        reserve(selection.stream().mapToInt(name -> SELECTED_NAME_BYTES + 2 * name.length()).sum() / 1_024);
         Set<String> missing = new HashSet<>(selection);
         drive.listAll(folder, "", false).forEach(entry -> {
             if (missing.remove(entry.path())) {
@@ -91,10 +93,13 @@ public final class ZipArchive implements AutoCloseable {
 
     private void add(Entry entry) {
         String path = entry.path();
-        int kib = 1 + path.length() / PATH_CHARACTERS_PER_KIB;
+        reserve(1 + path.length() / PATH_CHARACTERS_PER_KIB);
+        items.add(new Item(path, names.assign(path, suffix(entry)), entry.modifiedAt()));
+    }
+
+    private void reserve(int kib) {
         memory.acquire(drive.caller().client(), usedKib, kib);
         usedKib += kib;
-        items.add(new Item(path, names.assign(path, suffix(entry)), entry.modifiedAt()));
     }
 
     private void write(Item item, ZipOutputStream zip) throws IOException {

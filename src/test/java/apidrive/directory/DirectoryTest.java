@@ -254,6 +254,26 @@ class DirectoryTest {
     }
 
     @Test
+    void a_longer_name_for_a_folder_reads_none_of_its_files() {
+        put("a/b/file", "x");
+        database.execute("""
+                INSERT INTO directory.entry (space, parent, key, version, modified_at)
+                SELECT space, parent, generate_series(1, 5000), 1, now() FROM directory.entry WHERE key = 'file';
+                ANALYZE directory.entry""");
+        String fetched = "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_all_tables WHERE relname = 'entry'";
+
+        long rows = directory.change(Action.MOVE, file("a/"), CALLER, change -> {
+            Change.Target folder = change.target(file("a/"));
+            long before = Sql.first(change.connection(), fetched, row -> row.getLong(1)).orElseThrow();
+            FolderRows.requirePathsFit(change.connection(), folder.space(), folder.entry(), folder.path(),
+                    file("longer/"));
+            return Sql.first(change.connection(), fetched, row -> row.getLong(1)).orElseThrow() - before;
+        });
+
+        assertThat(rows).isLessThan(100);
+    }
+
+    @Test
     void a_copy_refuses_a_long_path_that_arrives_after_its_check() throws Exception {
         put("a/" + LONG, "x");
         try (Connection writer = database.owner().getConnection()) {

@@ -22,11 +22,10 @@ import apidrive.drive.ZipArchive;
 import apidrive.drive.ZipMemory;
 import apidrive.http.AbortedResponseFilter;
 import apidrive.http.Answer;
-import apidrive.http.Bodies;
+import apidrive.http.LargeBodies;
 import apidrive.http.download.ObjectResponder;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import jakarta.servlet.http.HttpServletRequest;
 
 /**
  * Answers with a folder, or a selection from it, as one zip file. A selection can be too long for a URL, so the client
@@ -43,6 +42,7 @@ public final class ZipDownloads {
     private final ZipMemory memory = new ZipMemory();
     /** One body at a time, because hostile JSON can take 30 times its size in memory. */
     private final Bulkhead parsers = new Bulkhead(1, "too many selections are waiting");
+    private final LargeBodies bodies = new LargeBodies();
     /** The posted bodies, which take less memory than their parsed names. */
     private final Cache<String, byte[]> selections = Caffeine.newBuilder().maximumWeight(CACHE_BYTES)
             .weigher((String id, byte[] body) -> CACHE_ENTRY_BYTES + body.length)
@@ -56,8 +56,10 @@ public final class ZipDownloads {
     /** Saves a selection, and answers with the query that downloads it. */
     Answer select(FileRequest request, Drive drive) throws IOException {
         listing.require(request.path(), drive.caller(), Right.READ);
-        HttpServletRequest http = request.http();
-        byte[] body = Bodies.read(http.getInputStream(), Bodies.contentLength(http), MAX_SELECTION_BYTES);
+        return bodies.read(request.http().getInputStream(), MAX_SELECTION_BYTES, body -> save(request, body));
+    }
+
+    private Answer save(FileRequest request, byte[] body) {
         if (!request.path().isFolder() || !names(body).stream().allMatch(ZipDownloads::isOneName)) {
             throw MALFORMED.because("Names must be names directly in a folder, such as a.txt and sub/");
         }

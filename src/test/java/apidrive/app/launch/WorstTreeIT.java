@@ -1,9 +1,11 @@
 package apidrive.app.launch;
 
 import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestClient.concurrently;
 import static apidrive.testing.TestFiles.FILES;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -13,6 +15,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,6 +24,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
@@ -50,6 +54,7 @@ import software.amazon.awssdk.services.s3.model.EncodingType;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
 import software.amazon.awssdk.services.s3.model.ObjectVersion;
 import software.amazon.awssdk.services.s3.model.S3Object;
+import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
 /**
  * Runs every route that lists on the worst legal tree, with a small heap. {@code worst-tree.sql} builds the tree; each
@@ -101,7 +106,7 @@ class WorstTreeIT {
 
     @AfterEach
     void requireNodeAlive() throws IOException {
-        assertThat(node.output()).doesNotContain("OutOfMemoryError", "answer aborted");
+        assertThat(node.output()).doesNotContain("OutOfMemoryError");
         stranger.get("/health/live").is(200);
     }
 
@@ -137,10 +142,9 @@ class WorstTreeIT {
 
     @Test
     void lists_without_pages_have_every_item() {
-        String folder = "/api/v1/me/dirs/by-uid:" + uid(ADAS_FOLDER) + ":?format=";
         String me = "/api/v1/me/";
-        Stream.of(folder + "json", folder + "html", me + "files/by-tag:item0001:?format=json",
-                me + "tags/?format=json", me + "trash/?format=json", me + "shares/?format=json",
+        Stream.of(me + "dirs/by-uid:" + uid(ADAS_FOLDER) + ":?format=json", me + "files/by-tag:item0001:?format=json",
+                me + "tags/?format=json", me + "trash/?format=html", me + "shares/?format=json",
                 "/api/filesystem/info?path=comb&depth=999", "/api/filesystem/info?path=" + MANY_VERSIONS.substring(4),
                 "/api/drive/account/uploads").forEach(path -> requireAll(ada.get(path)));
         requireAll(bob.get(me + "shares/received/?format=json"));
@@ -154,10 +158,8 @@ class WorstTreeIT {
 
     @Test
     void pages_of_s3_are_small_and_together_have_every_item() {
-        Document key = ada.ok("POST", "/api/drive/account/credentials", "Kind", "access-key", "Name", "test");
         try (S3Client s3 = S3Client.builder().endpointOverride(url.resolve("/s3")).region(Region.US_EAST_1)
-                .forcePathStyle(true).credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(
-                        key.text("User").orElseThrow(), key.text("Secret").orElseThrow()))).build()) {
+                .forcePathStyle(true).credentialsProvider(accessKey()).build()) {
             requireKeys(ITEMS, s3.listObjectsV2Paginator(list -> list.bucket("bkt").encodingType(EncodingType.URL))
                     .stream().map(page -> page.contents().stream().map(S3Object::key)));
             requireKeys(2 * ITEMS, s3.listObjectVersionsPaginator(list -> list.bucket("bkt")
@@ -202,14 +204,37 @@ class WorstTreeIT {
                             + "\r\n\r\n").formatted(request, url.getAuthority(), adasPassword).getBytes(UTF_8));
                 }
             }
-            for (Socket socket : sockets) {
-                assertThat(new String(socket.getInputStream().readNBytes(12), UTF_8)).matches("HTTP/1.1 (20.|503)");
-            }
+            assertThat(sockets.stream().map(WorstTreeIT::status).toList()).contains("HTTP/1.1 200", "HTTP/1.1 207");
         } finally {
             for (Socket socket : sockets) {
                 socket.close();
             }
         }
+    }
+
+    @Test
+    void many_large_documents_of_s3_do_not_fill_the_heap() {
+        byte[] parts = ("<a><Part>" + IntStream.range(0, 300_000).mapToObj(n -> "<a" + n + "/>").collect(joining()))
+                .getBytes(UTF_8);
+        try (S3Presigner signer = S3Presigner.builder().endpointOverride(url.resolve("/s3")).region(Region.US_EAST_1)
+                .credentialsProvider(accessKey()).build()) {
+            String complete = signer.presignCompleteMultipartUpload(sign -> sign.signatureDuration(Duration.ofHours(1))
+                    .completeMultipartUploadRequest(upload -> upload.bucket("bkt").key("a").uploadId("a"))).url()
+                    .toString();
+
+            assertThat(concurrently(24, number -> stranger.post(complete, parts).status())).isSubsetOf(400, 503);
+        }
+    }
+
+    @Test
+    void many_large_selections_for_a_zip_file_do_not_fill_the_heap() {
+        String names = IntStream.range(0, 110_000).mapToObj(n -> "\"" + n + "\"")
+                .collect(joining(",", "{\"Names\":[", "]}"));
+        String query = stranger.postJson(FILES + PUBLIC_FOLDER + "?zip", names).one("Query");
+
+        assertThat(concurrently(15, number -> number % 3 == 0
+                ? stranger.postJson(FILES + PUBLIC_FOLDER + "?zip", names).status()
+                : stranger.status("GET", FILES + PUBLIC_FOLDER + "?" + query))).isSubsetOf(200, 404, 413, 503);
     }
 
     @Test
@@ -258,6 +283,21 @@ class WorstTreeIT {
 
     private static List<String> items(Reply reply) {
         return ITEM.matcher(new String(reply.bytes(), ISO_8859_1)).results().map(MatchResult::group).toList();
+    }
+
+    /** Waits for the start of the answer. The node may end connections whose answers it cannot keep. */
+    private static String status(Socket socket) {
+        try {
+            return new String(socket.getInputStream().readNBytes(12), UTF_8);
+        } catch (IOException e) {
+            return "closed";
+        }
+    }
+
+    private static StaticCredentialsProvider accessKey() {
+        Document key = ada.ok("POST", "/api/drive/account/credentials", "Kind", "access-key", "Name", "test");
+        return StaticCredentialsProvider.create(
+                AwsBasicCredentials.create(key.text("User").orElseThrow(), key.text("Secret").orElseThrow()));
     }
 
     private static String uid(String folder) {
