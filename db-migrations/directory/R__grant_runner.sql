@@ -31,6 +31,7 @@ GRANT SELECT, INSERT, UPDATE ON directory.block TO "${runner}";
 GRANT EXECUTE ON FUNCTION directory.claim_pin(uuid) TO "${runner}";
 
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.object_pin, directory.upload TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON directory.owner_usage, directory.leased_chunks TO "${runner}";
 
 GRANT SELECT, INSERT, DELETE ON directory.dtfc_switch TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.dtfc_tombstone, directory.dtfc_name, directory.hifadhi_instance TO

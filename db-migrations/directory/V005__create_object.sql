@@ -1,6 +1,7 @@
 CREATE TABLE directory.object_pin (
     pin       uuid        NOT NULL PRIMARY KEY,
     root      uuid        NOT NULL,
+    size      bigint      NOT NULL DEFAULT 0,
     uploader  text        NOT NULL,
     stored_at timestamptz NOT NULL,
     ends_at   timestamptz
@@ -15,8 +16,9 @@ CREATE INDEX object_pin_by_end ON directory.object_pin (ends_at) WHERE ends_at I
 COMMENT ON TABLE directory.object_pin IS 'One row per object that a client stored without a path';
 COMMENT ON COLUMN directory.object_pin.pin IS 'Pin of the chunks, which are kept as long as this row exists';
 COMMENT ON COLUMN directory.object_pin.root IS 'Id of the root chunk';
+COMMENT ON COLUMN directory.object_pin.size IS 'Size in bytes';
 COMMENT ON COLUMN directory.object_pin.uploader IS
-    'SHA-256 of the root and the uploader''s account or secret; needed to delete the object. All zeros: an object of the node itself';
+    'SHA-256 of the root and the uploader''s account or secret; needed to delete it. All zeros: an object of the node';
 COMMENT ON COLUMN directory.object_pin.stored_at IS 'When the object was stored';
 COMMENT ON COLUMN directory.object_pin.ends_at IS
     'When the node deletes the object; null: it stays until a client deletes it';
@@ -37,6 +39,7 @@ CREATE TABLE directory.upload (
     root         uuid,
     pin          uuid,
     uploader     text        NOT NULL,
+    is_local     boolean     NOT NULL DEFAULT false,
     writer       uuid,
     created_at   timestamptz NOT NULL,
     expires_at   timestamptz NOT NULL
@@ -58,7 +61,9 @@ COMMENT ON COLUMN directory.upload.tree IS 'The unfinished tree of the chunks re
 COMMENT ON COLUMN directory.upload.tail IS 'Bytes received after the last full chunk';
 COMMENT ON COLUMN directory.upload.root IS 'Id of the root chunk of the object; null: the upload is not complete';
 COMMENT ON COLUMN directory.upload.pin IS 'Pin of the chunks; null: the upload is complete';
-COMMENT ON COLUMN directory.upload.uploader IS 'Account or secret of the uploader, written like the subject of a right';
+COMMENT ON COLUMN directory.upload.uploader IS
+    'Account or secret of the uploader, written like the subject of a right';
+COMMENT ON COLUMN directory.upload.is_local IS 'Whether the client came from loopback, without a proxy';
 COMMENT ON COLUMN directory.upload.writer IS 'Random id of the request that writes to the upload; null: none';
 COMMENT ON COLUMN directory.upload.created_at IS 'When the upload was created';
 COMMENT ON COLUMN directory.upload.expires_at IS 'When the upload is deleted; postponed whenever more bytes arrive';

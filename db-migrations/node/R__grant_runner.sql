@@ -13,6 +13,7 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.pin, apidrive.released_pin, api
 GRANT SELECT, INSERT, UPDATE ON apidrive.directory_epoch TO "${runner}";
 
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.client_usage, apidrive.client_limit TO "${runner}";
+GRANT SELECT, INSERT, DELETE ON apidrive.lease_owner TO "${runner}";
 
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.peer TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.known_directory, apidrive.known_policy TO "${runner}";

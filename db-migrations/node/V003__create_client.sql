@@ -1,4 +1,4 @@
--- The rate limit on stored chunks (APIDRIVE_RATE_CHUNKS).
+-- The rate limit on stored chunks (APIDRIVE_RATE_CHUNKS), and the owners of single chunks.
 
 CREATE TABLE apidrive.client_usage (
     period_start timestamptz NOT NULL,
@@ -26,3 +26,14 @@ COMMENT ON TABLE apidrive.client_limit IS
 COMMENT ON COLUMN apidrive.client_limit.client IS 'Address of the client; for IPv6 its /64 network';
 COMMENT ON COLUMN apidrive.client_limit.chunks IS 'Chunks that the client may store in a period; null: no limit';
 COMMENT ON COLUMN apidrive.client_limit.set_at IS 'When an administrator set the limit';
+
+-- Each copy of a chunk has these rows, so a node decides alone whether an owner was the only one.
+CREATE TABLE apidrive.lease_owner (
+    chunk uuid             NOT NULL REFERENCES apidrive.chunk ON DELETE CASCADE,
+    owner text COLLATE "C" NOT NULL,
+    PRIMARY KEY (chunk, owner)
+) WITH (autovacuum_vacuum_scale_factor = 0.02, autovacuum_analyze_scale_factor = 0.02);
+
+COMMENT ON TABLE apidrive.lease_owner IS 'One row per chunk and client that stored it with a lease';
+COMMENT ON COLUMN apidrive.lease_owner.chunk IS 'Id of the chunk';
+COMMENT ON COLUMN apidrive.lease_owner.owner IS 'The slot counts against this account ID, address CIDR, or operator';

@@ -11,7 +11,8 @@ CREATE TABLE apidrive.object (
     sha512     bytea  NOT NULL CHECK (octet_length(sha512) = 64),
     media_type text   NOT NULL,
     file_name  text,
-    encoding   text
+    encoding   text,
+    uploader   text   NOT NULL DEFAULT ''
 );
 
 -- Find an object by the hash of its bytes.
@@ -25,6 +26,9 @@ COMMENT ON COLUMN apidrive.object.size IS 'Size in bytes';
 COMMENT ON COLUMN apidrive.object.sha1 IS 'SHA-1 of the bytes';
 COMMENT ON COLUMN apidrive.object.sha256 IS 'SHA-256 of the bytes';
 COMMENT ON COLUMN apidrive.object.sha512 IS 'SHA-512 of the bytes';
-COMMENT ON COLUMN apidrive.object.media_type IS 'Media type that a client gave when it last stored these bytes';
+COMMENT ON COLUMN apidrive.object.media_type IS 'Media type that the first uploader gave, at its last upload';
 COMMENT ON COLUMN apidrive.object.file_name IS 'File name that the same client gave; null: none';
-COMMENT ON COLUMN apidrive.object.encoding IS 'Content-Encoding of the first upload, unless a later one removed it; null: none';
+COMMENT ON COLUMN apidrive.object.encoding IS
+    'Content-Encoding of the first upload, unless a later one removed it; null: none';
+COMMENT ON COLUMN apidrive.object.uploader IS
+    'Hash of the root and the first uploader, which alone can change the label; empty: no client can';

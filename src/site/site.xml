@@ -38,6 +38,7 @@
       <item name="Security" href="security.html"/>
       <item name="What limits the database" href="limits.html"/>
       <item name="Public access" href="write-access.html"/>
+      <item name="Strangers" href="strangers.html"/>
       <item name="Backup" href="backup.html"/>
       <item name="Operations" href="operations.html"/>
       <item name="Administration" href="administration.html"/>

@@ -3,11 +3,12 @@
 import { el } from './dom.js';
 import { bytes } from './format.js';
 
-const PARTS = { Files: 'Files', Versions: 'Versions', Trash: 'Trash', Uploads: 'Unfinished uploads' };
+const PARTS = { Files: 'Files', Versions: 'Versions', Trash: 'Trash', Uploads: 'Unfinished uploads',
+  Outside: 'Stored elsewhere' };
 const NEARLY_FULL = 0.9;
 const ROWS_SHOWN_FROM = 0.75;
 
-/** `space` is {Quota, Used, Files, Versions, Trash, Uploads, RowBytes, RowLimit}, in bytes. */
+/** `space` is {Quota, Used, Files, Versions, Trash, Uploads, Outside, RowBytes, RowLimit}, in bytes. */
 export function usage(space) {
   const { Quota: quota, Used: used } = space;
   const parts = Object.keys(PARTS).filter((part) => space[part] > 0);

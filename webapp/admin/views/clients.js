@@ -3,11 +3,12 @@
 import * as api from '../api.js';
 import { card, el, head, table } from '../dom.js';
 import { at, count } from '../format.js';
+import { strangersCard } from './strangers.js';
 
 export const clients = {
   title: 'Clients',
   async show(view, { attempt, notify, reload }) {
-    const found = await api.get('clients');
+    const [found, strangers] = await Promise.all([api.get('clients'), strangersCard({ attempt, notify, reload })]);
     const client = el('input', { required: true, placeholder: '192.0.2.7 or 2001:db8::7', spellcheck: 'false',
       autocomplete: 'off' });
     const chunks = el('input', { type: 'number', min: 0, step: 1, placeholder: 'empty for no limit' });
@@ -28,6 +29,7 @@ export const clients = {
     };
     view.replaceChildren(
       head('Clients', `The period of ${formatPeriod(found.PeriodSeconds)} that began ${at(found.PeriodStart)}`),
+      strangers,
       card('Top clients',
         el('p', { class: 'hint' }, found.DefaultLimit === null ? 'Addresses are not limited, except for those below.'
         : `An address may store ${count(found.DefaultLimit)} chunks per period, unless it has a limit of its own. `

@@ -4,6 +4,10 @@
 export class Failure extends Error {
 }
 
+/** A quota, or the share of clients that have not signed in, has no room for a resumable upload. */
+export class OverQuota extends Failure {
+}
+
 /** The server answers this request only for a browser that is signed in. */
 export class SignedOut extends Failure {
   constructor() {

@@ -2,6 +2,7 @@
 // the user has not seen is never replaced.
 
 import { fileDigest } from '../digest.js';
+import { OverQuota } from './failure.js';
 import { Gate } from './gate.js';
 import { encodePath, httpError } from '../http.js';
 import { numbered } from '../names.js';
@@ -26,6 +27,7 @@ export class FileUpload {
   #number = 1;
   #failures = 0;
   #isResumable;
+  #wasOverQuota = false;
   #resumable;
   #uploaded; // the last status of the resumable upload
 
@@ -106,6 +108,13 @@ export class FileUpload {
   async #adapt(refusal) {
     if (refusal.status === 413 && this.#target.mayResume && !this.#isResumable) {
       this.#isResumable = true; // a proxy wants smaller requests
+      return false;
+    }
+    // A resumable upload counts against the uploader. One request counts only against the file's space.
+    if (refusal instanceof OverQuota && !this.#wasOverQuota) {
+      this.#wasOverQuota = true;
+      this.#isResumable = false;
+      this.#resumable.cancel();
       return false;
     }
     const mayNotReplace = refusal.status === 403 && this.#tag;

@@ -1,6 +1,6 @@
 // The requests of a resumable upload (tus 1.0), and their errors.
 
-import { Failure, SignedOut } from './failure.js';
+import { Failure, OverQuota, SignedOut } from './failure.js';
 import { csrfHeader } from '../http.js';
 import { secretHeader } from './secret.js';
 
@@ -118,6 +118,9 @@ function parseResponse(request, url, isPart) {
   }
   if (status === 413 && isPart && !isOurs) {
     throw new TooLarge(reason);
+  }
+  if (status === 507 && request.responseText.includes('problem:quota-exceeded')) {
+    throw new OverQuota(`The server refused the file: ${reason}`);
   }
   if (status === 507) {
     throw new Failure('This server is full. Upload the file to another server, or try again later.');

@@ -22,7 +22,9 @@ import apidrive.common.sql.Database;
 import apidrive.directory.CopyReportJob;
 import apidrive.directory.Directory;
 import apidrive.directory.Listing;
+import apidrive.directory.PublicLimit;
 import apidrive.directory.RowCountJob;
+import apidrive.directory.StagedObjects;
 import apidrive.directory.Trash;
 import apidrive.directory.TrashCleanupJob;
 import apidrive.directory.account.Accounts;
@@ -84,19 +86,20 @@ final class DriveModule implements AutoCloseable {
         this.access = access;
         this.responder = objects.responder();
         this.directory = new Directory(database, () -> context.directory().connection().identity().id(),
-                context.clock(), config.directory().restoreWindow(), network::requireUniqueIdentity);
+                context.clock(), config.directory().restoreWindow(), network::requireUniqueIdentity,
+                new PublicLimit(objects.owners()));
         this.listing = new Listing(database);
         this.drives = new Drives(new Services(directory, listing, new Trash(directory, database), chunks,
-                objects.writer(), objects.pinner(), objects.reader(), pieces.reader(), objects.downloadLimit()),
-                traffic.rateLimit());
+                objects.writer(), objects.pinner(), objects.reader(), pieces.reader(), objects.downloadLimit(),
+                new StagedObjects(directory, database), objects.owners()), traffic.rateLimit());
 
         Shares shares = access.shares(directory, database);
         FileRoutes.Parts files = new FileRoutes.Parts(drives, listing, responder, access.authenticator(),
                 new ZipDownloads(listing, responder), new Thumbnails());
         this.handlers = List.of(new FilesHandler(files),
                 new LinkHandler(files, new Links(database, context.clock()), traffic.rateLimit()));
-        this.blobs = new Blobs(drives, responder, traffic.addresses(), config.protocols().sosStrict());
-        this.dtfc = new DtfcModule(context, storage, drives, traffic, isReady);
+        this.blobs = new Blobs(drives, responder, access.authenticator(), config.protocols().sosStrict());
+        this.dtfc = new DtfcModule(context, storage, drives, traffic, access.authenticator(), isReady);
         this.hifadhi = new HifadhiModule(config.hifadhi(), new HifadhiModule.Parts(drives,
                 new HifadhiSpace(directory, database, shares), new HifadhiInstances(database), responder,
                 access.authenticator(),

@@ -7,6 +7,7 @@ import apidrive.cluster.transport.PeerAddress;
 import apidrive.common.config.NodeConfig;
 import apidrive.directory.account.Audit;
 import apidrive.http.Drives;
+import apidrive.http.auth.Authenticator;
 import apidrive.http.route.Protocol;
 import apidrive.legacy.dtfc.CopyRules;
 import apidrive.legacy.dtfc.DownloadHandler;
@@ -33,7 +34,7 @@ final class DtfcModule implements AutoCloseable {
 
     /** {@code isReady} is the readiness check of the node. */
     DtfcModule(NodeContext context, StorageModules storage, Drives drives, ClientTraffic traffic,
-            BooleanSupplier isReady) {
+            Authenticator authenticator, BooleanSupplier isReady) {
         NodeConfig config = context.config();
         PeerAddress peerAddresses = storage.network().addresses();
         NodeConfig.Dtfc settings = config.protocols().dtfc();
@@ -41,8 +42,7 @@ final class DtfcModule implements AutoCloseable {
         this.switches = new MethodSwitches(context.directoryDatabase());
         this.tombstones = new Tombstones(context.directoryDatabase());
         this.contents = new DtfcFiles(drives, tombstones, settings.permanentDeletes());
-        UploadHandler uploads =
-                new UploadHandler(drives, contents, new CopyRules(settings.copies()), traffic.addresses());
+        UploadHandler uploads = new UploadHandler(drives, contents, new CopyRules(settings.copies()), authenticator);
         DownloadHandler downloads = new DownloadHandler(drives, storage.objects().responder());
         this.peers = new PeerReader(peerAddresses, PeerReader.Timeouts.DEFAULT, config.objects().maxBytes());
         PeerFetch peerFetch = new PeerFetch(new PeerList(settings.peerFile(), config.url(), peerAddresses), peers,

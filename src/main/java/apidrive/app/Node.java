@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 import apidrive.api.chunks.BatchResource;
+import apidrive.api.chunks.ClientLeases;
 import apidrive.api.chunks.RawChunkHandler;
 import apidrive.api.node.HealthResource;
 import apidrive.api.node.NetworkInfoResource;
@@ -72,6 +73,8 @@ public final class Node implements AutoCloseable {
     private final PolicyModule policy;
     private final AccessModule access;
     private final ReplicationModule replication;
+    private final OwnerModule owners;
+    private final ClientLeases leases;
     private final ObjectModule objects;
     private final StoreModule stores;
     private final PieceModule pieces;
@@ -121,7 +124,10 @@ public final class Node implements AutoCloseable {
         this.policy = new PolicyModule(context, network);
         this.access = new AccessModule(context, traffic.addresses(), policy);
         this.replication = new ReplicationModule(context, chunks, network);
-        this.objects = new ObjectModule(context, replication.chunks(), network, traffic, access.authenticator());
+        this.owners = new OwnerModule(context, chunks.service(), network, policy.policies(), traffic.limits());
+        this.leases = new ClientLeases(replication.chunks(), owners.limits(), access.authenticator());
+        this.objects = new ObjectModule(context, replication.chunks(), network, traffic, access.authenticator(),
+                owners.limits());
         StorageModules storage = new StorageModules(chunks, network, replication, objects);
         this.stores = new StoreModule(context, access, network);
         this.pieces = new PieceModule(context, storage, stores, access);
@@ -217,6 +223,7 @@ public final class Node implements AutoCloseable {
         jobs.start(new ClockJob(context.clock(), context.leaseClock()));
         jobs.start(network.membership().persister());
         replication.start(jobs);
+        owners.start(jobs);
         keys.start(jobs);
         admin.start();
         if (isFullNode) {
@@ -256,7 +263,7 @@ public final class Node implements AutoCloseable {
         Set<Object> all = new LinkedHashSet<>(List.of(
                 new ContentNegotiation(), new ProblemMapper(), new DocumentWriter(),
                 traffic.rateLimit(), traffic.metrics(),
-                new BatchResource(replication.chunks(), traffic.rateLimit()),
+                new BatchResource(leases, traffic.rateLimit()),
                 new NodeResource(chunks.service(), load, traffic.metrics(), context.metrics()),
                 new ServersResource(network.membership(), () -> stores.fullNodes().nodes().keySet(), chunks.service(),
                         load, context.clock()),
@@ -266,6 +273,7 @@ public final class Node implements AutoCloseable {
         all.addAll(admin.resources(access.authenticator(), traffic, drive, pieces));
         all.addAll(keys.resources(access.authenticator()));
         all.add(backup.resource());
+        all.add(owners.resource(drive.directory()));
         all.addAll(objects.resources());
         all.addAll(stores.resources());
         all.addAll(pieces.resources());
@@ -276,6 +284,7 @@ public final class Node implements AutoCloseable {
     private List<Handler> createHandlers() {
         List<PeerRoute> peerRoutes = new ArrayList<>(replication.routes());
         peerRoutes.addAll(objects.routes());
+        peerRoutes.addAll(owners.routes());
         peerRoutes.addAll(keys.routes());
         peerRoutes.addAll(policy.routes());
         peerRoutes.addAll(stores.peerRoutes());
@@ -286,8 +295,8 @@ public final class Node implements AutoCloseable {
         peerRoutes.addAll(backup.peerRoutes());
         peerRoutes.addAll(context.directory().routes());
         List<Handler> all = new ArrayList<>(drive.handlers());
-        all.add(new StoreRetrieveHandler(replication.chunks(), traffic.rateLimit()));
-        all.add(new RawChunkHandler(replication.chunks(), traffic.rateLimit()));
+        all.add(new StoreRetrieveHandler(leases, traffic.rateLimit()));
+        all.add(new RawChunkHandler(leases, traffic.rateLimit()));
         all.add(network.handler(peerRoutes));
         return all;
     }

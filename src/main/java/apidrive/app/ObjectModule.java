@@ -31,6 +31,7 @@ import apidrive.http.download.ObjectResponder;
 import apidrive.object.ObjectCleanupJob;
 import apidrive.object.ObjectPeers;
 import apidrive.object.ObjectPins;
+import apidrive.object.owner.OwnerLimits;
 import apidrive.object.read.ChunkSource;
 import apidrive.object.read.ObjectLookup;
 import apidrive.object.read.ObjectReader;
@@ -56,9 +57,11 @@ final class ObjectModule implements AutoCloseable {
     private final ObjectResponder responder;
     private final List<Object> resources;
     private final Job cleanup;
+    private final OwnerLimits owners;
 
     ObjectModule(NodeContext context, ReplicatedChunks chunks, MembershipModule membership, ClientTraffic traffic,
-            Authenticator authenticator) {
+            Authenticator authenticator, OwnerLimits owners) {
+        this.owners = owners;
         NodeConfig config = context.config();
         Database database = context.directoryDatabase();
         Supplier<NodeId> directory = () -> context.directory().connection().identity().id();
@@ -79,20 +82,24 @@ final class ObjectModule implements AutoCloseable {
         this.pinner = new ObjectPinner(chunks, limits.maxBytes());
         Uploads uploads = new Uploads(database, chunks, directory,
                 new UploadAppend.LeafSource(chunks, limits.readAhead(), fetchPool), clock,
-                uploadLimit, limits.maxBytes(), limits.uploadLifetime());
+                uploadLimit, owners, limits.maxBytes(), limits.uploadLifetime());
         JobLock lock = context.jobLock();
         this.cleanup =
                 lock.guard(new ObjectCleanupJob(lock.database(), new ObjectPins(lock.database(), directory, clock)));
         this.responder = new ObjectResponder(downloadLimit);
         this.resources =
                 List.of(new ObjectResource(writer, reader, pins, peers, chunks, responder,
-                traffic.rateLimit(), traffic.addresses(), authenticator),
+                traffic.rateLimit(), traffic.addresses(), authenticator, owners),
                 new UploadResource(uploads, chunks, traffic.rateLimit(), authenticator), new TusFilter());
     }
 
     /** The resources and providers of objects. */
     List<Object> resources() {
         return resources;
+    }
+
+    OwnerLimits owners() {
+        return owners;
     }
 
     ObjectPins pins() {

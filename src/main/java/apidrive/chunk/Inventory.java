@@ -63,6 +63,12 @@ public interface Inventory {
     /** Returns the objects whose roots are among these chunks. */
     Map<ChunkId, StoredObject> objects(Collection<ChunkId> ids);
 
+    /**
+     * Returns, for each chunk, at most {@code max} ids of the owners of its lease, addresses last. Omits chunks that
+     * have none.
+     */
+    Map<ChunkId, Set<String>> owners(Collection<ChunkId> ids, int max);
+
     /** Adds pins to chunks, skipping released pins. Returns the ids that exist on this node. */
     Set<ChunkId> pin(Map<ChunkId, Set<UUID>> pins);
 }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import apidrive.common.tree.StoredObject;
@@ -26,9 +27,10 @@ import apidrive.common.wire.NodeId;
  * @param hints       nodes that still lack a copy; the same transaction stores hints for them in {@code heal}
  * @param pins        pins of the objects that contain it
  * @param object      the object whose root it is; empty for other chunks
+ * @param owners      {@linkplain apidrive.common.owner.Owner#id ids} of the clients that stored it with a lease
  */
 public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil, Collection<NodeId> hints,
-        Set<UUID> pins, Optional<StoredObject> object) {
+        Set<UUID> pins, Optional<StoredObject> object, Set<String> owners) {
     /** More copies than this add no useful safety. */
     public static final int MAX_COPIES = 8;
     /** The default number of copies, which survives the loss of two. */
@@ -46,18 +48,22 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
 
     /** A standalone chunk from a client, whose lease begins now. */
     public static Put leased(Chunk chunk, int copies, Collection<NodeId> hints) {
-        return new Put(chunk, copies, true, Instant.MAX, hints, Set.of(), Optional.empty());
+        return new Put(chunk, copies, true, Instant.MAX, hints, Set.of(), Optional.empty(), Set.of());
     }
 
     /** A chunk that a client stores as part of an object. */
     public static Put pinned(Chunk chunk, int copies, Collection<NodeId> hints, UUID pin,
             Optional<StoredObject> object) {
-        return new Put(chunk, copies, true, Instant.EPOCH, hints, Set.of(pin), object);
+        return new Put(chunk, copies, true, Instant.EPOCH, hints, Set.of(pin), object, Set.of());
     }
 
     /** A copy that a peer sends. */
     public static Put copy(Chunk chunk, int copies, Instant leasedUntil, Set<UUID> pins) {
-        return new Put(chunk, copies, false, leasedUntil, List.of(), pins, Optional.empty());
+        return new Put(chunk, copies, false, leasedUntil, List.of(), pins, Optional.empty(), Set.of());
+    }
+
+    public Put withOwners(Set<String> ids) {
+        return new Put(chunk, copies, isFresh, leasedUntil, hints, pins, object, ids);
     }
 
     /** Whether a lease or a pin keeps the chunk at {@code now}. */
@@ -72,7 +78,7 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
         }
         Set<UUID> left = new HashSet<>(pins);
         left.removeAll(released);
-        return Optional.of(new Put(chunk, copies, isFresh, leasedUntil, hints, left, object))
+        return Optional.of(new Put(chunk, copies, isFresh, leasedUntil, hints, left, object, owners))
                 .filter(put -> put.isAlive(now));
     }
 
@@ -102,8 +108,8 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
     }
 
     private Put within(Lease.Term term) {
-        return leasedUntil.isAfter(term.until()) ? new Put(chunk, copies, isFresh, term.until(), hints, pins, object)
-                : this;
+        return leasedUntil.isAfter(term.until())
+                ? new Put(chunk, copies, isFresh, term.until(), hints, pins, object, owners) : this;
     }
 
     private Put merge(Put other) {
@@ -115,6 +121,7 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
         allPins.addAll(other.pins());
         return new Put(chunk, Math.max(copies, other.copies()), isFresh || other.isFresh(),
                 leasedUntil.isAfter(other.leasedUntil()) ? leasedUntil : other.leasedUntil(), allHints, allPins,
-                other.object().or(() -> object));
+                other.object().or(() -> object),
+                Stream.concat(owners.stream(), other.owners().stream()).collect(Collectors.toSet()));
     }
 }

@@ -16,6 +16,7 @@ public final class AddedRows {
     private static final int SHORT_PATH_BYTES = 256;
 
     private long bytes;
+    private long logBytes;
     private boolean needsReserve;
 
     /** Counts rows, and texts in new or existing rows. */
@@ -58,6 +59,16 @@ public final class AddedRows {
     public void addVersion(FileVersion version) {
         Label label = version.object().label();
         add(1, label.mediaType(), FileRows.json(label.headers()), FileRows.json(version.metadata()));
+    }
+
+    void addLog(String path) {
+        add(1, path);
+        logBytes += RowUsage.ROW_BYTES + length(path);
+    }
+
+    /** The part of the cost that is in the log of changes. */
+    long logBytes() {
+        return logBytes;
     }
 
     void addName(String key) {

@@ -138,7 +138,7 @@ public final class Change {
     /** Adds a row to the log of changes. */
     public void log(int space, Action action, String path) throws SQLException {
         ChangeTable.add(connection, space, caller, now, action.name().toLowerCase(Locale.ROOT), path);
-        rows.add(1, path);
+        rows.addLog(path);
     }
 
     public boolean allows(Action action) {
@@ -172,7 +172,7 @@ public final class Change {
         requireUnlocked(found.space(), new FilePath(path.space(), path.keys().subList(0, entries.size() - 1)));
         for (String key : path.keys().subList(entries.size() - 1, path.keys().size())) {
             Optional<Long> created = EntryRows.insertFolder(connection, found.space(), entries.get(entries.size() - 1),
-                    key, caller.uploader(path), now);
+                    key, caller.uploader(path), caller.ownerId(path), now);
             if (created.isEmpty()) {
                 return folder(path);  // another transaction created it meanwhile
             }
@@ -228,7 +228,7 @@ public final class Change {
         FileVersion version = draft.version(1, now);
         Optional<Long> created = EntryRows.insertFile(connection, folder.space(), folder.last(),
                 existing.isPresent() ? folder.path().child(freeName(folder, key)).key() : key,
-                caller.uploader(folder.path()), version, caller.account());
+                caller.uploader(folder.path()), caller.ownerId(folder.path()), version, caller.account());
         if (created.isEmpty()) {
             return write(folder, key, draft, condition);  // another transaction created it meanwhile
         }
@@ -269,7 +269,8 @@ public final class Change {
     private FileVersion replace(Found folder, EntryRows.Locked file, VersionDraft draft, boolean mayDelete)
             throws SQLException {
         FileVersion version = draft.version(file.version().orElseThrow() + 1, now);
-        FileRows.insertVersion(connection, folder.space(), file.entry(), version, caller.account(), mayDelete);
+        FileRows.insertVersion(connection, folder.space(), file.entry(), version, caller.account(), mayDelete,
+                caller.ownerId(folder.path()));
         rows.addVersion(version);
         EntryRows.setVersion(connection, folder.space(), file.entry(), version);
         if (mayDelete && Bucket.versioning(connection, folder) == Bucket.Versioning.NEVER) {

@@ -34,6 +34,7 @@ public final class Directory {
     private final InstantSource clock;
     private final Duration restoreWindow;
     private final Runnable beforeChange;
+    private final OwnerCheck ownerCheck;
     private final RowLimit rowLimit = new RowLimit();
 
     /** What a transaction does. */
@@ -48,14 +49,27 @@ public final class Directory {
         void on(Change change) throws SQLException;
     }
 
+    /** Runs last in each change of a public space, and throws QUOTA_EXCEEDED if its caller has stored too much. */
+    @FunctionalInterface
+    public interface OwnerCheck {
+        void on(Change change, Action action) throws SQLException;
+    }
+
+    /** A directory that does not limit what owners store in public spaces. */
+    public Directory(Database database, Supplier<NodeId> id, InstantSource clock, Duration restoreWindow,
+            Runnable beforeChange) {
+        this(database, id, clock, restoreWindow, beforeChange, (change, action) -> { });
+    }
+
     /**
      * @param id            returns the id of the directory, which owns the pins
      * @param restoreWindow how long nodes keep the bytes of deleted files, in case a backup is restored
      * @param beforeChange  throws if this node may not change files
      */
     public Directory(Database database, Supplier<NodeId> id, InstantSource clock, Duration restoreWindow,
-            Runnable beforeChange) {
+            Runnable beforeChange, OwnerCheck ownerCheck) {
         this.id = id;
+        this.ownerCheck = ownerCheck;
         this.beforeChange = beforeChange;
         this.database = database;
         this.clock = clock;
@@ -118,11 +132,19 @@ public final class Directory {
 
     /** Writes a file, and creates the folders that are missing. */
     public WrittenVersion put(FilePath path, Caller caller, Precondition condition, VersionDraft draft) {
+        return put(path, caller, condition, draft, change -> { });
+    }
+
+    /** Writes a file, and runs {@code first} in the same transaction. */
+    WrittenVersion put(FilePath path, Caller caller, Precondition condition, VersionDraft draft, Step first) {
         requireFile(path);
         if (path.isPublic() == draft.encrypted().isPresent()) {
             throw new IllegalArgumentException("contents have a key in private spaces, and only there");
         }
-        return change(Action.WRITE, path, caller, change -> put(change, path, condition, draft));
+        return change(Action.WRITE, path, caller, change -> {
+            first.on(change);
+            return put(change, path, condition, draft);
+        });
     }
 
     /** Writes a file as a part of a change. */
@@ -284,6 +306,9 @@ public final class Directory {
                     EncryptionRule.check(connection, path, caller));
             T result = work.on(change);
             change.require(action);
+            if (path.isPublic()) {
+                ownerCheck.on(change, action);
+            }
             Spaces.addUsed(connection, path.space(), change.addedBytes());
             rowLimit.charge(change, path.space(), action);
             return result;

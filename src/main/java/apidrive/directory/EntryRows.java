@@ -12,25 +12,25 @@ import apidrive.common.sql.Sql;
 /** Reads and changes rows of {@code entry}. The calling method owns the transaction. */
 public final class EntryRows {
     /**
-     * Adds an entry. The owner, if there is one, gets all rights to it; for a folder, these do not apply to what other
-     * callers add to the folder.
+     * Adds an entry. The uploader, if there is one, gets all rights to it; for a folder, these do not apply to what
+     * other callers add to the folder.
      */
     private static final String INSERT = """
             WITH created AS (
-                INSERT INTO directory.entry (space, parent, key, version, modified_at, created_at)
-                VALUES (?, ?, ?, ?, ?, ?)
+                INSERT INTO directory.entry (space, parent, key, version, modified_at, created_at, owner)
+                VALUES (?, ?, ?, ?, ?, ?, ?)
                     ON CONFLICT (space, parent, key) DO NOTHING
-                RETURNING space, entry),
+                RETURNING space, entry, owner),
             owned AS (
                 INSERT INTO directory.right (space, entry, subject, is_recursive,
                                             may_see, may_read, may_add, may_change, may_delete)
-                SELECT space, entry, owner, false, true, true, true, true, true
-                  FROM created, (SELECT ?::text) AS given (owner) WHERE owner IS NOT NULL)""";
+                SELECT space, entry, uploader, false, true, true, true, true, true
+                  FROM created, (SELECT ?::text) AS given (uploader) WHERE uploader IS NOT NULL)""";
     private static final String INSERT_FOLDER = INSERT + "SELECT entry FROM created";
     private static final String INSERT_FILE = INSERT + """
             INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata, modified_at,
-                                          modified_by)
-            SELECT space, entry, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?::uuid FROM created
+                                          modified_by, owner)
+            SELECT space, entry, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?::uuid, owner FROM created
             RETURNING entry""";
     private static final String LOCK = """
             SELECT entry, version FROM directory.entry WHERE space = ? AND parent = ? AND key = ? FOR UPDATE""";
@@ -77,16 +77,17 @@ public final class EntryRows {
     }
 
     /** Returns the number of the new folder; empty if the key exists already. */
-    static Optional<Long> insertFolder(Connection connection, int space, long parent, String key, String owner,
-            Instant now) throws SQLException {
-        return Sql.first(connection, INSERT_FOLDER, row -> row.getLong(1), space, parent, key, null, now, now, owner);
+    static Optional<Long> insertFolder(Connection connection, int space, long parent, String key, String uploader,
+            String owner, Instant now) throws SQLException {
+        return Sql.first(connection, INSERT_FOLDER, row -> row.getLong(1), space, parent, key, null, now, now, owner,
+                uploader);
     }
 
     /** Returns the number of the new file; empty if the key exists already. */
-    public static Optional<Long> insertFile(Connection connection, int space, long parent, String key, String owner,
-            FileVersion version, Optional<UUID> author) throws SQLException {
+    public static Optional<Long> insertFile(Connection connection, int space, long parent, String key, String uploader,
+            String owner, FileVersion version, Optional<UUID> author) throws SQLException {
         return Sql.first(connection, INSERT_FILE, row -> row.getLong(1), space, parent, key, version.number(),
-                version.modifiedAt(), version.modifiedAt(), owner, version.number(), version.content(),
+                version.modifiedAt(), version.modifiedAt(), owner, uploader, version.number(), version.content(),
                 version.object().label().mediaType(), FileRows.json(version.object().label().headers()),
                 FileRows.json(version.metadata()), version.modifiedAt(), author.orElse(null));
     }

@@ -56,9 +56,12 @@ public final class FileRows {
                AND NOT EXISTS (SELECT FROM directory.part WHERE pin = ?)""";
     private static final String INSERT_VERSION = """
             INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata, modified_at,
-                                          modified_by, is_counted)
-            VALUES (?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?::uuid, ?)""";
-    /** Counts rows, because S3 leaves gaps in the numbers. The version that an S3 write replaces does not count. */
+                                          modified_by, is_counted, owner)
+            VALUES (?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?::uuid, ?, ?)""";
+    /**
+     * Counts rows, because S3 leaves gaps in the numbers. The version that an S3 write replaces does not count. In a
+     * public space the last version of each owner stays, so that the file outlives the removal of another's data.
+     */
     private static final String DELETE_OLD = """
             DELETE FROM directory.version
              WHERE space = ? AND entry = ?
@@ -66,6 +69,9 @@ public final class FileRows {
                                  AND is_counted
                                ORDER BY version DESC
                               OFFSET (SELECT max_versions - 1 FROM directory.space WHERE space.space = ?) LIMIT 1)
+               AND (owner IS NULL OR EXISTS (SELECT FROM directory.version AS newer
+                                              WHERE (newer.space, newer.entry) = (version.space, version.entry)
+                                                AND newer.version > version.version AND newer.owner = version.owner))
             RETURNING content""";
     private static final String DELETE_ONE =
             "DELETE FROM directory.version WHERE space = ? AND entry = ? AND version = ? RETURNING content";
@@ -154,10 +160,10 @@ public final class FileRows {
     }
 
     static void insertVersion(Connection connection, int space, long entry, FileVersion version,
-            Optional<UUID> author, boolean isCounted) throws SQLException {
+            Optional<UUID> author, boolean isCounted, String owner) throws SQLException {
         Sql.run(connection, INSERT_VERSION, space, entry, version.number(), version.content(),
                 version.object().label().mediaType(), json(version.object().label().headers()),
-                json(version.metadata()), version.modifiedAt(), author.orElse(null), isCounted);
+                json(version.metadata()), version.modifiedAt(), author.orElse(null), isCounted, owner);
     }
 
     public static Map<String, String> metadata(String json) {
@@ -212,7 +218,7 @@ public final class FileRows {
      * Deletes the contents that no version refers to any more, and schedules the release of their pins and the
      * deletion of their pieces for {@code releaseAt}. Returns their total size.
      */
-    private static long release(Connection connection, int space, List<UUID> contents,
+    static long release(Connection connection, int space, List<UUID> contents,
             Instant releaseAt) throws SQLException {
         if (contents.isEmpty()) {
             return 0;

@@ -65,22 +65,23 @@ final class FolderRows {
                 SELECT below.*, nextval('directory.entry_entry_seq') AS number FROM below),
             given AS (
                 SELECT ?::integer AS space, ?::bigint AS folder, ?::text AS key, ?::timestamptz AS now,
-                       ?::text AS owner),
+                       ?::text AS uploader, ?::text AS owner),
             entries AS (
-                INSERT INTO directory.entry (space, entry, parent, key, version, modified_at, created_at, is_explicit)
+                INSERT INTO directory.entry (space, entry, parent, key, version, modified_at, created_at, is_explicit,
+                                            owner)
                 SELECT space, copy.number, coalesce(above.number, folder),
                        CASE WHEN above.number IS NULL THEN given.key ELSE copy.key END,
-                       CASE WHEN copy.version IS NOT NULL THEN 1 END, now, now, copy.is_explicit
+                       CASE WHEN copy.version IS NOT NULL THEN 1 END, now, now, copy.is_explicit, owner
                   FROM given, numbered AS copy LEFT JOIN numbered AS above ON above.entry = copy.parent),
             versions AS (
                 INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata,
-                                              modified_at, modified_by)
-                SELECT space, number, 1, content, media_type, headers, metadata, now, ?::uuid
+                                              modified_at, modified_by, owner)
+                SELECT space, number, 1, content, media_type, headers, metadata, now, ?::uuid, given.owner
                   FROM given JOIN directory.version USING (space) JOIN numbered USING (entry, version))
             INSERT INTO directory.right (space, entry, subject, is_recursive,
                                         may_see, may_read, may_add, may_change, may_delete)
-            SELECT space, number, owner, false, true, true, true, true, true
-              FROM given, numbered WHERE owner IS NOT NULL""";
+            SELECT space, number, uploader, false, true, true, true, true, true
+              FROM given, numbered WHERE uploader IS NOT NULL""";
 
     /** The entries of a tree, the files among them, and the bytes of their texts. */
     private record Size(long entries, long files, long textBytes) {
@@ -131,7 +132,8 @@ final class FolderRows {
         change.rows().requireRoom(change.connection(), to.space(), size.entries() + size.files() + rights,
                 size.textBytes());
         Sql.run(change.connection(), COPY, source.space(), source.last(), source.space(), folder.space(),
-                folder.last(), to.key(), change.now(), caller.uploader(to), caller.account().orElse(null));
+                folder.last(), to.key(), change.now(), caller.uploader(to), caller.ownerId(to),
+                caller.account().orElse(null));
         // Other writers do not wait for a copy, so the source may have got a longer path since the first check.
         long copy = EntryRows.find(change.connection(), folder.space(), folder.last(), to.key()).orElseThrow();
         requirePathsFit(change.connection(), folder.space(), copy, source.path(), to);

@@ -56,12 +56,13 @@ public final class Spaces {
             WITH deleted AS (DELETE FROM directory.space WHERE name = ? RETURNING space)
             DELETE FROM directory.entry WHERE space = (SELECT space FROM deleted) AND parent IS NULL""";
     private static final String ROOM = """
-            SELECT quota IS NULL, GREATEST(0, quota - used), %s
+            SELECT quota IS NULL, GREATEST(0, quota - used - directory.used_outside(account)), %s
               FROM directory.space LEFT JOIN directory.row_usage USING (space) WHERE name = ?"""
             .formatted(RowUsage.COLUMNS);
     private static final String QUOTA = "SELECT quota FROM directory.space WHERE name = ? AND quota IS NOT NULL";
     private static final String ADD_USED = """
-            UPDATE directory.space SET used = used + ? WHERE name = ? AND quota IS NOT NULL RETURNING used > quota""";
+            UPDATE directory.space SET used = used + ? WHERE name = ? AND quota IS NOT NULL
+            RETURNING used + directory.used_outside(account) > quota""";
     private static final String SET_QUOTA = """
             UPDATE directory.space
                SET quota = ?, used = CASE WHEN ? THEN
@@ -96,7 +97,7 @@ public final class Spaces {
      */
     private static final String USAGE = """
             WITH RECURSIVE chosen AS (
-                SELECT space, quota, is_group, %s
+                SELECT space, account, quota, is_group, %s
                   FROM directory.space LEFT JOIN directory.account USING (account)
                   LEFT JOIN directory.row_usage USING (space)
                  WHERE space.name = ?),
@@ -112,17 +113,20 @@ public final class Spaces {
                   JOIN directory.entry USING (space, entry) LEFT JOIN trashed USING (space, entry)
                  GROUP BY content, size
                  UNION ALL SELECT size, 4 FROM chosen JOIN directory.part USING (space) WHERE upload IS NOT NULL)
-            SELECT is_group, quota, sums.*, row_bytes, row_limit
+            SELECT is_group, quota, sums.*, directory.used_outside(account), row_bytes, row_limit
               FROM chosen, (SELECT sum(size) FILTER (WHERE use = 1), sum(size) FILTER (WHERE use = 2),
                                    sum(size) FILTER (WHERE use = 3), sum(size) FILTER (WHERE use = 4)
                               FROM sizes) AS sums""".formatted(RowUsage.COLUMNS);
 
-    /** The quota of a space, and the bytes of its files, older versions, trash and unfinished uploads. */
+    /**
+     * The quota of a space, and the bytes of its files, older versions, trash and unfinished uploads. {@code outside}
+     * is what its account has stored elsewhere: public files, objects, chunks and resumable uploads.
+     */
     public record Usage(String name, boolean isGroup, Optional<Long> quota, long files, long versions, long trash,
-            long uploads, RowUsage rows) {
+            long uploads, long outside, RowUsage rows) {
         /** All bytes that count against the quota. */
         public long used() {
-            return files + versions + trash + uploads;
+            return files + versions + trash + uploads + outside;
         }
     }
 
@@ -142,7 +146,7 @@ public final class Spaces {
     public Usage usage(String name) {
         return scan(() -> database.first(USAGE, row ->
                 new Usage(name, row.getBoolean(1), Optional.ofNullable(row.getObject(2, Long.class)), row.getLong(3),
-                row.getLong(4), row.getLong(5), row.getLong(6), RowUsage.of(row)), name))
+                row.getLong(4), row.getLong(5), row.getLong(6), row.getLong(7), RowUsage.of(row)), name))
                 .orElseThrow(() -> unknown(name));
     }
 
@@ -216,8 +220,8 @@ public final class Spaces {
     /** The error for a file that does not fit into the quota. */
     public static ProblemException quotaExceeded() {
         return QUOTA_EXCEEDED.because("the file does not fit into the quota, which also counts older versions, the "
-                + "trash and unfinished uploads; delete files, empty the trash, or ask an administrator for more "
-                + "space");
+                + "trash, unfinished uploads and public data; delete files, empty the trash, or ask an administrator "
+                + "for more space");
     }
 
     static void lock(Connection connection, String name, boolean isExclusive) throws SQLException {

@@ -44,7 +44,7 @@ public final class Drive {
 
     /** {@code limit} is the rate limit of the caller's address. */
     public Drive(Services services, Caller caller, UploadLimit limit) {
-        this(caller, new ContentWriter(services, services.chunks().writeConcern(null, null), limit));
+        this(caller, new ContentWriter(services, caller, services.chunks().writeConcern(null, null), limit));
     }
 
     private Drive(Caller caller, ContentWriter contents) {
@@ -60,7 +60,7 @@ public final class Drive {
     /** Returns a drive whose writes get 1 to 8 copies, and wait for {@code ack} of them; null selects the default. */
     public Drive withCopies(Integer copies, Integer ack) {
         return new Drive(caller,
-                new ContentWriter(services, services.chunks().writeConcern(copies, ack), contents.limit()));
+                new ContentWriter(services, caller, services.chunks().writeConcern(copies, ack), contents.limit()));
     }
 
     /**
@@ -82,19 +82,23 @@ public final class Drive {
 
     /**
      * Writes a file from an existing object, such as a resumable upload; the bytes of {@code upload} are not read.
-     * Also throws OBJECT_NOT_FOUND if some of the object's bytes are missing.
+     * Also throws OBJECT_NOT_FOUND if some of the object's bytes are missing. An object of the caller that would
+     * end within a day is deleted, because the file replaces it.
      *
      * @param key the key of a private resumable upload; empty if the object is not encrypted
      */
     public WrittenVersion writeFromObject(FilePath path, ChunkId root, Optional<ContentKey> key, Upload upload,
             Precondition condition) throws IOException {
         contents.limit().admit().run();
-        return contents.writeFromObject(file(path, condition), root, key, upload);
+        return contents.writeFromObject(services.file(path, caller, condition, root), root, key, upload);
     }
 
     /** Checks rights, conditions, size and quota for a write of {@code length} bytes, and writes nothing. */
     public void requireWritable(FilePath path, long length, Precondition condition) {
         contents.requireRoom(file(path, condition).room().getAsLong(), length);
+        if (path.isPublic()) {
+            services.owners().reserve(caller.owner(), length).close();
+        }
     }
 
     /** The destination of a file whose name is not known yet. The caller must be allowed to add to {@code folder}. */

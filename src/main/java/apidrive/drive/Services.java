@@ -2,15 +2,18 @@ package apidrive.drive;
 
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.common.batch.Bulkhead;
+import apidrive.common.wire.ChunkId;
 import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Listing;
 import apidrive.directory.Precondition;
+import apidrive.directory.StagedObjects;
 import apidrive.directory.Trash;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.right.Caller;
 import apidrive.drive.upload.Destination;
+import apidrive.object.owner.OwnerLimits;
 import apidrive.object.read.ObjectReader;
 import apidrive.object.read.OpenObject;
 import apidrive.object.write.ObjectPinner;
@@ -19,10 +22,17 @@ import apidrive.piece.PieceReader;
 
 /** The layers below a {@link Drive}, which all callers share. {@code downloadLimit} limits concurrent downloads. */
 public record Services(Directory directory, Listing listing, Trash trash, ReplicatedChunks chunks, ObjectWriter writer,
-        ObjectPinner pinner, ObjectReader reader, PieceReader pieces, Bulkhead downloadLimit) {
+        ObjectPinner pinner, ObjectReader reader, PieceReader pieces, Bulkhead downloadLimit, StagedObjects staged,
+        OwnerLimits owners) {
     Destination<WrittenVersion> file(FilePath path, Caller caller, Precondition condition) {
         return new Destination<>(path.space(), () -> directory.requirePut(path, caller, condition),
                 draft -> directory.put(path, caller, condition, draft));
+    }
+
+    /** The destination of a file that is made from the object {@code root}. */
+    Destination<WrittenVersion> file(FilePath path, Caller caller, Precondition condition, ChunkId root) {
+        return new Destination<>(path.space(), () -> staged.requirePut(path, caller, condition, root),
+                draft -> staged.put(path, caller, condition, draft, root));
     }
 
     OpenObject open(FileVersion version) {

@@ -12,20 +12,22 @@ import java.util.function.Supplier;
 
 import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.release.PinId;
+import apidrive.common.owner.Owner;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.NodeId;
+import apidrive.object.owner.OwnerLimits;
 import apidrive.object.write.ObjectCommitter;
 
 /** The objects that clients stored without a path: rows of the directory's {@code object_pin}. Thread-safe. */
 public final class ObjectPins implements PinnedObjects {
     private static final String UPLOADS = "SELECT count(DISTINCT root) FROM directory.object_pin";
     private static final String INSERT = """
-            INSERT INTO directory.object_pin (pin, root, uploader, stored_at, ends_at)
-            VALUES (directory.claim_pin(?), ?, ?, ?, ?)""";
+            INSERT INTO directory.object_pin (pin, root, size, uploader, owner, stored_at, ends_at)
+            VALUES (directory.claim_pin(?), ?, ?, ?, ?, ?, ?)""";
     private static final String AFTER = """
             SELECT pin, root, stored_at FROM directory.object_pin WHERE pin > ? ORDER BY pin LIMIT ?""";
     private static final String ROOT = "SELECT root FROM directory.object_pin WHERE pin = ?";
@@ -66,9 +68,18 @@ public final class ObjectPins implements PinnedObjects {
         this.clock = clock;
     }
 
-    /** Returns a committer whose objects stay for {@code lifetime}; if that is empty, until a client deletes them. */
-    public ObjectCommitter<Stored> committer(Optional<Duration> lifetime, Uploader uploader) {
+    /**
+     * Returns a committer whose objects stay for {@code lifetime}; if that is empty, until a client deletes them. It
+     * throws QUOTA_EXCEEDED if an object does not fit the limits of {@code owner}.
+     */
+    public ObjectCommitter<Stored> committer(Optional<Duration> lifetime, Uploader uploader, Owner owner,
+            OwnerLimits limits) {
         return new ObjectCommitter<>() {
+            @Override
+            public Optional<Uploader> uploader() {
+                return Optional.of(uploader);
+            }
+
             @Override
             public UUID newPin() {
                 return PinId.create(directory.get());
@@ -76,8 +87,11 @@ public final class ObjectPins implements PinnedObjects {
 
             @Override
             public Stored commit(StoredObject object, UUID pin) {
-                return database.autocommit(connection ->
-                        add(connection, object, pin, uploader.proof(object.id()), lifetime, clock.instant()));
+                return database.inTransaction(connection -> {
+                    Stored stored = add(connection, object, pin, uploader, owner, lifetime, clock.instant());
+                    limits.check(connection, owner, true, -1);
+                    return stored;
+                });
             }
 
             @Override
@@ -88,10 +102,11 @@ public final class ObjectPins implements PinnedObjects {
     }
 
     /** Adds an object within the caller's transaction. */
-    public static Stored add(Connection connection, StoredObject object, UUID pin, String proof,
+    public static Stored add(Connection connection, StoredObject object, UUID pin, Uploader uploader, Owner owner,
             Optional<Duration> lifetime, Instant now) throws SQLException {
         Optional<Instant> endsAt = lifetime.map(now::plus);
-        Sql.run(connection, INSERT, pin, object.id().uuid(), proof, now, endsAt.orElse(null));
+        Sql.run(connection, INSERT, pin, object.id().uuid(), object.size(), uploader.proof(object.id()), owner.id(),
+                now, endsAt.orElse(null));
         return new Stored(pin, object, endsAt);
     }
 

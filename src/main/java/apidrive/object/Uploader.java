@@ -15,4 +15,9 @@ public record Uploader(String subject) {
     public String proof(ChunkId root) {
         return Digest.of((root + " " + subject).getBytes(UTF_8)).toString();
     }
+
+    /** Another hash of root and subject, which all replicas of the root store. It allows only changing the label. */
+    public String labelProof(ChunkId root) {
+        return Digest.of(("label " + root + " " + subject).getBytes(UTF_8)).toString();
+    }
 }

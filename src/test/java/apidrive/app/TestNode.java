@@ -99,6 +99,7 @@ public final class TestNode implements AutoCloseable {
         environment.put("APIDRIVE_JDBC_USER", TestDatabase.RUNNER);
         environment.put("APIDRIVE_JDBC_OWNER", TestDatabase.OWNER);
         environment.put("APIDRIVE_RESTORE_WINDOW", "PT0S");
+        environment.put("APIDRIVE_ANONYMOUS_SHARE", "unlimited");  // many tests fill a node without signing in
         server = new Server();
         int port = settings.containsKey("port") ? Integer.parseInt(settings.get("port")) : Ports.next();
         addConnector(port);

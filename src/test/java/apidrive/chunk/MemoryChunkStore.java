@@ -195,6 +195,11 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
     }
 
     @Override
+    public Map<ChunkId, Set<String>> owners(Collection<ChunkId> ids, int max) {
+        return Map.of();
+    }
+
+    @Override
     public Map<ChunkId, StoredObject> objects(Collection<ChunkId> ids) {
         return Map.of();
     }

@@ -4,6 +4,7 @@ import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.problem.Problem.CHUNK_NOT_FOUND;
 import static apidrive.common.problem.Problem.INTERNAL;
 import static apidrive.common.problem.Problem.NOT_READY;
+import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 import static apidrive.common.problem.Problem.TOO_LARGE;
 
 import java.io.IOException;
@@ -26,6 +27,7 @@ import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.cluster.replication.write.WriteResult;
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.job.Futures;
+import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.BsonSequence;
@@ -67,17 +69,20 @@ public final class BatchResource {
     private static final int MAX_RETRIEVALS = 64;  // each keeps 1 MiB of chunks while its client reads
 
     private final ReplicatedChunks chunks;
+    private final ClientLeases leases;
     private final UploadRateLimit rateLimit;
     private final Bulkhead retrievals = new Bulkhead("batch retrievals", MAX_RETRIEVALS);
 
-    public BatchResource(ReplicatedChunks chunks, UploadRateLimit rateLimit) {
-        this.chunks = chunks;
+    public BatchResource(ClientLeases leases, UploadRateLimit rateLimit) {
+        this.chunks = leases.chunks();
+        this.leases = leases;
         this.rateLimit = rateLimit;
     }
 
     @POST
     @Path("store")
     public StreamingOutput store(InputStream body, @Context HttpServletRequest httpRequest) {
+        Owner owner = leases.owner(httpRequest);
         BsonSequence items = new BsonSequence(body, MAX_STORE_BYTES);
         List<byte[]> results = new ArrayList<>();  // encoded, which takes a quarter of the memory
         Deque<CompletableFuture<Document>> inFlight = new ArrayDeque<>();
@@ -87,7 +92,7 @@ public final class BatchResource {
                 if (inFlight.size() == MAX_IN_FLIGHT) {
                     results.add(Format.BSON.write(inFlight.remove().join()));
                 }
-                inFlight.add(submit(next.get(), httpRequest, inFlight, results));
+                inFlight.add(submit(next.get(), owner, httpRequest, inFlight, results));
             }
         } finally {
             inFlight.forEach(result -> results.add(Format.BSON.write(result.join())));
@@ -115,17 +120,18 @@ public final class BatchResource {
 
     @POST
     @Path("renew")
-    public StreamingOutput renew(InputStream body) {
+    public StreamingOutput renew(InputStream body, @Context HttpServletRequest request) {
+        Owner owner = leases.owner(request);
         List<Object> wanted = ids(body);
         return out -> {
             for (int from = 0; from < wanted.size(); from += RENEW_BATCH) {
-                renew(wanted.subList(from, Math.min(wanted.size(), from + RENEW_BATCH)), out);
+                renew(wanted.subList(from, Math.min(wanted.size(), from + RENEW_BATCH)), owner, out);
             }
         };
     }
 
-    /** Starts one store; the future never fails. If the queue is full, waits for earlier chunks of this request. */
-    private CompletableFuture<Document> submit(byte[] item, HttpServletRequest httpRequest,
+    /** Starts one store; the future never fails. At a limit, it first waits for the request's earlier chunks. */
+    private CompletableFuture<Document> submit(byte[] item, Owner owner, HttpServletRequest httpRequest,
             Deque<CompletableFuture<Document>> inFlight, List<byte[]> results) {
         try {
             DriveRequest request = Format.BSON.readRequest(item);
@@ -133,10 +139,11 @@ public final class BatchResource {
             rateLimit.admit(httpRequest);
             while (true) {
                 try {
-                    return chunks.submit(chunk, chunks.writeConcern(request.copies(), request.ack()))
+                    return leases.submit(chunk, chunks.writeConcern(request.copies(), request.ack()), owner)
                             .handle((stored, thrown) -> result(chunk.id(), stored, thrown));
                 } catch (ProblemException failure) {
-                    if (failure.problem() != BUSY || inFlight.isEmpty()) {
+                    boolean mayPassLater = failure.problem() == BUSY || failure.problem() == QUOTA_EXCEEDED;
+                    if (!mayPassLater || inFlight.isEmpty()) {
                         return CompletableFuture.completedFuture(ChunkDocuments.failed(chunk.id(), failure));
                     }
                     results.add(Format.BSON.write(inFlight.remove().join()));
@@ -173,10 +180,9 @@ public final class BatchResource {
                 .orElseGet(() -> ChunkDocuments.retrieved(id, result.stored().chunk().data()));
     }
 
-    private void renew(List<Object> wanted, OutputStream out) throws IOException {
-        answerEach(wanted, chunks::renew, (id, until) -> until == null
-                ? ChunkDocuments.failed(id, ChunkProblems.of(CHUNK_NOT_FOUND, id)) : ChunkDocuments.renewed(id, until),
-                out);
+    private void renew(List<Object> wanted, Owner owner, OutputStream out) throws IOException {
+        answerEach(wanted, ids -> leases.renew(ids, owner), (id, result) ->
+                result == null ? ChunkDocuments.failed(id, ChunkProblems.of(CHUNK_NOT_FOUND, id)) : result, out);
     }
 
     /** Makes one call for all valid ids, and writes one document for each of {@code wanted}. */

@@ -38,11 +38,13 @@ public final class RawChunkHandler implements Handler {
     private static final String CACHE_CONTROL = "max-age=86400, immutable, no-transform";
 
     private final ReplicatedChunks chunks;
+    private final ClientLeases leases;
     private final UploadRateLimit rateLimit;
 
-    public RawChunkHandler(ReplicatedChunks chunks, UploadRateLimit rateLimit) {
+    public RawChunkHandler(ClientLeases leases, UploadRateLimit rateLimit) {
         this.rateLimit = rateLimit;
-        this.chunks = chunks;
+        this.chunks = leases.chunks();
+        this.leases = leases;
     }
 
     @Override
@@ -105,7 +107,7 @@ public final class RawChunkHandler implements Handler {
             throw DIGEST_MISMATCH.because("these bytes have the id " + chunk.id() + ", not " + wanted.get());
         }
         rateLimit.admit(request);
-        return ReplicaHeader.storeAnswer(chunks, chunks.store(chunk, writeConcern(request)),
+        return ReplicaHeader.storeAnswer(chunks, leases.store(chunk, writeConcern(request), request),
                 ContentNegotiation.type(request));
     }
 

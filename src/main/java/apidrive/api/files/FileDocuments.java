@@ -56,6 +56,7 @@ public final class FileDocuments {
                 .with("Quota", usage.quota().orElse(null))
                 .with("Used", usage.used()).with("Files", usage.files())
                 .with("Versions", usage.versions()).with("Trash", usage.trash()).with("Uploads", usage.uploads())
+                .with("Outside", usage.outside())
                 .with("RowBytes", usage.rows().bytes()).with("RowLimit", usage.rows().limit());
     }
 

@@ -2,6 +2,8 @@ package apidrive.api.objects;
 
 import java.util.List;
 
+import apidrive.common.owner.Owner;
+import apidrive.directory.right.Caller;
 import apidrive.directory.right.Subjects;
 import apidrive.directory.secret.Secret;
 import apidrive.http.auth.AuthHeaders;
@@ -12,12 +14,15 @@ import jakarta.servlet.http.HttpServletRequest;
 /**
  * The client that stores an object.
  *
+ * @param owner     against which the object counts
  * @param newSecret a secret generated for the client; null if the client is signed in or sent its own
  */
-record NewUploader(Uploader uploader, String newSecret) {
+record NewUploader(Uploader uploader, Owner owner, String newSecret) {
     static NewUploader of(HttpServletRequest request, Authenticator authenticator) {
-        List<String> known = authenticator.caller(request, AuthHeaders.secret(request)).uploaders();
+        Caller caller = authenticator.caller(request, AuthHeaders.secret(request));
+        List<String> known = caller.uploaders();
         String secret = known.isEmpty() ? Secret.random() : null;
-        return new NewUploader(new Uploader(known.isEmpty() ? Subjects.secret(secret) : known.get(0)), secret);
+        return new NewUploader(new Uploader(known.isEmpty() ? Subjects.secret(secret) : known.get(0)), caller.owner(),
+                secret);
     }
 }

@@ -37,6 +37,8 @@ import apidrive.object.ObjectDocument;
 import apidrive.object.ObjectPeers;
 import apidrive.object.ObjectPins;
 import apidrive.object.Uploader;
+import apidrive.object.owner.OwnerLimits;
+import apidrive.object.owner.Reservation;
 import apidrive.object.read.ObjectReader;
 import apidrive.object.read.OpenObject;
 import apidrive.object.write.ObjectWriter;
@@ -71,10 +73,11 @@ public final class ObjectResource {
     private final UploadRateLimit rateLimit;
     private final ClientAddresses addresses;
     private final Authenticator authenticator;
+    private final OwnerLimits limits;
 
     public ObjectResource(ObjectWriter writer, ObjectReader reader, ObjectPins pins, ObjectPeers peers,
             ReplicatedChunks chunks, ObjectResponder downloads, UploadRateLimit rateLimit, ClientAddresses addresses,
-            Authenticator authenticator) {
+            Authenticator authenticator, OwnerLimits limits) {
         this.writer = writer;
         this.reader = reader;
         this.pins = pins;
@@ -84,6 +87,7 @@ public final class ObjectResource {
         this.rateLimit = rateLimit;
         this.addresses = addresses;
         this.authenticator = authenticator;
+        this.limits = limits;
     }
 
     @PUT
@@ -181,8 +185,12 @@ public final class ObjectResource {
         writer.requireAllowed(request.length(), request.condition());
         rateLimit.requireRemaining(httpRequest, ObjectWriter.chunks(Math.max(0, request.length())));
         NewUploader client = NewUploader.of(httpRequest, authenticator);
-        ObjectPins.Stored stored = writer.write(body, request.condition(), request.label(), writeConcern,
-                () -> rateLimit.admit(httpRequest), pins.committer(lifetime, client.uploader()));
+        ObjectPins.Stored stored;
+        try (Reservation reserved = limits.reserve(client.owner(), request.length())) {
+            stored = writer.write(reserved.count(body), request.condition(), request.label(), writeConcern,
+                    () -> rateLimit.admit(httpRequest),
+                    pins.committer(lifetime, client.uploader(), client.owner(), limits));
+        }
         StoredObject object = stored.object();
         return Response.status(Response.Status.CREATED)
                 .entity(ObjectDocument.of(object).with("EndsAt", stored.endsAt().orElse(null)))

@@ -98,7 +98,7 @@ public final class UploadResource {
         authenticator.find(request).ifPresent(identity -> requireAllowed(identity.limit(), metadata));
         NewUploader client = NewUploader.of(request, authenticator);
         String id = uploads.create(length, UploadMetadata.label(metadata), metadata,
-                ObjectResource.writeConcern(chunks, copies, ack), client.uploader());
+                ObjectResource.writeConcern(chunks, copies, ack), client.uploader(), client.owner());
         boolean isPart = isPart(request);
         boolean isEmpty = length.isPresent() && length.getAsLong() == 0;
         InputStream part = isPart ? body : InputStream.nullInputStream();

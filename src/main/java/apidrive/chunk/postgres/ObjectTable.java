@@ -26,19 +26,20 @@ import apidrive.common.wire.Digest;
  */
 public final class ObjectTable {
     /**
-     * If clients store the same bytes again, the latest media type and file name win, unless both are absent. Clients
-     * cannot add an encoding later, because a wrong one makes the object unreadable in browsers.
+     * If the first uploader stores the same bytes again, the latest media type and file name win, unless both are
+     * absent. It cannot add an encoding later, because a wrong one makes the object unreadable in browsers.
      */
     private static final String SAVE = """
-            INSERT INTO apidrive.object (root, size, sha1, sha256, sha512, media_type, file_name, encoding)
-            SELECT * FROM unnest(?, ?, ?, ?, ?, ?, ?, ?)
+            INSERT INTO apidrive.object (root, size, sha1, sha256, sha512, media_type, file_name, encoding, uploader)
+            SELECT * FROM unnest(?, ?, ?, ?, ?, ?, ?, ?, ?)
                 ON CONFLICT (root) DO UPDATE SET media_type = excluded.media_type, file_name = excluded.file_name,
                    encoding = CASE WHEN object.encoding = excluded.encoding THEN object.encoding END
              WHERE (object.media_type, object.file_name, object.encoding)
                    IS DISTINCT FROM (excluded.media_type, excluded.file_name, excluded.encoding)
+              AND object.uploader = excluded.uploader AND object.uploader <> ''
               AND (excluded.media_type <> 'application/octet-stream' OR excluded.file_name IS NOT NULL)""";
     private static final String FIND = """
-            SELECT chunk.digest, object.size, sha1, sha256, sha512, media_type, file_name, encoding
+            SELECT chunk.digest, object.size, sha1, sha256, sha512, media_type, file_name, encoding, uploader
               FROM apidrive.object JOIN apidrive.chunk ON chunk.id = object.root
              WHERE %s""";
     private static final String BY_ROOT = FIND.formatted("root = ANY (?)");
@@ -61,7 +62,8 @@ public final class ObjectTable {
                 bytes(connection, stored, object -> object.digests().sha512()),
                 array(connection, "text", stored, object -> object.label().mediaType()),
                 array(connection, "text", stored, object -> object.label().fileName().orElse(null)),
-                array(connection, "text", stored, object -> object.label().contentEncoding().orElse(null)));
+                array(connection, "text", stored, object -> object.label().contentEncoding().orElse(null)),
+                array(connection, "text", stored, StoredObject::uploader));
     }
 
     /** Returns the objects whose roots are among these chunks. */
@@ -91,7 +93,7 @@ public final class ObjectTable {
         return new StoredObject(Digest.ofBytes(row.getBytes("digest")), row.getLong("size"),
                 ObjectDigests.of(row.getBytes("sha1"), row.getBytes("sha256"), row.getBytes("sha512")),
                 new Label(row.getString("media_type"), Optional.ofNullable(row.getString("file_name")))
-                .withContentEncoding(row.getString("encoding")));
+                .withContentEncoding(row.getString("encoding")), row.getString("uploader"));
     }
 
     private static Array array(Connection connection, String type, List<StoredObject> objects,

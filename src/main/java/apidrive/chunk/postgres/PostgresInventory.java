@@ -130,6 +130,11 @@ public final class PostgresInventory implements Inventory {
     }
 
     @Override
+    public Map<ChunkId, Set<String>> owners(Collection<ChunkId> ids, int max) {
+        return database.inTransactionByIndex(connection -> LeaseOwnerRows.find(connection, ids, max));
+    }
+
+    @Override
     public Set<ChunkId> pin(Map<ChunkId, Set<UUID>> requested) {
         return database.inTransaction(connection -> {
             Set<ChunkId> known = PinRows.lock(connection, requested.keySet());

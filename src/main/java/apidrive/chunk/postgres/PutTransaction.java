@@ -83,6 +83,7 @@ final class PutTransaction {
             insertHints(batch.values().stream().filter(prepared -> results.containsKey(prepared.id())));
             batch.keySet().removeAll(results.keySet());  // those left were deleted meanwhile, and are inserted again
         }
+        insertOwners(requested);
         return true;
     }
 
@@ -118,6 +119,7 @@ final class PutTransaction {
             throw new SQLException("a chunk was deleted while it was stored again", SqlFailure.SERIALIZATION_FAILURE);
         }
         insertHints(batch.values().stream());
+        insertOwners(batch);
     }
 
     /** Returns the result of a put, which may have been merged with others of the same chunk. */
@@ -215,6 +217,11 @@ final class PutTransaction {
                 row.getInt(3), Instants.instant(row, 4), row.getBoolean(5), row.getInt(6))),
                 Columns.uuids(connection, ids));
         return known;
+    }
+
+    private void insertOwners(Map<ChunkId, PreparedPut> batch) throws SQLException {
+        LeaseOwnerRows.insert(connection, batch.values().stream().map(PreparedPut::put)
+                .filter(put -> !put.owners().isEmpty() && result(put).refusal().isEmpty()).toList());
     }
 
     /** Records which nodes lack a copy of the stored chunks. */

@@ -27,6 +27,7 @@ import apidrive.client.http.RequestFailure;
 import apidrive.client.http.RetryPolicy;
 import apidrive.client.http.ServerResponse;
 import apidrive.client.http.ServerUrl;
+import apidrive.common.problem.Problem;
 import apidrive.common.wire.ChunkId;
 
 /**
@@ -49,6 +50,13 @@ public final class ObjectPut {
 
     /** A stored object. Only a private one has a {@code key}; {@code sha256} is the digest of the file. */
     public record Done(ChunkId root, URI url, long bytes, String sha256, Optional<String> key, URI upload) {
+    }
+
+    /** The server has refused to begin an upload, because it does not fit into the quota of the uploader. */
+    public static final class OverQuota extends CommandFailure {
+        private OverQuota(String message) {
+            super(ExitCode.FAILED, message);
+        }
     }
 
     private static final long PART_BYTES = 32 << 20;
@@ -139,7 +147,9 @@ public final class ObjectPut {
         ServerResponse answer = retry.send(server,
                 () -> http.exchange("POST", url, BodyPublishers.noBody(), headers, MAX_ANSWER_BYTES));
         if (!answer.isSuccess()) {
-            throw new CommandFailure(ExitCode.FAILED, server + ": " + answer.describe());
+            String message = server + ": " + answer.describe();
+            throw answer.problem().filter(Problem.QUOTA_EXCEEDED::equals).isPresent() ? new OverQuota(message)
+                    : new CommandFailure(ExitCode.FAILED, message);
         }
         return readLocation(url, answer, "Location");
     }

@@ -68,6 +68,11 @@ public final class Upload {
             DriveFiles.requireSuccess(target, new RetryPolicy(retryTimeout).send(files.server(), () ->
                     files.put(target, "?check&size=" + storedSize, BodyPublishers.noBody(), condition)));
             putResumably(source, bytes, target, condition, progress);
+        } catch (ObjectPut.OverQuota e) {  // one request counts only against the file's space, which has room
+            if (!tryPut(bytes, target, condition) && !isStored(target, bytes.sha256())) {
+                throw e;
+            }
+            progress.advance(storedSize);
         } catch (FileChanged e) {
             if (!isStored(target, bytes.sha256())) {  // else an attempt without an answer has made that change
                 throw e;

@@ -20,7 +20,7 @@ public final class DirectorySignature {
 
     /** The kind of a message. It is signed too, so that no message is valid as one of another kind. */
     public enum Purpose {
-        RELEASE, PIECE_DELETION, BLOCK, MEMBER_COMMAND
+        RELEASE, PIECE_DELETION, BLOCK, LEASE_REMOVAL, MEMBER_COMMAND
     }
 
     private final byte[] publicKey;

@@ -194,7 +194,8 @@ public final class HealJob implements Job {
         List<HealQueue.Task> found = tasks.stream().filter(task -> fetched.containsKey(task.hint().chunk())).toList();
         tasks.stream().filter(task -> !fetched.containsKey(task.hint().chunk()))
                 .forEach(task -> giveUpOrAskAnother(task, source, now));
-        List<Put> puts = found.stream().map(task -> fetched.get(task.hint().chunk()).toPut(lease, now)).toList();
+        List<Put> puts = found.stream()
+                .map(task -> fetched.get(task.hint().chunk()).within(network).toPut(lease, now)).toList();
         Iterator<CompletableFuture<PutResult>> stored = local.store(puts).iterator();
         Map<HealQueue.Task, PendingCopy> pending = new LinkedHashMap<>();
         found.forEach(task -> {
@@ -264,7 +265,7 @@ public final class HealJob implements Job {
                 local.inventory().find(remote.keySet(), now), remote, LEASE_TOLERANCE, now);
         List<ChunkId> lacking = chunks(tasks).stream().filter(id -> !remote.containsKey(id)).toList();
         Map<ChunkId, Replica> replicas =
-                LocalReplicaStore.withPins(LocalReplicaStore.read(lacking, local, now), local);
+                LocalReplicaStore.withPins(LocalReplicaStore.read(lacking, local, now), local, network);
         List<HealQueue.Task> sent = tasks.stream().filter(task -> replicas.containsKey(task.hint().chunk())).toList();
         // There is nothing to send if the peer already has the chunk, or this node no longer does.
         complete(tasks.stream().filter(task -> !replicas.containsKey(task.hint().chunk())

@@ -47,6 +47,13 @@ record OtherReplicas(ClusterView network, ReplicaStores peers, InstantSource clo
         return renewed;
     }
 
+    /** Returns what each replica that answers knows about the leases of these chunks. */
+    List<LeaseInfo> leases(Collection<ChunkId> ids) {
+        List<LeaseInfo> found = new ArrayList<>();
+        callReplicas(ids, (replicaStore, batch) -> found.addAll(replicaStore.leases(batch)));
+        return found;
+    }
+
     /** Adds the pin to the chunks on their other replicas. Returns the chunks that at least one replica confirmed. */
     Set<ChunkId> pin(Collection<ChunkId> ids, UUID pin) {
         Set<ChunkId> pinned = new HashSet<>();

@@ -8,6 +8,7 @@ import static apidrive.common.problem.Problem.CHUNK_NOT_FOUND;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,6 +33,7 @@ import apidrive.chunk.StoredChunk;
 import apidrive.cluster.replication.read.HedgedReader;
 import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.cluster.replication.replica.HealQueue;
+import apidrive.cluster.replication.replica.LeaseInfo;
 import apidrive.cluster.replication.replica.Replica;
 import apidrive.cluster.replication.replica.ReplicaStores;
 import apidrive.cluster.replication.write.ReplicatedWriter;
@@ -39,6 +41,7 @@ import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.cluster.replication.write.WriteResult;
 import apidrive.common.batch.Client;
 import apidrive.common.job.Futures;
+import apidrive.common.owner.Owner;
 import apidrive.common.placement.Placement;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.StoredObject;
@@ -110,12 +113,12 @@ public final class ReplicatedChunks {
     }
 
     /**
-     * Stores the chunk, and returns when a quorum of copies is durable. Throws the failures of
+     * Stores the chunk with a lease, and returns when a quorum of copies is durable. Throws the failures of
      * {@link ReplicatedWriter#store}.
      */
-    public WriteResult store(Chunk chunk, WriteConcern writeConcern) {
+    public WriteResult store(Chunk chunk, WriteConcern writeConcern, Owner owner) {
         try {
-            CompletableFuture<WriteResult> stored = submit(chunk, writeConcern);
+            CompletableFuture<WriteResult> stored = submit(chunk, writeConcern, owner);
             Client.current().ifPresent(Client::endTurn);  // so that more of the client's chunks share a commit
             return stored.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
@@ -129,8 +132,9 @@ public final class ReplicatedChunks {
     }
 
     /** Stores the chunk like {@link #store}, without waiting. May throw BUSY instead of returning a future. */
-    public CompletableFuture<WriteResult> submit(Chunk chunk, WriteConcern writeConcern) {
-        return submit(chunk, writeConcern, Optional.empty(), Optional.empty());
+    public CompletableFuture<WriteResult> submit(Chunk chunk, WriteConcern writeConcern, Owner owner) {
+        return writer.lease(chunk, writeConcern, owner)
+                .thenApply(stored -> new WriteResult(withRealTime(stored.info()), stored.replicas()));
     }
 
     /**
@@ -227,6 +231,16 @@ public final class ReplicatedChunks {
      */
     public Optional<ChunkInfo> localInfo(ChunkId id) {
         return local.info(id).map(this::withRealTime);
+    }
+
+    /** Returns those of the chunks that exist, but have a lease on no node that answers. */
+    public Set<ChunkId> withoutLease(List<ChunkId> ids) {
+        Instant now = clock.instant();
+        List<LeaseInfo> copies = new ArrayList<>(others.leases(ids));
+        local.inventory().find(ids, now).forEach(entry -> copies.add(LeaseInfo.of(entry, now)));
+        Set<ChunkId> found = copies.stream().map(LeaseInfo::id).collect(Collectors.toCollection(HashSet::new));
+        copies.stream().filter(copy -> !copy.remaining().isZero()).forEach(copy -> found.remove(copy.id()));
+        return found;
     }
 
     /** Renews leases here and on the other nodes. Returns the end of each; chunks that no node has are left out. */

@@ -98,7 +98,9 @@ public final class ConfigReader {
     }
 
     private NodeConfig.Clients clients() {
-        return new NodeConfig.Clients(values.number(RATE_CHUNKS, 0, Long.MAX_VALUE),
+        Optional<Integer> share = values.text(ANONYMOUS_SHARE).equals("unlimited") ? Optional.empty()
+                : Optional.of((int) values.number(ANONYMOUS_SHARE, 1, 100));
+        return new NodeConfig.Clients(share, values.number(RATE_CHUNKS, 0, Long.MAX_VALUE),
                 values.duration(RATE_PERIOD, Duration.ofSeconds(1), Duration.ofDays(366)), ranges(TRUSTED_PROXIES),
                 new NodeConfig.Transfers(values.duration(TRANSFER_PAUSE, Duration.ofSeconds(1), Duration.ofDays(1)),
                         values.number(TRANSFER_RATE, 1, Integer.MAX_VALUE),

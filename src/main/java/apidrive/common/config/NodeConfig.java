@@ -47,11 +47,12 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
     /**
      * How clients are identified and limited.
      *
+     * @param anonymousShare percent of the capacity for clients that have not signed in; empty for no limits
      * @param rateChunks     chunks that an address may store per {@code ratePeriod}; 0 for no limit
      * @param trustedProxies proxies whose X-Forwarded-For is trusted
      */
-    public record Clients(long rateChunks, Duration ratePeriod, List<AddressRange> trustedProxies,
-            Transfers transfers) {
+    public record Clients(Optional<Integer> anonymousShare, long rateChunks, Duration ratePeriod,
+            List<AddressRange> trustedProxies, Transfers transfers) {
     }
 
     /**

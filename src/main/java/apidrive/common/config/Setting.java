@@ -129,6 +129,9 @@ public enum Setting {
     BOX_CLIENT_ID("", "Client id of your app at Box; empty: Box is not offered"),
     BOX_CLIENT_SECRET("", "Client secret of that app"),
     BOX_URLS("", "Other addresses of Box, written like DROPBOX_URLS"),
+    ANONYMOUS_SHARE("10", "Percent of the capacity for all clients that have not signed in, 1 to 100; one address "
+            + "gets a quarter of it, or before the first account a quarter of the capacity; unlimited: no such "
+            + "limits"),
     RATE_CHUNKS("1000000", "Chunks that one address (IPv6: one /64) may store in a period, 0 for no limit"),
     RATE_PERIOD("P1D", "Period of RATE_CHUNKS, PT1S to P366D"),
     TRUSTED_PROXIES("", "Addresses or CIDR ranges of proxies, comma-separated; only their X-Forwarded-For is trusted"),

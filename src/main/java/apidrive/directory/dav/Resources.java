@@ -51,7 +51,9 @@ public final class Resources {
             SELECT DISTINCT sha256(convert_to(key, 'UTF8')) FROM directory.lock, substr(path, length(?) + 1) AS key
              WHERE space = ? AND ends_at > now() AND starts_with(path, ?) AND key ~ '^[^/]+/?$'""";
     private static final String QUOTA = """
-            SELECT used, GREATEST(0, quota - used) FROM directory.space WHERE space = ? AND quota IS NOT NULL""";
+            SELECT used + outside, GREATEST(0, quota - used - outside)
+              FROM directory.space, directory.used_outside(account) AS outside
+             WHERE space = ? AND quota IS NOT NULL""";
 
     /** The bytes that count against the quota of a space, and those that are left. */
     public record Quota(long used, long available) {

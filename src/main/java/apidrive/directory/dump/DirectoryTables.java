@@ -18,6 +18,9 @@ final class DirectoryTables {
             "join_token", "unknown_pin", "deletion_pause", "dump_status", "revived_pin");
     /** Tables that belong to the database, whichever dump is loaded into it. */
     private static final Set<String> UNTOUCHED = Set.of("flyway_schema_history", "job_lock", "running_time");
+    /** Tables that triggers fill while a dump is loaded, or a job afterwards. No dump has them. */
+    private static final Set<String> DERIVED = Set.of("owner_usage", "leased_chunks");
+
     private static final String TABLES = """
             SELECT relname, ARRAY(SELECT parent.relname::text
                                     FROM pg_constraint JOIN pg_class AS parent ON parent.oid = confrelid
@@ -33,6 +36,7 @@ final class DirectoryTables {
         Map<String, List<String>> left = parentsByTable(connection);
         left.keySet().removeAll(SHORT_LIVED);
         left.keySet().removeAll(UNTOUCHED);
+        left.keySet().removeAll(DERIVED);
         List<String> ordered = new ArrayList<>();
         while (!left.isEmpty()) {
             String next = left.keySet().stream().filter(table -> ordered.containsAll(left.get(table))).findFirst()
@@ -47,6 +51,12 @@ final class DirectoryTables {
     /** Returns the names of the tables that a restore or an adoption empties. */
     static List<String> shortLived(Connection connection) throws SQLException {
         return parentsByTable(connection).keySet().stream().filter(SHORT_LIVED::contains).toList();
+    }
+
+    /** Returns the names of the tables that loading a dump empties, although it has no rows for them. */
+    static List<String> emptiedByLoad(Connection connection) throws SQLException {
+        return parentsByTable(connection).keySet().stream()
+                .filter(table -> SHORT_LIVED.contains(table) || DERIVED.contains(table)).toList();
     }
 
     /** Returns the name as a statement needs it. */

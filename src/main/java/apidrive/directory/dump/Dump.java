@@ -103,7 +103,7 @@ public final class Dump {
             List<String> tables = DirectoryTables.dumped(connection);
             Sql.run(connection, NO_LIMIT);
             Sql.run(connection, UNPROTECT_AUDIT);
-            Sql.run(connection, Stream.concat(tables.stream(), DirectoryTables.shortLived(connection).stream())
+            Sql.run(connection, Stream.concat(tables.stream(), DirectoryTables.emptiedByLoad(connection).stream())
                     .map(DirectoryTables::qualified).collect(joining(", ", "TRUNCATE ", "")));
             Sql.run(connection, PROTECT_AUDIT);
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {

@@ -152,7 +152,7 @@ public final class HifadhiSpace {
             FileVersion version = new VersionDraft(draft.content(), labelled, draft.encrypted(), draft.metadata())
                     .version(1, change.now());
             boolean isNew = true;
-            while (EntryRows.insertFile(change.connection(), folder.space(), folder.last(), path.key(), null,
+            while (EntryRows.insertFile(change.connection(), folder.space(), folder.last(), path.key(), null, null,
                     version, Optional.empty()).isEmpty()) {
                 deleteExisting(change, folder, target);
                 isNew = false;

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import apidrive.common.owner.Owner;
 import apidrive.common.sql.Sql;
 import apidrive.directory.FilePath;
 
@@ -27,10 +28,11 @@ import apidrive.directory.FilePath;
  * @param credential      id of the token, app password, access key or OAuth grant that the client sent; empty for a
  *                        session
  * @param limit           the limit of that credential, which {@link apidrive.directory.PathLookup} applies
+ * @param owner           against which its public files and objects count
  */
 public record Caller(String name, String client, boolean isAdministrator, Optional<UUID> account,
         Optional<String> secret, List<String> otherSubjects, Set<UUID> lockTokens, Optional<UUID> credential,
-        CredentialLimit limit) {
+        CredentialLimit limit, Owner owner) {
     private static final String ACCOUNT_AND_GROUPS = """
             SELECT unnest(account || ARRAY(SELECT group_id FROM directory.membership WHERE member = account))
               FROM directory.account WHERE account = ? AND NOT is_disabled""";
@@ -39,12 +41,14 @@ public record Caller(String name, String client, boolean isAdministrator, Option
     public Caller(String name, String client, boolean isAdministrator, Optional<UUID> account,
             Optional<String> secret, List<String> otherSubjects) {
         this(name, client, isAdministrator, account, secret, otherSubjects, Set.of(), Optional.empty(),
-                CredentialLimit.NONE);
+                CredentialLimit.NONE, account.map(Owner::ofAccount)
+                        .orElseGet(() -> isAdministrator ? Owner.OPERATOR : Owner.ofAddress(client, false)));
     }
 
     /** A client of SOS or dtfc, which has rights in the spaces of these protocols only. */
-    public static Caller ofProtocol(String name, String client) {
-        return ofSubject(name, client, Subjects.PROTOCOL);
+    public static Caller ofProtocol(String name, String client, Owner owner) {
+        return new Caller(name, client, false, Optional.empty(), Optional.empty(), List.of(Subjects.PROTOCOL),
+                Set.of(), Optional.empty(), CredentialLimit.NONE, owner);
     }
 
     public static Caller ofSubject(String name, String client, String subject) {
@@ -52,18 +56,20 @@ public record Caller(String name, String client, boolean isAdministrator, Option
     }
 
     public Caller withLockTokens(Set<UUID> tokens) {
-        return new Caller(name, client, isAdministrator, account, secret, otherSubjects, tokens, credential, limit);
+        return new Caller(name, client, isAdministrator, account, secret, otherSubjects, tokens, credential, limit,
+                owner);
     }
 
     public Caller withSubject(String subject) {
         return new Caller(name, client, isAdministrator, account, secret,
-                Stream.concat(otherSubjects.stream(), Stream.of(subject)).toList(), lockTokens, credential, limit);
+                Stream.concat(otherSubjects.stream(), Stream.of(subject)).toList(), lockTokens, credential, limit,
+                owner);
     }
 
     /** Returns the caller with all rights of its account. The code that calls this must apply the limit itself. */
     public Caller withoutLimit() {
         return new Caller(name, client, isAdministrator, account, secret, otherSubjects, lockTokens, credential,
-                CredentialLimit.NONE);
+                CredentialLimit.NONE, owner);
     }
 
     /**
@@ -113,5 +119,10 @@ public record Caller(String name, String client, boolean isAdministrator, Option
      */
     public String uploader(FilePath path) {
         return path.isPublic() ? uploaders().stream().findFirst().orElse(null) : null;
+    }
+
+    /** Returns the id of the owner of a new row at this path; null in a private space, whose quota counts it. */
+    public String ownerId(FilePath path) {
+        return path.isPublic() ? owner.id() : null;
     }
 }

@@ -16,9 +16,12 @@ import apidrive.directory.PrivateContent;
 import apidrive.directory.SpaceSettings;
 import apidrive.directory.Spaces;
 import apidrive.directory.VersionDraft;
+import apidrive.directory.right.Caller;
 import apidrive.drive.Services;
 import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
+import apidrive.object.Uploader;
+import apidrive.object.owner.Reservation;
 import apidrive.object.read.OpenObject;
 import apidrive.object.read.RangeReader;
 import apidrive.object.write.ObjectCommitter;
@@ -26,7 +29,7 @@ import apidrive.object.write.ObjectWriter;
 import apidrive.object.write.UploadPreconditions;
 
 /** Stores the bytes of one request in the form that their space needs, and then lets the directory commit them. */
-public record ContentWriter(Services services, WriteConcern writeConcern, UploadLimit limit) {
+public record ContentWriter(Services services, Caller caller, WriteConcern writeConcern, UploadLimit limit) {
     /** Checks the largest size and the quota. Not the rate limit: a resumable upload has paid for its chunks. */
     public void requireRoom(long room, long length) {
         services.writer().requireAllowed(length, UploadPreconditions.NONE);
@@ -41,8 +44,10 @@ public record ContentWriter(Services services, WriteConcern writeConcern, Upload
         limit.requireRemaining().accept(ObjectWriter.chunks(Math.max(0, upload.length())));
         InputStream bytes = new QuotaStream(upload.bytes(), room);
         if (FilePath.isPublic(destination.space())) {
-            return services.writer().write(bytes, upload.condition(), upload.label(), writeConcern, limit.admit(),
-                    committer(destination, upload, Optional::empty));
+            try (Reservation reserved = services.owners().reserve(caller.owner(), upload.length())) {
+                return services.writer().write(reserved.count(bytes), upload.condition(), upload.label(), writeConcern,
+                        limit.admit(), committer(destination, upload, Optional::empty));
+            }
         }
         SpaceSettings settings = services.directory().settings(destination.space());
         ContentEncoding encoding = new ContentEncoding(ContentKey.random(), settings.isCompressed());
@@ -85,7 +90,9 @@ public record ContentWriter(Services services, WriteConcern writeConcern, Upload
 
     private <T> ObjectCommitter<T> committer(Destination<T> destination, Upload upload,
             Supplier<Optional<PrivateContent>> encrypted) {
-        return new DirectoryCommitter<>(services.directory(), (object, pin) ->
+        Optional<Uploader> uploader = caller.uploaders().stream().findFirst().map(Uploader::new)
+                .filter(any -> FilePath.isPublic(destination.space()));
+        return new DirectoryCommitter<>(services.directory(), uploader, (object, pin) ->
                 destination.commit().apply(new VersionDraft(pin, object, encrypted.get(), upload.metadata())));
     }
 }

@@ -1,15 +1,17 @@
 package apidrive.drive.upload;
 
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
 
 import apidrive.common.tree.StoredObject;
 import apidrive.directory.Directory;
+import apidrive.object.Uploader;
 import apidrive.object.write.ObjectCommitter;
 
 /** Gives a new object a pin of the directory, and records both with {@code transaction}. */
-record DirectoryCommitter<T>(Directory directory, BiFunction<StoredObject, UUID, T> transaction)
-        implements ObjectCommitter<T> {
+record DirectoryCommitter<T>(Directory directory, Optional<Uploader> uploader,
+        BiFunction<StoredObject, UUID, T> transaction) implements ObjectCommitter<T> {
     @Override
     public UUID newPin() {
         return directory.newPin();

@@ -72,7 +72,8 @@ public final class PartJoiner {
         ContentEncoding encoding = new ContentEncoding(ContentKey.random(), ContentEncoding.Layout.PART_LIST);
         String tag = Multipart.entityTag(joined.chosen().parts().stream().map(Multipart.Part::md5).toList());
         PrivateContent content = new PrivateContent(encoding, joined.md5(), Optional.of(tag));
-        ObjectCommitter<T> committer = new DirectoryCommitter<>(services.directory(), (stored, pin) -> {
+        ObjectCommitter<T> committer = new DirectoryCommitter<>(services.directory(), Optional.empty(),
+                (stored, pin) -> {
             StoredObject file = new StoredObject(stored.root(), joined.size(), joined.digests(), settings.label());
             return commit.apply(new VersionDraft(pin, file, Optional.of(content), settings.metadata()));
         });

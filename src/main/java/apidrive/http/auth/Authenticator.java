@@ -8,7 +8,9 @@ import java.util.Optional;
 import java.util.Set;
 
 import apidrive.common.config.PublicAccess;
+import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.SqlFailure;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Identity;
 import apidrive.directory.account.LoginThrottle;
@@ -200,7 +202,36 @@ public final class Authenticator {
         return new Caller(identity.map(Identity::name).orElse(Subjects.EVERYBODY), client,
                 identity.filter(Identity::isAdministrator).isPresent(), identity.flatMap(Identity::account),
                 secret.filter(text -> isAdmitted).map(Subjects::secret), subjects, Set.of(),
-                identity.flatMap(Identity::token), identity.map(Identity::limit).orElse(CredentialLimit.NONE));
+                identity.flatMap(Identity::token), identity.map(Identity::limit).orElse(CredentialLimit.NONE),
+                owner(request, identity));
+    }
+
+    /**
+     * Returns the owner of what the client stores, on a route that needs no sign-in. A credential that is invalid or
+     * limited counts as none. So does one that cannot be checked: this never waits for a directory that is away.
+     */
+    public Owner owner(HttpServletRequest request) {
+        return owner(request, AuthHeaders.credential(request)
+                .flatMap(credential -> recent.fresh(credential).or(() -> findAtOnce(request, credential)))
+                .filter(identity -> !identity.limit().isLimited()));
+    }
+
+    private Optional<Identity> findAtOnce(HttpServletRequest request, String credential) {
+        try {
+            if (directory.isUp()) {
+                Optional<Identity> found = source.find(request);
+                recent.update(credential, found);
+                return found;
+            }
+        } catch (SqlFailure | ProblemException e) {
+            return recent.before(directory.sinceLastUp(), credential);
+        }
+        return recent.before(directory.sinceLastUp(), credential).or(() -> nodeSessions.find(request));
+    }
+
+    private Owner owner(HttpServletRequest request, Optional<Identity> identity) {
+        return identity.map(known -> known.account().map(Owner::ofAccount).orElse(Owner.OPERATOR))
+                .orElseGet(() -> Owner.ofAddress(client(request), ClientAddressResolver.isLocal(request)));
     }
 
     private static Identity admit(Identity identity, HttpServletRequest request) {

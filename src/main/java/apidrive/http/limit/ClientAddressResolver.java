@@ -1,6 +1,7 @@
 package apidrive.http.limit;
 
 import java.util.Collections;
+import java.util.List;
 
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -8,6 +9,8 @@ import jakarta.servlet.http.HttpServletRequest;
 public final class ClientAddressResolver {
     private static final String FORWARDED_FOR = "X-Forwarded-For";
     private static final String FORWARDED_PROTO = "X-Forwarded-Proto";
+    private static final List<String> PROXY_HEADERS =
+            List.of(FORWARDED_FOR, FORWARDED_PROTO, "X-Forwarded-Host", "X-Real-IP", "Forwarded", "Via");
 
     private ClientAddressResolver() {
     }
@@ -15,6 +18,12 @@ public final class ClientAddressResolver {
     /** Returns the client's address in the form of {@link ClientAddresses#client}. */
     public static String client(ClientAddresses addresses, HttpServletRequest request) {
         return addresses.client(request.getRemoteAddr(), Collections.list(request.getHeaders(FORWARDED_FOR)));
+    }
+
+    /** Whether the request came from this machine, and has no header that proxies add. */
+    public static boolean isLocal(HttpServletRequest request) {
+        return ClientAddresses.isLoopback(request.getRemoteAddr())
+                && PROXY_HEADERS.stream().allMatch(name -> request.getHeader(name) == null);
     }
 
     /** Whether the client uses TLS, to this server or to a trusted proxy in front of it. */

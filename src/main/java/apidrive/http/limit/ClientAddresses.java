@@ -43,6 +43,10 @@ public final class ClientAddresses {
         return AddressRange.address(withoutScope(remote)).filter(this::isTrusted).isPresent();
     }
 
+    static boolean isLoopback(String remote) {
+        return AddressRange.address(withoutScope(remote)).filter(InetAddress::isLoopbackAddress).isPresent();
+    }
+
     /** Converts an address or range to the form that {@link #client} returns; empty if the text is invalid. */
     public static Optional<String> canonical(String text) {
         return AddressRange.address(text.strip().split("/", 2)[0]).map(ClientAddresses::network);

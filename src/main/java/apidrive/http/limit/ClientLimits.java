@@ -37,6 +37,11 @@ public final class ClientLimits {
         return overrides.getOrDefault(client, defaultLimit);
     }
 
+    /** Whether an administrator has given the client no limit. This also frees it from the share of strangers. */
+    public boolean isLifted(String client) {
+        return OptionalLong.empty().equals(overrides.get(client));
+    }
+
     /** Returns the limit of addresses without an override. */
     public OptionalLong defaultLimit() {
         return defaultLimit;

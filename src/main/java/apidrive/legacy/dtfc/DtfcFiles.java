@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
+import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.PageLimit;
@@ -90,7 +91,7 @@ public final class DtfcFiles {
             return drive.commit(path(sha512), draft, Precondition.NONE);
         }), upload);
         DtfcFile content = content(written.version());
-        tombstones.recordStore(content.sha512(), content.fileName());
+        tombstones.recordStore(content.sha512(), content.fileName(), drive.caller().owner());
         return content;
     }
 
@@ -102,7 +103,7 @@ public final class DtfcFiles {
         Optional<DtfcFile> content = find(sha512, caller);
         content.ifPresent(found -> {
             condition.accept(found);
-            tombstones.recordDelete(sha512);
+            tombstones.recordDelete(sha512, caller.owner());
             deleteFile(sha512, caller, Precondition.NONE);
         });
         return content;
@@ -124,7 +125,7 @@ public final class DtfcFiles {
             }
         });
         if (isDeleted) {
-            tombstones.recordDelete(sha512);
+            tombstones.recordDelete(sha512, Owner.OPERATOR);
         }
         return isDeleted;
     }

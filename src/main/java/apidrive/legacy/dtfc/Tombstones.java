@@ -5,6 +5,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
 
+import apidrive.common.owner.Owner;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 
@@ -15,17 +16,17 @@ public final class Tombstones {
     private static final String FIND = "SELECT status FROM directory.dtfc_tombstone WHERE sha512 = ?";
     private static final String SET = """
             INSERT INTO directory.dtfc_tombstone (sha512, status) VALUES (?, ?)
-                ON CONFLICT (sha512) DO UPDATE SET status = excluded.status, marked_at = now()""";
+                ON CONFLICT (sha512) DO UPDATE SET status = excluded.status, marked_at = now(), owner = NULL""";
     /** Does not replace a tombstone that an administrator has just set. */
     private static final String SET_IF_ABSENT =
-            "INSERT INTO directory.dtfc_tombstone (sha512, status) VALUES (?, ?) ON CONFLICT DO NOTHING";
+            "INSERT INTO directory.dtfc_tombstone (sha512, status, owner) VALUES (?, ?, ?) ON CONFLICT DO NOTHING";
     private static final String FIND_ALL =
             "SELECT encode(sha512, 'hex') FROM directory.dtfc_tombstone WHERE sha512 = ANY (?)";
     private static final String REMOVE =
             "DELETE FROM directory.dtfc_tombstone WHERE sha512 = ? AND (status = 410) = ?";
     private static final String SET_NAME = """
-            INSERT INTO directory.dtfc_name (name, sha512) VALUES (?, ?)
-            ON CONFLICT (name) DO UPDATE SET sha512 = excluded.sha512""";
+            INSERT INTO directory.dtfc_name (name, sha512, owner) VALUES (?, ?, ?)
+            ON CONFLICT (name) DO UPDATE SET sha512 = excluded.sha512, owner = excluded.owner""";
     private static final String DELETE_NAMES = "DELETE FROM directory.dtfc_name WHERE sha512 = ?";
     private static final String FIND_NAME = "SELECT sha512 FROM directory.dtfc_name WHERE name = ?";
 
@@ -52,9 +53,9 @@ public final class Tombstones {
     }
 
     /** Notes that a client deleted the bytes, and removes their file names. */
-    void recordDelete(String sha512) {
+    void recordDelete(String sha512, Owner owner) {
         database.inTransaction(connection -> {
-            Sql.run(connection, SET_IF_ABSENT, bytes(sha512), Tombstone.DELETED.status());
+            Sql.run(connection, SET_IF_ABSENT, bytes(sha512), Tombstone.DELETED.status(), owner.id());
             return Sql.run(connection, DELETE_NAMES, bytes(sha512));
         });
     }
@@ -68,10 +69,10 @@ public final class Tombstones {
      * Notes that bytes were stored, so they no longer count as deleted. {@code fileName} is the sanitized name; empty
      * if there is none.
      */
-    void recordStore(String sha512, String fileName) {
+    void recordStore(String sha512, String fileName, Owner owner) {
         database.inTransaction(connection -> {
             Sql.run(connection, REMOVE, bytes(sha512), true);
-            return fileName.isEmpty() ? 0 : Sql.run(connection, SET_NAME, fileName, bytes(sha512));
+            return fileName.isEmpty() ? 0 : Sql.run(connection, SET_NAME, fileName, bytes(sha512), owner.id());
         });
     }
 

@@ -15,9 +15,8 @@ import apidrive.http.Conditions;
 import apidrive.http.Drives;
 import apidrive.http.LazyBody;
 import apidrive.http.UploadRequest;
+import apidrive.http.auth.Authenticator;
 import apidrive.http.download.ObjectResponder;
-import apidrive.http.limit.ClientAddressResolver;
-import apidrive.http.limit.ClientAddresses;
 import apidrive.object.write.UploadPreconditions;
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -26,13 +25,13 @@ public final class UploadHandler {
     private final Drives drives;
     private final DtfcFiles files;
     private final CopyRules rules;
-    private final ClientAddresses addresses;
+    private final Authenticator authenticator;
 
-    public UploadHandler(Drives drives, DtfcFiles files, CopyRules rules, ClientAddresses addresses) {
+    public UploadHandler(Drives drives, DtfcFiles files, CopyRules rules, Authenticator authenticator) {
         this.drives = drives;
         this.files = files;
         this.rules = rules;
-        this.addresses = addresses;
+        this.authenticator = authenticator;
     }
 
     /** Stores the request's body under a file name, and returns when it is durable. */
@@ -69,6 +68,6 @@ public final class UploadHandler {
 
     /** The protocol has no accounts: all clients may write and delete everything. */
     Caller caller(HttpServletRequest request) {
-        return Caller.ofProtocol(DtfcFiles.SPACE, ClientAddressResolver.client(addresses, request));
+        return Caller.ofProtocol(DtfcFiles.SPACE, authenticator.client(request), authenticator.owner(request));
     }
 }

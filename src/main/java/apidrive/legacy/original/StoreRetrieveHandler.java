@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 
 import apidrive.api.chunks.ChunkDocuments;
+import apidrive.api.chunks.ClientLeases;
 import apidrive.api.chunks.ReplicaHeader;
 import apidrive.chunk.StoredChunk;
 import apidrive.cluster.replication.ReplicatedChunks;
@@ -35,11 +36,13 @@ public final class StoreRetrieveHandler implements Handler {
     static final int MAX_BYTES = 512 * 1024;
 
     private final ReplicatedChunks chunks;
+    private final ClientLeases leases;
     private final UploadRateLimit rateLimit;
 
-    public StoreRetrieveHandler(ReplicatedChunks chunks, UploadRateLimit rateLimit) {
+    public StoreRetrieveHandler(ClientLeases leases, UploadRateLimit rateLimit) {
         this.rateLimit = rateLimit;
-        this.chunks = chunks;
+        this.chunks = leases.chunks();
+        this.leases = leases;
     }
 
     @Override
@@ -56,7 +59,8 @@ public final class StoreRetrieveHandler implements Handler {
         }
         Chunk chunk = Chunk.of(body.requireData());
         rateLimit.admit(request);
-        return ReplicaHeader.storeAnswer(chunks, chunks.store(chunk, chunks.writeConcern(body.copies(), body.ack())),
+        return ReplicaHeader.storeAnswer(chunks,
+                leases.store(chunk, chunks.writeConcern(body.copies(), body.ack()), request),
                 ContentNegotiation.type(request));
     }
 

@@ -24,9 +24,8 @@ import apidrive.http.Answer;
 import apidrive.http.Drives;
 import apidrive.http.LazyBody;
 import apidrive.http.UploadRequest;
+import apidrive.http.auth.Authenticator;
 import apidrive.http.download.ObjectResponder;
-import apidrive.http.limit.ClientAddressResolver;
-import apidrive.http.limit.ClientAddresses;
 import apidrive.object.read.OpenObject;
 import apidrive.object.write.UploadPreconditions;
 import jakarta.servlet.http.HttpServletRequest;
@@ -47,14 +46,14 @@ public final class Blobs {
 
     private final Drives drives;
     private final ObjectResponder responder;
-    private final ClientAddresses addresses;
+    private final Authenticator authenticator;
     private final boolean isStrict;
 
     /** If {@code isStrict}, an id that looks like a SHA-1 must be the SHA-1 of the bytes. */
-    public Blobs(Drives drives, ObjectResponder responder, ClientAddresses addresses, boolean isStrict) {
+    public Blobs(Drives drives, ObjectResponder responder, Authenticator authenticator, boolean isStrict) {
         this.drives = drives;
         this.responder = responder;
-        this.addresses = addresses;
+        this.authenticator = authenticator;
         this.isStrict = isStrict;
     }
 
@@ -146,7 +145,8 @@ public final class Blobs {
     }
 
     private Drive drive(HttpServletRequest request) {
-        return drives.of(Caller.ofProtocol(SPACE, ClientAddressResolver.client(addresses, request)), request);
+        return drives.of(Caller.ofProtocol(SPACE, authenticator.client(request), authenticator.owner(request)),
+                request);
     }
 
     private static FilePath path(String id) {

@@ -92,7 +92,7 @@ public final class ObjectReader {
     /** Opens an object described by the directory or a peer. Throws OBJECT_NOT_FOUND or any chunk read error. */
     public OpenObject open(StoredObject object) {
         OpenObject open = open(object.id(), root -> object.label());
-        if (!open.object().equals(object)) {
+        if (!open.object().equals(object.withUploader(""))) {
             throw OBJECT_NOT_FOUND.because("the stored object differs from the requested one");
         }
         return open;

@@ -23,6 +23,7 @@ import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Digest;
 import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
+import apidrive.object.owner.Reservation;
 import apidrive.object.read.ReadAhead;
 import apidrive.object.read.RetryingReader;
 import apidrive.object.read.UnfinishedTree;
@@ -44,6 +45,7 @@ public final class UploadAppend {
     private final OptionalLong length;
     private final long maxBytes;
     private final ChunkUploader uploader;
+    private final Reservation reserved;
     private final Cache<Digest, ObjectHasher> hashes;
     private final LeafSource leafSource;
     private final InstantSource clock;
@@ -53,13 +55,14 @@ public final class UploadAppend {
 
     /** {@code expiry} maps the time of an upload's last write to its expiry time. */
     UploadAppend(UploadTable table, UploadTable.Claim claim, OptionalLong length, long maxBytes,
-            ChunkUploader uploader, Cache<Digest, ObjectHasher> hashes, LeafSource leafSource, InstantSource clock,
-            UnaryOperator<Instant> expiry) {
+            ChunkUploader uploader, Reservation reserved, Cache<Digest, ObjectHasher> hashes, LeafSource leafSource,
+            InstantSource clock, UnaryOperator<Instant> expiry) {
         this.table = table;
         this.claim = claim;
         this.length = length;
         this.maxBytes = maxBytes;
         this.uploader = uploader;
+        this.reserved = reserved;
         this.hashes = hashes;
         this.leafSource = leafSource;
         this.clock = clock;
@@ -123,6 +126,7 @@ public final class UploadAppend {
         ObjectChunker.State state = chunker.state();
         Upload upload = upload(chunker.bytes());
         table.save(claim, upload, state);
+        reserved.settle();
         hashes.put(claim.id(), hash.copy());
         savedAt = clock.instant();
         savedBytes = chunker.bytes();
@@ -141,6 +145,7 @@ public final class UploadAppend {
         Upload upload = new Upload(before.received(), before.length(), before.metadata(), before.expiresAt(),
                 Optional.of(object.id()));
         table.finish(claim, upload, object, clock.instant());
+        reserved.settle();
         hashes.invalidate(claim.id());
         return upload;
     }

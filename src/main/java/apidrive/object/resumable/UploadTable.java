@@ -16,6 +16,7 @@ import java.util.UUID;
 
 import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
@@ -38,11 +39,11 @@ final class UploadTable {
     private static final Duration RETRY = Duration.ofSeconds(2);
     private static final String COLUMNS =
             "length, received, metadata, expires_at, root, media_type, file_name, copies, ack, tree, tail, "
-            + "created_at, pin, uploader";
+            + "created_at, pin, uploader, owner, is_local";
     private static final String CREATE = """
             INSERT INTO directory.upload (id, length, metadata, media_type, file_name, copies, ack, tree, tail,
-                created_at, expires_at, pin, uploader)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
+                created_at, expires_at, pin, uploader, owner, is_local)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
     private static final String FIND = "SELECT " + COLUMNS + " FROM directory.upload WHERE id = ? AND expires_at > ?";
     private static final String LOCK = FIND + " FOR UPDATE";
     private static final String CLAIM = "UPDATE directory.upload SET writer = ? WHERE id = ?";
@@ -72,7 +73,7 @@ final class UploadTable {
      * @param pin pin of the chunks; empty once the upload is complete
      */
     record Row(Upload upload, Label label, WriteConcern writeConcern, ObjectChunker.State state, Instant createdAt,
-            Optional<UUID> pin, Uploader uploader) {
+            Optional<UUID> pin, Uploader uploader, Owner owner) {
     }
 
     /** The lock of one request on one upload. */
@@ -85,13 +86,20 @@ final class UploadTable {
         this.database = database;
     }
 
-    /** Adds an upload. {@code id} is the SHA-256 of its secret. */
-    void create(Digest id, Row row) {
+    /** Adds an upload, unless {@code check} then throws. {@code id} is the SHA-256 of its secret. */
+    void create(Digest id, Row row, Database.Step check) {
+        database.run(connection -> {
+            insert(connection, id, row);
+            check.on(connection);
+        });
+    }
+
+    private static void insert(Connection connection, Digest id, Row row) throws SQLException {
         Upload upload = row.upload();
-        database.update(CREATE, id.bytes(), nullable(upload.length()), upload.metadata(), row.label().mediaType(),
+        Sql.run(connection, CREATE, id.bytes(), nullable(upload.length()), upload.metadata(), row.label().mediaType(),
                 row.label().fileName().orElse(null), row.writeConcern().copies(), row.writeConcern().ack(),
                 row.state().tree(), row.state().tail(), row.createdAt(), upload.expiresAt(), row.pin().orElse(null),
-                row.uploader().subject());
+                row.uploader().subject(), row.owner().id(), row.owner().isLocal());
     }
 
     /** Throws UPLOAD_NOT_FOUND if the upload is unknown or has expired. */
@@ -132,8 +140,8 @@ final class UploadTable {
         database.inTransaction(connection -> {
             require(Sql.run(connection, FINISH, nullable(upload.length()), upload.received(), object.id().uuid(),
                     upload.expiresAt(), claim.id().bytes(), claim.writer()));
-            return ObjectPins.add(connection, object, claim.row().pin().orElseThrow(),
-                    claim.row().uploader().proof(object.id()), UploadMetadata.lifetime(upload.metadata()), now);
+            return ObjectPins.add(connection, object, claim.row().pin().orElseThrow(), claim.row().uploader(),
+                    claim.row().owner(), UploadMetadata.lifetime(upload.metadata()), now);
         });
     }
 
@@ -185,7 +193,8 @@ final class UploadTable {
                 new WriteConcern(row.getInt("copies"), row.getInt("ack")),
                 new ObjectChunker.State(row.getBytes("tree"), row.getBytes("tail")),
                 Instants.instant(row, "created_at"),
-                Optional.ofNullable(row.getObject("pin", UUID.class)), new Uploader(row.getString("uploader")));
+                Optional.ofNullable(row.getObject("pin", UUID.class)), new Uploader(row.getString("uploader")),
+                new Owner(row.getString("owner"), row.getBoolean("is_local")));
     }
 
     private static Long nullable(OptionalLong length) {

@@ -27,6 +27,7 @@ import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.batch.Client;
+import apidrive.common.owner.Owner;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -36,6 +37,8 @@ import apidrive.common.wire.NodeId;
 import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
 import apidrive.object.Uploader;
+import apidrive.object.owner.OwnerLimits;
+import apidrive.object.owner.Reservation;
 import apidrive.object.write.ChunkUploader;
 import apidrive.object.write.ObjectChunker;
 import com.github.benmanes.caffeine.cache.Cache;
@@ -64,6 +67,7 @@ public final class Uploads {
     private final UploadAppend.LeafSource leafSource;
     private final InstantSource clock;
     private final Bulkhead bulkhead;
+    private final OwnerLimits limits;
     private final long maxBytes;
     private final Duration lifetime;
     /** The request that is writing to each upload through this process. */
@@ -77,26 +81,28 @@ public final class Uploads {
      * upload expires when it has received nothing for {@code lifetime}.
      */
     public Uploads(Database database, ReplicatedChunks chunks, Supplier<NodeId> directory,
-            UploadAppend.LeafSource leafSource, InstantSource clock, Bulkhead bulkhead, long maxBytes,
-            Duration lifetime) {
+            UploadAppend.LeafSource leafSource, InstantSource clock, Bulkhead bulkhead, OwnerLimits limits,
+            long maxBytes, Duration lifetime) {
         this.table = new UploadTable(database);
         this.chunks = chunks;
         this.directory = directory;
         this.leafSource = leafSource;
         this.clock = clock;
         this.bulkhead = bulkhead;
+        this.limits = limits;
         this.maxBytes = maxBytes;
         this.lifetime = lifetime;
     }
 
     /**
      * Begins an upload. Returns the secret with which the client continues it, in lower-case hexadecimal digits; the
-     * node does not store the secret. Throws TOO_LARGE, MALFORMED.
+     * node does not store the secret. Throws TOO_LARGE, MALFORMED, and QUOTA_EXCEEDED if the object would not
+     * fit the limits of {@code owner}.
      *
      * @param length size of the object in bytes; empty if the client sends it later
      */
     public String create(OptionalLong length, Label label, String metadata, WriteConcern writeConcern,
-            Uploader uploader) {
+            Uploader uploader, Owner owner) {
         requireSize(length.orElse(0));
         if (metadata.length() > MAX_METADATA) {
             throw MALFORMED.because("the metadata has more than " + MAX_METADATA + " characters");
@@ -108,8 +114,9 @@ public final class Uploads {
         Instant now = clock.instant();
         Upload upload = new Upload(0, length, metadata, expiry(now), Optional.empty());
         Label stored = contentKey(secret, upload).map(ContentKey::label).orElse(label);
-        table.create(key(secret), new UploadTable.Row(upload, stored,
-                writeConcern, ObjectChunker.State.EMPTY, now, Optional.of(PinId.create(directory.get())), uploader));
+        table.create(key(secret), new UploadTable.Row(upload, stored, writeConcern, ObjectChunker.State.EMPTY, now,
+                Optional.of(PinId.create(directory.get())), uploader, owner),
+                connection -> limits.check(connection, owner, false, length.orElse(0)));
         return secret;
     }
 
@@ -128,8 +135,8 @@ public final class Uploads {
     /**
      * Appends the bytes that the client sends, and returns the state of the upload. If the connection breaks, the
      * bytes so far are kept, unless the request has a checksum. Throws UPLOAD_NOT_FOUND (also if the upload's chunks
-     * have been deleted), UPLOAD_LOCKED, OFFSET_MISMATCH, CHECKSUM_MISMATCH, TOO_LARGE, or any chunk write error.
-     * An older request that is still appending ends with UPLOAD_LOCKED, and its bytes so far are kept.
+     * have been deleted), UPLOAD_LOCKED, OFFSET_MISMATCH, CHECKSUM_MISMATCH, TOO_LARGE, QUOTA_EXCEEDED, or any chunk
+     * write error. An older request that is still appending ends with UPLOAD_LOCKED, and its bytes so far are kept.
      *
      * @param offset   must equal the number of bytes received so far
      * @param length   size of the object in bytes, if no earlier request had it
@@ -156,9 +163,12 @@ public final class Uploads {
                     return before;
                 }
                 ChunkUploader uploader = new ChunkUploader(chunks, claim.row().writeConcern(), admission,
-                        claim.row().pin().orElseThrow());
-                return new UploadAppend(table, claim, total, maxBytes, uploader, hashes, leafSource, clock,
-                        this::expiry).run(in, checksum, contentKey(secret, before), writer.saver());
+                        claim.row().pin().orElseThrow(), Optional.of(claim.row().uploader()));
+                try (Reservation reserved = limits.reserve(claim.row().owner(), -1)) {
+                    return new UploadAppend(table, claim, total, maxBytes, uploader, reserved, hashes, leafSource,
+                            clock, this::expiry).run(reserved.count(in), checksum, contentKey(secret, before),
+                            writer.saver());
+                }
             }
         } catch (ProblemException failure) {
             if (!GONE.contains(failure.problem())) {

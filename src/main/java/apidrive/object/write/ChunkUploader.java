@@ -22,6 +22,7 @@ import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Chunk;
+import apidrive.object.Uploader;
 
 /**
  * Stores the chunks of one object, several at a time. If the network is slower than the client, {@link #put} waits. If
@@ -41,12 +42,18 @@ public final class ChunkUploader implements ChunkSink {
     private final WriteConcern writeConcern;
     private final Runnable admission;
     private final UUID pin;
+    private final Optional<Uploader> uploader;
     private final Deque<PendingChunk> inFlight = new ArrayDeque<>();
     private boolean hasSentAny;
     private boolean hasStoredAny;
 
-    /** All chunks get {@code pin}. {@code admission} runs before each, and throws if the client exceeds a limit. */
-    public ChunkUploader(ReplicatedChunks chunks, WriteConcern writeConcern, Runnable admission, UUID pin) {
+    /**
+     * All chunks get {@code pin}. {@code admission} runs before each, and throws if the client exceeds a limit. If the
+     * object is new, {@code uploader} may change its label later.
+     */
+    public ChunkUploader(ReplicatedChunks chunks, WriteConcern writeConcern, Runnable admission, UUID pin,
+            Optional<Uploader> uploader) {
+        this.uploader = uploader;
         this.chunks = chunks;
         this.writeConcern = writeConcern;
         this.admission = admission;
@@ -60,7 +67,8 @@ public final class ChunkUploader implements ChunkSink {
         if (inFlight.size() == MAX_IN_FLIGHT) {
             await(inFlight.remove());
         }
-        inFlight.add(submit(chunk, object));
+        inFlight.add(submit(chunk, object.map(root ->
+                uploader.map(client -> root.withUploader(client.labelProof(root.id()))).orElse(root))));
     }
 
     /** Returns when all chunks are durable on as many servers as the client asked for. */

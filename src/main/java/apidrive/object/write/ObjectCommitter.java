@@ -1,14 +1,19 @@
 package apidrive.object.write;
 
+import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.StoredObject;
+import apidrive.object.Uploader;
 
 /** Records a new object, so that its pin keeps the chunks. */
 public interface ObjectCommitter<T> {
     /** Returns a new pin, which the chunks get while they are stored. */
     UUID newPin();
+
+    /** Returns the client that stores the object; empty if it has neither an account nor a secret. */
+    Optional<Uploader> uploader();
 
     /**
      * Records the object durably. A refusal ({@link apidrive.common.problem.Problem#isRefusal}) means that nothing was

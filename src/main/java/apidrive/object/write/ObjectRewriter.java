@@ -34,8 +34,8 @@ public final class ObjectRewriter {
     public void rewrite(ChunkId root, UUID pin) {
         OpenObject object = reader.open(root);
         StoredChunk top = chunks.retrieve(root);
-        ChunkUploader uploader =
-                new ChunkUploader(chunks, chunks.writeConcern(null, null).withDefault(top.copies()), () -> { }, pin);
+        ChunkUploader uploader = new ChunkUploader(chunks, chunks.writeConcern(null, null).withDefault(top.copies()),
+                () -> { }, pin, Optional.empty());
         try {
             Set<ChunkId> page = new HashSet<>();
             Iterator<TreeWalk.Leaf> leaves = object.leaves(0, node -> page.add(ChunkId.of(node)));

@@ -108,7 +108,8 @@ public final class ObjectWriter {
         Bulkhead.Permit permit = bulkhead.acquire();
         try (permit) {
             UUID pin = committer.newPin();
-            return write(in, new ChunkUploader(chunks, writeConcern, admission, pin), pin, committer, finish);
+            return write(in, new ChunkUploader(chunks, writeConcern, admission, pin, committer.uploader()), pin,
+                    committer, finish);
         }
     }
 

@@ -110,6 +110,8 @@ class AdminAnswersTest {
         done(done, admin.json("PUT", "limits", client.with("Chunks", 5)));
         done(done, admin.json("PUT", "limits", client.with("Chunks", null)));
         done(done, admin.get("clients"));
+        done(done, admin.get("strangers"));
+        done(done, admin.delete("strangers/192.0.2.7"));
         done(done, admin.delete("limits?client=192.0.2.7"));
         done(done, admin.get("dtfc/methods"));
         done(done, admin.json("PUT", "dtfc/methods/put", "Off", false));
@@ -132,6 +134,7 @@ class AdminAnswersTest {
         done(done, admin.get("objects/" + root + "/copies"));
         done(done, admin.delete("objects/" + root));
         done(done, admin.delete("files/public?path=described.txt"));
+        done(done, admin.delete("strangers"));
         done(done, admin.get("network"));
         done(done, admin.json("POST", "network/join", "Urls", List.of(node.uri("").toString(), "http://127.0.0.1:1")));
         done(done, admin.json("PUT", "network/state", "State", "read-only"));

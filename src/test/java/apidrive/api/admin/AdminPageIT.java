@@ -206,6 +206,20 @@ class AdminPageIT {
     }
 
     @Test
+    void removes_what_an_address_has_stored_after_a_confirmation() {
+        String id = TestClient.of(node).put("/api/drive/chunk", "of a stranger").ok().text("Id").orElseThrow();
+        node.database().execute("UPDATE apidrive.lease_owner SET owner = 'address 2001:db8::/64' WHERE chunk = '" + id
+                + "'");
+        browser.show("clients");
+
+        browser.clickOn("button[aria-label='Remove all that 2001:db8::/64 stored']");
+        browser.find("#confirm-input").sendKeys("remove", Keys.ENTER);
+
+        browser.awaitNotice("is removed");
+        TestClient.of(node).get("/api/drive/chunk/" + id).is(404);
+    }
+
+    @Test
     void sets_and_clears_a_client_limit() {
         browser.show("clients");
         browser.find("form input:not([type])").sendKeys("192.0.2.99");

@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
 
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
+import apidrive.testing.TestFiles;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -271,7 +272,7 @@ class ViewPageIT extends PageFixture {
     }
 
     private static String put(String name, String type, byte[] bytes) {
-        Reply answer = TestClient.of(node)
+        Reply answer = TestClient.of(node).with(TestFiles.UPLOADER)
                 .put("/api/drive/object?name=" + name.replace(" ", "%20"), bytes, "Content-Type", type);
         assertThat(answer.status()).isEqualTo(201);
         return answer.document().id("Root").orElseThrow().toString();

@@ -139,6 +139,11 @@ final class ProcessDisk implements LocalChunks {
         }
 
         @Override
+        public Map<ChunkId, Set<String>> owners(Collection<ChunkId> ids, int max) {
+            return Map.of();
+        }
+
+        @Override
         public Map<ChunkId, StoredObject> objects(Collection<ChunkId> ids) {
             return Map.of();
         }

@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 
 import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.common.owner.Owner;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class UploadTableTest {
+    private static final Database.Step NO_CHECK = connection -> { };
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Label LABEL = Label.of("image/png", "a b.png");
@@ -41,7 +43,7 @@ class UploadTableTest {
     @Test
     void expired_uploads_are_deleted_oldest_first_and_their_pins_released() {
         for (int i = 0; i < 5; i++) {
-            uploads.create(digest(i), pinned(new UUID(i, i), NOON.plusSeconds(i)));
+            uploads.create(digest(i), pinned(new UUID(i, i), NOON.plusSeconds(i)), NO_CHECK);
         }
 
         assertThat(uploads.deleteExpired(NOON.plusSeconds(3), 3)).isEqualTo(3);
@@ -55,7 +57,7 @@ class UploadTableTest {
     @Test
     void a_complete_upload_leaves_its_pin_to_the_object() {
         UUID pin = new UUID(4, 4);
-        uploads.create(digest(4), pinned(pin, NOON.plusSeconds(20)));
+        uploads.create(digest(4), pinned(pin, NOON.plusSeconds(20)), NO_CHECK);
         UploadTable.Claim claim = uploads.claim(digest(4), 0, NOON);
         uploads.finish(claim, claim.row().upload(), object(1, LABEL), NOON);
 
@@ -66,7 +68,7 @@ class UploadTableTest {
 
     @Test
     void a_superseded_claim_cannot_delete_the_upload() {
-        uploads.create(digest(6), pinned(new UUID(6, 6), NOON.plusSeconds(20)));
+        uploads.create(digest(6), pinned(new UUID(6, 6), NOON.plusSeconds(20)), NO_CHECK);
         UploadTable.Claim late = uploads.claim(digest(6), 0, NOON);
         UploadTable.Claim next = uploads.claim(digest(6), 0, NOON.plusSeconds(2));
 
@@ -77,7 +79,7 @@ class UploadTableTest {
 
     @Test
     void only_the_current_claim_can_write_to_an_upload() {
-        uploads.create(digest(1), upload(0, NOON.plus(HOUR)));
+        uploads.create(digest(1), upload(0, NOON.plus(HOUR)), NO_CHECK);
         UploadTable.Claim first = uploads.claim(digest(1), 0, NOON);
         uploads.requireCurrent(first);
 
@@ -111,13 +113,13 @@ class UploadTableTest {
     private static UploadTable.Row upload(long received, Instant expiresAt) {
         return new UploadTable.Row(new Upload(received, OptionalLong.of(10), "", expiresAt, Optional.empty()), LABEL,
                 new WriteConcern(4, 2),
-                ObjectChunker.State.EMPTY, NOON, Optional.empty(), new Uploader("ada"));
+                ObjectChunker.State.EMPTY, NOON, Optional.empty(), new Uploader("ada"), Owner.OPERATOR);
     }
 
     private static UploadTable.Row pinned(UUID pin, Instant expiresAt) {
         UploadTable.Row row = upload(0, expiresAt);
         return new UploadTable.Row(row.upload(), row.label(), row.writeConcern(), row.state(), row.createdAt(),
-                Optional.of(pin), new Uploader("ada"));
+                Optional.of(pin), new Uploader("ada"), Owner.OPERATOR);
     }
 
     private static StoredObject object(int number, Label label) {

@@ -60,7 +60,7 @@ public final class LocalReplicaStore implements ReplicaStore {
             return replicas.stream().map(replica -> Optional.of(Problem.NO_FREE_SLOT)).toList();
         }
         Instant now = clock.instant();
-        return local.store(replicas.stream().map(replica -> replica.toPut(lease, now)).toList())
+        return local.store(replicas.stream().map(replica -> replica.within(network).toPut(lease, now)).toList())
                 .stream().map(Futures::join).map(PutResult::refusal).toList();
     }
 
@@ -69,7 +69,7 @@ public final class LocalReplicaStore implements ReplicaStore {
         Instant now = clock.instant();
         Map<ChunkId, Replica> found = read(ids, local, now);
         if (!forClient) {
-            return withPins(found, local);
+            return withPins(found, local, network);
         }
         Lease.Term term = lease.from(now);
         Duration below = Duration.between(now, term.renewBelow());
@@ -101,11 +101,16 @@ public final class LocalReplicaStore implements ReplicaStore {
         return found;
     }
 
-    /** Attaches the local pins to each chunk, and the object's metadata to each root. */
-    public static Map<ChunkId, Replica> withPins(Map<ChunkId, Replica> found, LocalChunks local) {
+    /** Attaches the local pins and owners to each chunk, and the object's metadata to each root. */
+    public static Map<ChunkId, Replica> withPins(Map<ChunkId, Replica> found, LocalChunks local, ClusterView network) {
         Map<ChunkId, StoredObject> objects = local.inventory().objects(found.keySet());
         local.inventory().pins(found.keySet(), PinId.LOWEST, Replica.MAX_PINS).forEach((id, pins) -> found
                 .computeIfPresent(id, (same, replica) -> replica.with(pins, Optional.ofNullable(objects.get(id)))));
+        List<ChunkId> leased = found.keySet().stream().filter(id -> !found.get(id).remaining().isZero()).toList();
+        if (!leased.isEmpty()) {
+            local.inventory().owners(leased, Replica.MAX_OWNERS)
+                    .forEach((id, owners) -> found.put(id, found.get(id).withOwners(owners).within(network)));
+        }
         return found;
     }
 

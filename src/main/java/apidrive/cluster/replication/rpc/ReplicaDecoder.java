@@ -28,12 +28,14 @@ import apidrive.cluster.release.SignedBlockList;
 import apidrive.cluster.replication.replica.HintAck;
 import apidrive.cluster.replication.replica.LeaseInfo;
 import apidrive.cluster.replication.replica.Replica;
+import apidrive.common.owner.Owner;
 import apidrive.common.problem.Problem;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Digest;
 import apidrive.common.wire.IdPrefix;
 import apidrive.common.wire.NodeId;
 
@@ -43,7 +45,7 @@ import apidrive.common.wire.NodeId;
  */
 final class ReplicaDecoder {
     /** An object's metadata, which precedes the bytes of its root chunk in a body. */
-    private record ObjectFields(long size, ObjectDigests digests, Label label) {
+    private record ObjectFields(long size, ObjectDigests digests, Label label, String uploader) {
     }
 
     private static final int MAX_ITEMS = 1 << 20;
@@ -152,11 +154,13 @@ final class ReplicaDecoder {
         List<NodeId> hints = items(Put.MAX_COPIES, reader -> new NodeId(reader.uuid()));
         Set<UUID> pins = new HashSet<>(pins(Replica.MAX_PINS));
         Optional<ObjectFields> object = flag() ? Optional.of(object()) : Optional.empty();
+        Set<String> owners = Set.copyOf(items(Replica.MAX_OWNERS, reader -> reader.textUpTo(Owner.MAX_LENGTH)));
         byte[] data = new byte[(int) numberUpTo(Math.min(Chunk.MAX_BYTES, bytes.remaining()))];
         read(buffer -> buffer.get(data));
         Chunk chunk = Chunk.of(data);
         return new Replica(chunk, copies, left, isFresh, hints, pins, object.map(fields ->
-                new StoredObject(chunk.digest(), fields.size(), fields.digests(), fields.label())));
+                new StoredObject(chunk.digest(), fields.size(), fields.digests(), fields.label(), fields.uploader())),
+                owners);
     }
 
     private ObjectFields object() {
@@ -165,7 +169,8 @@ final class ReplicaDecoder {
                 bytes(ObjectDigests.SHA512_BYTES));
         String mediaType = Label.of(text(), null).mediaType();
         return new ObjectFields(size, digests,
-                new Label(mediaType, Optional.of(text()).filter(name -> !name.isEmpty())).withContentEncoding(text()));
+                new Label(mediaType, Optional.of(text()).filter(name -> !name.isEmpty())).withContentEncoding(text()),
+                textUpTo(2 * Digest.BYTES));
     }
 
     private DirectorySignature signature() {
@@ -182,6 +187,14 @@ final class ReplicaDecoder {
         String text = new String(bytes(Short.toUnsignedInt(read(ByteBuffer::getShort))), UTF_8);
         if (text.indexOf('\0') >= 0) {
             throw MALFORMED.because("a text contains U+0000, which PostgreSQL does not store");
+        }
+        return text;
+    }
+
+    private String textUpTo(int maxLength) {
+        String text = text();
+        if (text.length() > maxLength) {
+            throw MALFORMED.because("a text has more than " + maxLength + " characters");
         }
         return text;
     }

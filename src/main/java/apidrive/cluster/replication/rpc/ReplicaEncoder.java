@@ -25,6 +25,7 @@ import apidrive.cluster.release.Release;
 import apidrive.cluster.replication.replica.HintAck;
 import apidrive.cluster.replication.replica.LeaseInfo;
 import apidrive.cluster.replication.replica.Replica;
+import apidrive.common.owner.Owner;
 import apidrive.common.problem.Problem;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Chunk;
@@ -82,6 +83,7 @@ final class ReplicaEncoder {
         number(replica.copies()).flag(replica.isFresh()).duration(replica.remaining());
         items(replica.hints(), node -> uuid(node.uuid())).pins(replica.pins()).flag(replica.object().isPresent());
         replica.object().ifPresent(this::object);
+        items(replica.owners(), this::text);
         return data(replica.chunk().data());
     }
 
@@ -172,6 +174,7 @@ final class ReplicaEncoder {
         text(object.label().mediaType());
         text(object.label().fileName().orElse(""));
         text(object.label().contentEncoding().orElse(""));
+        text(object.uploader());
     }
 
     private ReplicaEncoder data(byte[] data) {
@@ -202,6 +205,7 @@ final class ReplicaEncoder {
 
     /** Returns the maximum size in bytes of a body with this many replicas. */
     static int maxBytes(int replicas) {
-        return replicas * (Chunk.MAX_BYTES + Replica.MAX_PINS * 2 * Long.BYTES + OBJECT + FRAME) + FRAME;
+        int owners = Replica.MAX_OWNERS * (Short.BYTES + Owner.MAX_LENGTH);
+        return replicas * (Chunk.MAX_BYTES + Replica.MAX_PINS * 2 * Long.BYTES + owners + OBJECT + FRAME) + FRAME;
     }
 }

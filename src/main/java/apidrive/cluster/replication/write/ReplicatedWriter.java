@@ -24,6 +24,7 @@ import apidrive.cluster.replication.replica.HealQueue;
 import apidrive.cluster.replication.replica.Replica;
 import apidrive.cluster.replication.replica.ReplicaStores;
 import apidrive.common.job.Job;
+import apidrive.common.owner.Owner;
 import apidrive.common.placement.Placement;
 import apidrive.common.problem.Problem;
 import apidrive.common.tree.StoredObject;
@@ -89,6 +90,18 @@ public final class ReplicatedWriter {
      */
     public CompletableFuture<WriteResult> store(Chunk chunk, WriteConcern writeConcern, Optional<UUID> pin,
             Optional<StoredObject> object) {
+        return store(new PendingWrite(chunk, writeConcern, pin, object, Set.of(), clock.instant()));
+    }
+
+    /** Stores a chunk with a lease that counts against {@code owner}. Fails like {@link #store}. */
+    public CompletableFuture<WriteResult> lease(Chunk chunk, WriteConcern writeConcern, Owner owner) {
+        return store(new PendingWrite(chunk, writeConcern, Optional.empty(), Optional.empty(), Set.of(owner.id()),
+                clock.instant()));
+    }
+
+    private CompletableFuture<WriteResult> store(PendingWrite request) {
+        Chunk chunk = request.chunk();
+        WriteConcern writeConcern = request.writeConcern();
         Placement placement = network.placement();
         List<NodeId> ranking = placement.ranking(placement.partition(chunk.id()));
         List<NodeId> replicas = ranking.subList(0, Math.min(writeConcern.copies(), ranking.size()));
@@ -96,23 +109,23 @@ public final class ReplicatedWriter {
         boolean isOnlyReplica = replicas.isEmpty() ? network.acceptsChunks()
                 : replicas.equals(List.of(network.self()));
         if (isOnlyReplica && required == 1) {
-            return storeLocally(chunk, writeConcern, pin, object);
+            return storeLocally(request);
         }
-        PendingWrite request = new PendingWrite(chunk, writeConcern, pin, object, clock.instant());
-        ChunkInfo info = info(chunk, pin, lease.from(request.began()).until());
+        ChunkInfo info = info(chunk, request.pin(), lease.from(request.began()).until());
         return replicate(request, required, replicas, ranking.subList(replicas.size(), ranking.size()))
                 .thenApply(nodes -> new WriteResult(info, selfFirst(nodes)));
     }
 
-    private CompletableFuture<WriteResult> storeLocally(Chunk chunk, WriteConcern writeConcern, Optional<UUID> pin,
-            Optional<StoredObject> object) {
-        Put put = pin.map(one -> Put.pinned(chunk, writeConcern.copies(), Set.of(), one, object))
-                .orElseGet(() -> Put.leased(chunk, writeConcern.copies(), Set.of()));
+    private CompletableFuture<WriteResult> storeLocally(PendingWrite request) {
+        Chunk chunk = request.chunk();
+        int copies = request.writeConcern().copies();
+        Put put = request.pin().map(pin -> Put.pinned(chunk, copies, Set.of(), pin, request.object()))
+                .orElseGet(() -> Put.leased(chunk, copies, Set.of()).withOwners(request.owners()));
         return local.store(put).thenApply(result -> {
             result.refusal().ifPresent(problem -> {
                 throw ChunkProblems.of(problem, chunk.id());
             });
-            return new WriteResult(info(chunk, pin, result.leasedUntil()), List.of(network.self()));
+            return new WriteResult(info(chunk, request.pin(), result.leasedUntil()), List.of(network.self()));
         });
     }
 
@@ -204,7 +217,7 @@ public final class ReplicatedWriter {
             if (node.equals(network.self())) {
                 return local.store(replica.toPut(lease, clock.instant())).thenApply(PutResult::refusal);
             }
-            return batcher.send(node, replica, isAwaited);
+            return batcher.send(node, replica.within(network), isAwaited);
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }

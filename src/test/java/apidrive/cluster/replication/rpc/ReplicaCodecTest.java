@@ -210,7 +210,7 @@ class ReplicaCodecTest {
 
     private Replica fresh(Chunk chunk, Duration left, List<NodeId> owed) {
         return Replica.ofFresh(new PendingWrite(chunk, new WriteConcern(8, 2), Optional.of(uuid()), Optional.empty(),
-                Instant.EPOCH),
+                Set.of("address 2001:db8:1:2::/64"), Instant.EPOCH),
                 left, owed);
     }
 }

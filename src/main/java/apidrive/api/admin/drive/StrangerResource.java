@@ -1,0 +1,109 @@
+package apidrive.api.admin.drive;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+
+import apidrive.api.admin.AuditedActions;
+import apidrive.chunk.postgres.LeaseOwnerTable;
+import apidrive.common.owner.Owner;
+import apidrive.common.owner.Strangers;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.directory.account.Audit;
+import apidrive.directory.right.Caller;
+import apidrive.http.auth.AccessFilter;
+import apidrive.http.limit.ClientAddresses;
+import apidrive.object.owner.OwnerLimits;
+import apidrive.object.owner.OwnerUsage;
+import apidrive.object.owner.StrangersShare;
+
+/** Shows what clients have stored without signing in, and removes it. */
+@Path("/api/admin/strangers")
+@Produces(Format.JSON_TYPE)
+public final class StrangerResource {
+    private static final int MAX_ROWS = 100;
+
+    /** Deletes what strangers have stored, in the directory and on all nodes. */
+    @FunctionalInterface
+    public interface Remover {
+        void remove(Strangers strangers, Caller administrator);
+    }
+
+    /** What an address has stored, or all together. */
+    private record Holdings(String id, OwnerUsage.Stored stored, LeaseOwnerTable.Count leased) {
+        private long used() {
+            return stored.used() + leased.chunks() * Chunk.MAX_BYTES;
+        }
+
+        private Document document() {
+            return new Document().with("Bytes", stored.bytes() + leased.bytes()).with("Files", stored.files())
+                    .with("Chunks", leased.chunks()).with("Used", used());
+        }
+    }
+
+    private final OwnerLimits limits;
+    private final OwnerUsage usage;
+    private final StrangersShare share;
+    private final Remover remover;
+    private final AuditedActions actions;
+
+    public StrangerResource(OwnerLimits limits, OwnerUsage usage, StrangersShare share, Remover remover, Audit audit) {
+        this.limits = limits;
+        this.usage = usage;
+        this.share = share;
+        this.remover = remover;
+        this.actions = new AuditedActions(audit);
+    }
+
+    /** Returns the sums, the limits, and the addresses that have stored most. */
+    @GET
+    public Document list() {
+        Map<String, LeaseOwnerTable.Count> leased = limits.recount();
+        Map<String, OwnerUsage.Stored> stored = usage.ofStrangers();
+        Function<String, Holdings> holdings = id -> new Holdings(id, stored.getOrDefault(id, OwnerUsage.Stored.NONE),
+                leased.getOrDefault(id, LeaseOwnerTable.Count.NONE));
+        List<Holdings> addresses = Stream.concat(stored.keySet().stream(), leased.keySet().stream()).distinct()
+                .filter(id -> Owner.of(id).isStranger()).map(holdings)
+                .sorted(Comparator.comparingLong(Holdings::used).reversed().thenComparing(Holdings::id)).toList();
+        return holdings.apply(Owner.STRANGERS).document().with("Addresses", addresses.size())
+                .with("Limit", share.ofAll().orElse(null)).with("AddressLimit", share.ofOneAddress().orElse(null))
+                .with("Largest", addresses.stream().limit(MAX_ROWS).map(address ->
+                        address.document().with("Client", Owner.of(address.id()).address().orElseThrow())).toList());
+    }
+
+    /** Removes what all addresses have stored. */
+    @DELETE
+    public void removeAll(@Context HttpServletRequest request) {
+        remove(Strangers.ALL, "all addresses", request);
+    }
+
+    /** Removes what one address has stored; for IPv6, its /64 network. */
+    @DELETE
+    @Path("{address}")
+    public void remove(@PathParam("address") String address, @Context HttpServletRequest request) {
+        String client = ClientAddresses.canonical(address)
+                .orElseThrow(() -> MALFORMED.because("'" + address + "' is not an IPv4 or IPv6 address"));
+        remove(Strangers.at(client), client, request);
+    }
+
+    private void remove(Strangers strangers, String subject, HttpServletRequest request) {
+        actions.run(AccessFilter.actor(request), "remove-anonymous-data", subject, () -> {
+            remover.remove(strangers, AccessFilter.admin(request));
+            return limits.recount();
+        });
+    }
+}

@@ -1,0 +1,77 @@
+package apidrive.api.chunks;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+import jakarta.servlet.http.HttpServletRequest;
+
+import apidrive.chunk.StoredChunk;
+import apidrive.cluster.replication.ReplicatedChunks;
+import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.cluster.replication.write.WriteResult;
+import apidrive.common.owner.Owner;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Document;
+import apidrive.http.auth.Authenticator;
+import apidrive.object.owner.OwnerLimits;
+
+/** Gives chunks a lease that counts against the client's account or address. Thread-safe. */
+public record ClientLeases(ReplicatedChunks chunks, OwnerLimits limits, Authenticator authenticator) {
+    /** Stores a chunk like {@link ReplicatedChunks#store}. Also throws QUOTA_EXCEEDED. */
+    public WriteResult store(Chunk chunk, WriteConcern writeConcern, HttpServletRequest request) {
+        return store(chunk, writeConcern, owner(request));
+    }
+
+    Owner owner(HttpServletRequest request) {
+        return authenticator.owner(request);
+    }
+
+    /** Stores a chunk without waiting. May throw BUSY or QUOTA_EXCEEDED instead of returning a future. */
+    CompletableFuture<WriteResult> submit(Chunk chunk, WriteConcern writeConcern, Owner owner) {
+        Consumer<Boolean> onEnd = limits.admitChunk(owner, chunk.id());
+        try {
+            return chunks.submit(chunk, writeConcern, owner)
+                    .whenComplete((stored, failure) -> onEnd.accept(failure == null));
+        } catch (RuntimeException e) {
+            onEnd.accept(false);
+            throw e;
+        }
+    }
+
+    /**
+     * Renews leases, and returns the result for each chunk that exists. An existing lease goes on counting against its
+     * owners. A chunk that only a pin keeps is stored again for {@code owner}: otherwise a client could delete a file,
+     * and keep its chunks at no cost.
+     */
+    Map<ChunkId, Document> renew(List<ChunkId> ids, Owner owner) {
+        Map<ChunkId, Document> results = new HashMap<>();
+        for (ChunkId id : chunks.withoutLease(ids)) {
+            try {
+                StoredChunk pinned = chunks.retrieve(id);
+                store(pinned.chunk(), chunks.writeConcern(null, null).withDefault(pinned.copies()), owner);
+            } catch (ProblemException e) {
+                results.put(id, ChunkDocuments.failed(id, e));
+            }
+        }
+        chunks.renew(ids.stream().filter(id -> !results.containsKey(id)).toList())
+                .forEach((id, until) -> results.put(id, ChunkDocuments.renewed(id, until)));
+        return results;
+    }
+
+    private WriteResult store(Chunk chunk, WriteConcern writeConcern, Owner owner) {
+        Consumer<Boolean> onEnd = limits.admitChunk(owner, chunk.id());
+        boolean isStored = false;
+        try {
+            WriteResult stored = chunks.store(chunk, writeConcern, owner);
+            isStored = true;
+            return stored;
+        } finally {
+            onEnd.accept(isStored);
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package apidrive.app;
+
+import java.util.List;
+
+import apidrive.api.admin.drive.StrangerResource;
+import apidrive.chunk.ChunkService;
+import apidrive.chunk.postgres.LeaseOwnerTable;
+import apidrive.cluster.replication.LeaseOwners;
+import apidrive.cluster.transport.PeerRoute;
+import apidrive.common.job.JobRunner;
+import apidrive.common.wire.Chunk;
+import apidrive.directory.Directory;
+import apidrive.directory.StrangersRemoval;
+import apidrive.directory.account.Audit;
+import apidrive.directory.connection.DirectoryConnection;
+import apidrive.directory.policy.Policies;
+import apidrive.http.limit.ClientLimits;
+import apidrive.object.owner.OwnerCountJob;
+import apidrive.object.owner.OwnerLimits;
+import apidrive.object.owner.OwnerUsage;
+import apidrive.object.owner.StrangersShare;
+
+/** The part of a node that limits what accounts and addresses store outside private spaces. */
+final class OwnerModule {
+    private final NodeContext context;
+    private final NetworkCapacity network;
+    private final LeaseOwners leases;
+    private final OwnerUsage usage;
+    private final StrangersShare share;
+    private final OwnerLimits limits;
+    private volatile long capacity;
+
+    OwnerModule(NodeContext context, ChunkService chunks, MembershipModule membership, Policies policies,
+            ClientLimits clients) {
+        int copies = context.config().network().copies();
+        this.context = context;
+        this.network = new NetworkCapacity(membership.membership(), chunks, copies);
+        this.capacity = context.config().chunks().slots() * Chunk.MAX_BYTES;
+        this.leases = new LeaseOwners(new LeaseOwnerTable(context.database(), context.leaseClock(), chunks::evict),
+                membership.view(), membership.client(), context.epochs(), copies);
+        this.usage = new OwnerUsage(context.directoryDatabase());
+        this.share = new StrangersShare(context.config().clients().anonymousShare(),
+                () -> policies.current().isClaimed(), clients::isLifted, () -> capacity);
+        this.limits = new OwnerLimits(share, leases, usage, context.directory().connection()::isUp);
+    }
+
+    OwnerLimits limits() {
+        return limits;
+    }
+
+    List<PeerRoute> routes() {
+        return leases.routes();
+    }
+
+    Object resource(Directory directory) {
+        DirectoryConnection connection = context.directory().connection();
+        StrangersRemoval rows = new StrangersRemoval(directory, context.directoryDatabase());
+        return new StrangerResource(limits, usage, share, (strangers, administrator) -> {
+            rows.remove(strangers, administrator);
+            leases.remove(strangers, connection.identity());
+        }, new Audit(connection, context.config().url()));
+    }
+
+    void start(JobRunner jobs) {
+        jobs.start(new OwnerCountJob(limits, () -> capacity = network.get().total()));
+    }
+}

@@ -1,0 +1,167 @@
+package apidrive.cluster.replication;
+
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.TOO_FEW_SERVERS;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+
+import apidrive.chunk.postgres.LeaseOwnerTable;
+import apidrive.cluster.release.DirectoryEpochs;
+import apidrive.cluster.release.DirectorySignature;
+import apidrive.cluster.release.DirectorySigner;
+import apidrive.cluster.replication.replica.ClusterView;
+import apidrive.cluster.transport.PeerClient;
+import apidrive.cluster.transport.PeerRoute;
+import apidrive.common.owner.Owner;
+import apidrive.common.owner.Strangers;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.common.wire.NodeId;
+
+/**
+ * Counts the leased chunks of each owner on all nodes of a closed network, and removes those of strangers there. In an
+ * open network both apply to this node alone. Thread-safe.
+ */
+public final class LeaseOwners {
+    private static final String COUNT = "/api/peer/count-leases";
+    private static final String REMOVE = "/api/peer/remove-leases";
+    /** Owners in the count of one node. A smaller owner has less than a ten-thousandth of the node's slots. */
+    private static final int MAX_OWNERS = 10_000;
+    private static final int MAX_ANSWER_BYTES = 2 << 20;
+    private static final int MAX_CALL_BYTES = 1_024;
+    private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration REMOVE_TIMEOUT = Duration.ofSeconds(30);
+
+    private final LeaseOwnerTable table;
+    private final ClusterView network;
+    private final PeerClient client;
+    private final DirectoryEpochs epochs;
+    private final int copies;
+
+    /** {@code copies} is the default number of copies of a chunk. */
+    public LeaseOwners(LeaseOwnerTable table, ClusterView network, PeerClient client, DirectoryEpochs epochs,
+            int copies) {
+        this.table = table;
+        this.network = network;
+        this.client = client;
+        this.epochs = epochs;
+        this.copies = copies;
+    }
+
+    /** The routes that peers call. A removal needs the directory's signature, which names the receiver. */
+    public List<PeerRoute> routes() {
+        return !network.isClosed() ? List.of()
+                : List.of(route(COUNT, call -> countHere()), route(REMOVE, this::removeHere));
+    }
+
+    /** Whether this node has a copy of the chunk that counts against the owner. */
+    public boolean has(Owner owner, ChunkId id) {
+        return table.has(owner, id);
+    }
+
+    /**
+     * Returns the chunks of each owner by its id, and those of {@link Owner#STRANGERS}: the copies on the nodes that
+     * answer, divided by the default number of copies. So a chunk with more copies counts more.
+     */
+    public Map<String, LeaseOwnerTable.Count> count() {
+        List<CompletableFuture<Optional<Document>>> calls = peers().stream()
+                .map(peer -> call(peer, COUNT, new Document(), COUNT_TIMEOUT)
+                        .handle((answer, failure) -> Optional.ofNullable(answer))).toList();
+        Map<String, LeaseOwnerTable.Count> sums = new HashMap<>(table.count(MAX_OWNERS));
+        List<Document> answers = calls.stream().map(CompletableFuture::join).flatMap(Optional::stream).toList();
+        for (Document answer : answers) {
+            for (Object item : answer.get("Owners", List.class).orElse(List.of())) {
+                Document owner = (Document) item;
+                sums.merge(owner.text("Id").orElseThrow(), new LeaseOwnerTable.Count(
+                        owner.number("Chunks").orElseThrow(), owner.number("Bytes").orElseThrow()),
+                        LeaseOwnerTable.Count::plus);
+            }
+        }
+        int each = Math.min(copies, 1 + answers.size());
+        sums.replaceAll((id, sum) -> new LeaseOwnerTable.Count((sum.chunks() + each - 1) / each, sum.bytes() / each));
+        return sums;
+    }
+
+    /**
+     * Removes the leases of strangers like {@link LeaseOwnerTable#remove}, on all nodes that answer. Then throws
+     * TOO_FEW_SERVERS if there are others; their copies keep their owners, and spread again when they return.
+     */
+    public void remove(Strangers strangers, DirectorySigner directory) {
+        inBatches(after -> table.remove(strangers, after));
+        int missed = network.isClosed() ? network.unreachable().size() : 0;
+        for (NodeId peer : peers()) {
+            try {
+                inBatches(after -> removeOn(peer, strangers, after, directory));
+            } catch (CompletionException e) {
+                missed++;
+            }
+        }
+        if (missed > 0) {
+            throw TOO_FEW_SERVERS.because("all else was removed, but single chunks remain on the servers that do not "
+                    + "answer (" + missed + "); repeat this when they are back");
+        }
+    }
+
+    private Optional<ChunkId> removeOn(NodeId peer, Strangers strangers, ChunkId after, DirectorySigner directory) {
+        DirectorySignature signature = DirectorySignature.sign(directory, DirectorySignature.Purpose.LEASE_REMOVAL,
+                message(peer, strangers));
+        return call(peer, REMOVE, new Document().with("First", strangers.first()).with("Last", strangers.last())
+                .with("After", after).with("Signature", signature.encoded()), REMOVE_TIMEOUT).join().id("Next");
+    }
+
+    private Document countHere() {
+        return new Document().with("Owners", table.count(MAX_OWNERS).entrySet().stream()
+                .map(owner -> new Document().with("Id", owner.getKey()).with("Chunks", owner.getValue().chunks())
+                        .with("Bytes", owner.getValue().bytes())).toList());
+    }
+
+    private Document removeHere(Document call) {
+        DirectorySignature signature = DirectorySignature.decode(call.bytes("Signature").orElse(new byte[0]));
+        if (!epochs.ownDirectory().equals(Optional.of(signature.directory()))) {
+            throw FORBIDDEN.because("the removal is not from the directory of this drive");
+        }
+        Strangers strangers = new Strangers(call.text("First").orElse(""), call.text("Last").orElse(""));
+        signature.verify(DirectorySignature.Purpose.LEASE_REMOVAL, message(network.self(), strangers));
+        epochs.requireCurrent(signature);
+        return new Document().with("Next",
+                table.remove(strangers, call.id("After").orElse(ChunkId.LOWEST)).orElse(null));
+    }
+
+    private List<NodeId> peers() {
+        return network.reachable().stream().filter(node -> network.isClosed() && !node.equals(network.self()))
+                .toList();
+    }
+
+    private CompletableFuture<Document> call(NodeId peer, String path, Document body, Duration timeout) {
+        return CompletableFuture.completedFuture(List.of(ByteBuffer.wrap(Format.BSON.write(body))))
+                .thenCompose(request ->
+                        client.send(peer, network.url(peer).orElseThrow(), path, request, timeout, MAX_ANSWER_BYTES))
+                .thenApply(Format.BSON::readDocument);
+    }
+
+    private static void inBatches(Function<ChunkId, Optional<ChunkId>> batch) {
+        Optional<ChunkId> after = Optional.of(ChunkId.LOWEST);
+        while (after.isPresent()) {
+            after = batch.apply(after.get());
+        }
+    }
+
+    private static byte[] message(NodeId receiver, Strangers strangers) {
+        return (receiver + "\n" + strangers.first() + "\n" + strangers.last()).getBytes(UTF_8);
+    }
+
+    private static PeerRoute route(String path, Function<Document, Document> answer) {
+        return new PeerRoute.Of(path, MAX_CALL_BYTES, true, (sender, body) ->
+                List.of(ByteBuffer.wrap(Format.BSON.write(answer.apply(Format.BSON.readDocument(body))))));
+    }
+}

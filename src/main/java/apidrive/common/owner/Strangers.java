@@ -1,0 +1,18 @@
+package apidrive.common.owner;
+
+/** One address or all, as an inclusive range of {@linkplain Owner#id ids} that an index can search. */
+public record Strangers(String first, String last) {
+    public static final Strangers ALL = new Strangers(Owner.ADDRESS, Owner.ADDRESS + "~");
+
+    /** Throws IllegalArgumentException if the range could contain an account. */
+    public Strangers {
+        if (!first.startsWith(Owner.ADDRESS) || !last.startsWith(Owner.ADDRESS)) {
+            throw new IllegalArgumentException("not a range of addresses: " + first + " to " + last);
+        }
+    }
+
+    /** {@code client} has the form that {@link Owner#ofAddress} needs. */
+    public static Strangers at(String client) {
+        return new Strangers(Owner.ADDRESS + client, Owner.ADDRESS + client);
+    }
+}

@@ -1,0 +1,20 @@
+package apidrive.directory;
+
+import java.sql.SQLException;
+
+import apidrive.common.owner.Owner;
+import apidrive.object.owner.OwnerLimits;
+
+/** Applies the limits of owners to changes of public spaces. A deletion is never refused. */
+public record PublicLimit(OwnerLimits limits) implements Directory.OwnerCheck {
+    @Override
+    public void on(Change change, Action action) throws SQLException {
+        Owner owner = change.caller().owner();
+        limits.addLog(change.connection(), owner, change.rows().logBytes());
+        if (action == Action.TRASH || action == Action.DELETE || action == Action.PURGE) {
+            limits.update(change.connection(), owner);
+        } else {
+            limits.check(change.connection(), owner, action == Action.WRITE, -1);
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package apidrive.directory;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+
+import apidrive.cluster.release.PendingReleases;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.ChunkId;
+import apidrive.directory.right.Caller;
+import apidrive.object.Uploader;
+
+/**
+ * Objects that a client has uploaded only to save them as a file: its own, which end within a day. The transaction
+ * that writes the file deletes them, so that the bytes count only once against a quota. Thread-safe.
+ */
+public final class StagedObjects {
+    private static final Duration MAX_LIFETIME = Duration.ofDays(1);
+
+    private static final String STAGED = "directory.object_pin WHERE root = ? AND uploader = ANY (?) AND ends_at <= ?";
+    private static final String COST = "SELECT sum(size + 512) FROM " + STAGED;
+    private static final String DELETE = "DELETE FROM " + STAGED + " RETURNING pin";
+
+    private final Directory directory;
+    private final Database database;
+
+    public StagedObjects(Directory directory, Database database) {
+        this.directory = directory;
+        this.database = database;
+    }
+
+    /** Checks like {@link Directory#requirePut}, and returns the room that is left once the object is deleted. */
+    public long requirePut(FilePath path, Caller caller, Precondition condition, ChunkId root) {
+        long room = directory.requirePut(path, caller, condition);
+        return room == Long.MAX_VALUE ? room : room + database.first(COST, row -> row.getLong(1), root.uuid(),
+                proofs(root, caller), directory.now().plus(MAX_LIFETIME)).orElseThrow();
+    }
+
+    /** Writes a file like {@link Directory#put}, and deletes the caller's staged objects with this root. */
+    public WrittenVersion put(FilePath path, Caller caller, Precondition condition, VersionDraft draft, ChunkId root) {
+        return directory.put(path, caller, condition, draft, change -> {
+            List<UUID> pins = Sql.rows(change.connection(), DELETE, row -> row.getObject(1, UUID.class), root.uuid(),
+                    proofs(root, caller), change.now().plus(MAX_LIFETIME));
+            PendingReleases.schedule(change.connection(), pins, change.releaseAt());
+        });
+    }
+
+    private static String[] proofs(ChunkId root, Caller caller) {
+        return caller.uploaders().stream().map(subject -> new Uploader(subject).proof(root)).toArray(String[]::new);
+    }
+}

@@ -1,0 +1,92 @@
+package apidrive.object.owner;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import apidrive.chunk.postgres.LeaseOwnerTable;
+import apidrive.common.owner.Owner;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.SqlFailure;
+
+/** What this node last knew about the usage of owners in the directory. Thread-safe. */
+final class Balances {
+    private static final Logger LOG = LoggerFactory.getLogger(Balances.class);
+
+    private static final long MAX_ACCOUNTS = 10_000;
+    private static final Duration FRESH = Duration.ofSeconds(1);  // saves a query for each chunk of an account
+
+    private record Room(long bytes, long nanos) {
+    }
+
+    private final OwnerUsage usage;
+    private final BooleanSupplier isDirectoryUp;
+    private final Cache<String, Room> accounts =
+            Caffeine.newBuilder().maximumSize(MAX_ACCOUNTS).executor(Runnable::run).build();
+    private volatile Map<String, Long> strangers = new ConcurrentHashMap<>();
+
+    Balances(OwnerUsage usage, BooleanSupplier isDirectoryUp) {
+        this.usage = usage;
+        this.isDirectoryUp = isDirectoryUp;
+    }
+
+    /** Returns the bytes that an address or {@link Owner#STRANGERS} uses. */
+    long used(String id) {
+        return strangers.getOrDefault(id, 0L);
+    }
+
+    /** Returns what the quota of an account leaves; {@link Long#MAX_VALUE} if it has none, or none is known. */
+    long room(Owner account) {
+        return Optional.ofNullable(accounts.getIfPresent(account.id())).map(Room::bytes).orElse(Long.MAX_VALUE);
+    }
+
+    void remember(Owner owner, OwnerUsage.Balance balance) {
+        if (owner.isStranger()) {
+            strangers.put(owner.id(), balance.used());
+            strangers.put(Owner.STRANGERS, balance.ofAll());
+        } else {
+            long room = balance.quota().map(quota -> quota - balance.used()).orElse(Long.MAX_VALUE);
+            accounts.put(owner.id(), new Room(room, System.nanoTime()));
+        }
+    }
+
+    /** Asks the directory, and throws if it is away. */
+    void read(Owner owner) {
+        remember(owner, usage.balance(owner));
+    }
+
+    /** Asks the directory about an account, unless it has just answered or is away. Never throws. */
+    void readIfStale(Owner account) {
+        Room known = accounts.getIfPresent(account.id());
+        if (known == null || System.nanoTime() - known.nanos() > FRESH.toNanos()) {
+            ifUp(() -> read(account));
+        }
+    }
+
+    /** Gives the directory a count of the chunks, and reads all addresses, unless it is away. Never throws. */
+    void exchange(Map<String, LeaseOwnerTable.Count> leases) {
+        ifUp(() -> {
+            usage.merge(leases);
+            Map<String, Long> read = new ConcurrentHashMap<>();
+            usage.ofStrangers().forEach((id, stored) -> read.put(id, stored.used()));
+            strangers = read;
+        });
+    }
+
+    private void ifUp(Runnable call) {
+        try {
+            if (isDirectoryUp.getAsBoolean()) {
+                call.run();
+            }
+        } catch (SqlFailure | ProblemException e) {
+            LOG.debug("the last known usage applies, because the directory failed", e);
+        }
+    }
+}

@@ -1,0 +1,204 @@
+package apidrive.object.owner;
+
+import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+import apidrive.chunk.postgres.LeaseOwnerTable;
+import apidrive.cluster.replication.LeaseOwners;
+import apidrive.common.owner.Owner;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
+
+/**
+ * Decides whether an owner may store more outside private spaces. Each refusal is QUOTA_EXCEEDED, with advice for the
+ * client. Thread-safe.
+ */
+public final class OwnerLimits {
+    /** The bytes that one owner's rows may take in the directory: a quarter of what a public space may have. */
+    private static final long MAX_ROW_BYTES = 250_000_000;
+
+    private final StrangersShare share;
+    private final LeaseOwners leases;
+    private final Balances balances;
+    private final Meter meter = new Meter();
+    private final AtomicBoolean wasAsked = new AtomicBoolean();
+    private final Object counting = new Object();
+
+    public OwnerLimits(StrangersShare share, LeaseOwners leases, OwnerUsage usage, BooleanSupplier isDirectoryUp) {
+        this.share = share;
+        this.leases = leases;
+        this.balances = new Balances(usage, isDirectoryUp);
+    }
+
+    /** Begins an upload of {@code length} bytes, or -1 if that is unknown. Refuses it now if it cannot fit. */
+    public Reservation reserve(Owner owner, long length) {
+        if (isExempt(owner)) {
+            return new Reservation(Optional.empty());
+        }
+        balances.read(owner);
+        require(refusal(owner, cost(owner, length), meter::leased));
+        return new Reservation(Optional.of(new Reservation.Counter() {
+            @Override
+            public void add(long bytes) {
+                begin(owner, bytes, this::refresh);
+            }
+
+            @Override
+            public void subtract(long bytes) {
+                meter.end(owner, bytes, false);
+            }
+
+            @Override
+            public void refresh() {
+                balances.read(owner);
+            }
+        }));
+    }
+
+    /**
+     * Admits a single chunk. Returns a callback that must be told once whether the chunk was stored. Never waits for a
+     * directory that is away, and for a stranger does not ask it at all.
+     */
+    public Consumer<Boolean> admitChunk(Owner owner, ChunkId id) {
+        if (isExempt(owner)) {
+            return isStored -> { };
+        }
+        if (!owner.isStranger()) {
+            balances.readIfStale(owner);
+        }
+        if (refusal(owner, Chunk.MAX_BYTES, meter::used).isPresent() && leases.has(owner, id)) {
+            return isStored -> { };
+        }
+        begin(owner, Chunk.MAX_BYTES, () -> {
+            synchronized (counting) {
+                if (meter.hasUncounted(owner)) {
+                    meter.count(leases::count);
+                }
+            }
+        });
+        return isStored -> meter.end(owner, Chunk.MAX_BYTES, isStored);
+    }
+
+    /**
+     * Checks a transaction that has written its rows. An owner that is above its limit may still replace data.
+     *
+     * @param isReserved whether a {@link Reservation} covers what it adds; other transactions wait for each other
+     * @param upcoming   the size of an upload that it begins; else -1
+     */
+    public void check(Connection connection, Owner owner, boolean isReserved, long upcoming) throws SQLException {
+        if (isExempt(owner)) {
+            return;
+        }
+        if (!isReserved) {
+            OwnerUsage.lock(connection, owner);
+        }
+        OwnerUsage.Balance balance = OwnerUsage.balance(connection, owner);
+        if (balance.rowBytes() > MAX_ROW_BYTES) {
+            throw QUOTA_EXCEEDED.because("you have too many public files and objects, or have changed them too often; "
+                    + "delete some, or try again in two days");
+        }
+        if (balance.hasGrown()) {
+            long more = upcoming < 0 ? 0 : cost(owner, upcoming) - cost(owner, 0);
+            require(owner.isStranger()
+                    ? refusal(balance.used() + more + meter.leased(owner.id()),
+                            balance.ofAll() + more + meter.leased(Owner.STRANGERS))
+                    : balance.quota().filter(quota -> balance.used() + more + meter.leased(owner.id()) > quota)
+                            .map(quota -> overQuota()));
+        }
+        balances.remember(owner, balance);
+    }
+
+    /** Notes what a transaction has deleted, so that the owner can store chunks again at once. */
+    public void update(Connection connection, Owner owner) throws SQLException {
+        if (!isExempt(owner)) {
+            balances.remember(owner, OwnerUsage.balance(connection, owner));
+        }
+    }
+
+    /** Counts the bytes that a transaction adds to the log of a public space. */
+    public void addLog(Connection connection, Owner owner, long bytes) throws SQLException {
+        if (bytes > 0 && !isExempt(owner)) {
+            OwnerUsage.addLog(connection, owner, bytes);
+        }
+    }
+
+    /** Counts the chunks on all nodes, and exchanges the counts with the directory. Returns them by owner. */
+    public Map<String, LeaseOwnerTable.Count> recount() {
+        Map<String, LeaseOwnerTable.Count> count;
+        synchronized (counting) {
+            count = meter.count(leases::count);
+        }
+        balances.exchange(count);
+        return count;
+    }
+
+    /** Whether an owner with a limit has tried to store something since the last call. */
+    boolean pollActivity() {
+        return wasAsked.getAndSet(false);
+    }
+
+    private boolean isExempt(Owner owner) {
+        boolean isExempt = share.isExempt(owner);
+        if (!isExempt) {
+            wasAsked.set(true);
+        }
+        return isExempt;
+    }
+
+    /** Counts bytes that are being sent. {@code update} runs before a refusal, which may rest on old numbers. */
+    private void begin(Owner owner, long bytes, Runnable update) {
+        BooleanSupplier fits = () -> refusal(owner, bytes, meter::used).isEmpty();
+        if (!meter.tryBegin(owner, bytes, fits)) {
+            update.run();
+            while (!meter.tryBegin(owner, bytes, fits)) {
+                require(refusal(owner, bytes, meter::used));
+            }
+        }
+    }
+
+    private Optional<ProblemException> refusal(Owner owner, long bytes, Function<String, Long> metered) {
+        long own = metered.apply(owner.id()) + bytes;
+        if (!owner.isStranger()) {
+            return own > balances.room(owner) ? Optional.of(overQuota()) : Optional.empty();
+        }
+        return refusal(balances.used(owner.id()) + own,
+                balances.used(Owner.STRANGERS) + metered.apply(Owner.STRANGERS) + bytes);
+    }
+
+    private Optional<ProblemException> refusal(long ofAddress, long ofAll) {
+        return share.ofOneAddress().filter(limit -> ofAddress > limit)
+                .map(limit -> QUOTA_EXCEEDED.because("without signing in, one address may store " + limit
+                        + " bytes here, where each chunk and file counts as at least 64 KiB; sign in, or delete "
+                        + "files and empty the trash"))
+                .or(() -> share.ofAll().filter(limit -> ofAll > limit).map(limit -> QUOTA_EXCEEDED.because(
+                        "clients that have not signed in have used up their share of this drive; sign in")));
+    }
+
+    private static ProblemException overQuota() {
+        return QUOTA_EXCEEDED.because("this does not fit into your quota, which also counts your public files, "
+                + "objects, chunks and unfinished uploads; delete some, or ask an administrator for more space");
+    }
+
+    /** The same rule as the function {@code directory.cost}. */
+    private static long cost(Owner owner, long size) {
+        if (size < 0 || !owner.isStranger()) {
+            return Math.max(0, size);
+        }
+        return Chunk.MAX_BYTES * (size < Chunk.MAX_BYTES ? 1 : (size - 1) / Chunk.MAX_BYTES + 2);
+    }
+
+    private static void require(Optional<ProblemException> refusal) {
+        if (refusal.isPresent()) {
+            throw refusal.get();
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package apidrive.object.owner;
+
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The bytes of a running upload, which count against its owner until the directory has them. Thread-safe. */
+public final class Reservation implements AutoCloseable {
+    /** Where the bytes are counted. */
+    interface Counter {
+        /** Throws QUOTA_EXCEEDED. */
+        void add(long bytes);
+
+        void subtract(long bytes);
+
+        /** Reads again what the directory counts. */
+        void refresh();
+    }
+
+    private final Optional<Counter> counter;
+    private final AtomicLong reserved = new AtomicLong();
+
+    /** {@code counter} is empty for an owner without a limit. */
+    Reservation(Optional<Counter> counter) {
+        this.counter = counter;
+    }
+
+    /** Returns a stream that reserves each byte that is read. It throws QUOTA_EXCEEDED when they no longer fit. */
+    public InputStream count(InputStream body) {
+        return counter.isEmpty() ? body : new FilterInputStream(body) {
+            @Override
+            public int read(byte[] into, int offset, int length) throws IOException {
+                int read = in.read(into, offset, length);
+                if (read > 0) {
+                    counter.get().add(read);
+                    reserved.addAndGet(read);
+                }
+                return read;
+            }
+        };
+    }
+
+    /** Notes that the directory counts the bytes so far. */
+    public void settle() {
+        close();
+        counter.ifPresent(Counter::refresh);
+    }
+
+    @Override
+    public void close() {
+        counter.ifPresent(limited -> limited.subtract(reserved.getAndSet(0)));
+    }
+}

@@ -1,0 +1,47 @@
+package apidrive.object.owner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Test;
+
+import apidrive.app.TestNetwork;
+import apidrive.app.TestNode;
+import apidrive.testing.TestAdmin;
+import apidrive.testing.TestClient;
+
+/** The nodes of a closed network share the limit of an address, and remove its chunks together. */
+class StrangersInNetworkIT {
+    private static final String CHUNKS = "SELECT count(*) FROM apidrive.chunk";
+
+    @Test
+    void a_new_node_copies_the_owners_and_removes_only_the_strangers_chunks() {
+        Map<String, String> settings = new HashMap<>(TestNetwork.closed(TestNode.NETWORK_KEY_FILE));
+        settings.putAll(Map.of("slots", "40", "anonymous-share", "10", "trusted-proxies", "127.0.0.1"));
+        try (TestNode first = TestNode.start(settings)) {
+            TestClient eve = TestClient.of(first).with("X-Forwarded-For", "2001:db8::1");
+            eve.put("/api/drive/chunk", "of both").is(200);
+            TestClient.of(first).put("/api/drive/chunk", "of both").is(200);
+            assertThat(StrangersTest.fill(eve)).isEqualTo(9);
+
+            try (TestNode second = first.startPeer(
+                    Map.of("slots", "40", "anonymous-share", "10", "trusted-proxies", "127.0.0.1"))) {
+                TestClient admin = TestAdmin.adminSession(second);
+                await().until(() -> second.database().number(CHUNKS) == 10);
+                assertThat(admin.get("strangers").all("Largest.Chunks")).containsExactly("10", "1");
+                eve.at(second).put("/api/drive/chunk", "more").is(507);
+
+                admin.delete("strangers/2001:db8::7").is(204);
+
+                assertThat(Stream.of(first, second).map(node -> node.database().number(CHUNKS))).containsOnly(1L);
+                eve.at(second).put("/api/drive/chunk?ack=all", "more").is(200);
+                assertThat(first.database().texts("SELECT owner FROM apidrive.lease_owner"))
+                        .containsExactlyInAnyOrder("address 127.0.0.1/32", "address 2001:db8::/64");
+            }
+        }
+    }
+}

@@ -1,0 +1,308 @@
+package apidrive.object.owner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import apidrive.app.TestNode;
+import apidrive.client.Cli;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.testing.Reply;
+import apidrive.testing.TestAccounts;
+import apidrive.testing.TestAdmin;
+import apidrive.testing.TestClient;
+import apidrive.testing.TestFiles;
+
+/** The limits of addresses and accounts, and the removal of what addresses have stored, on a drive with accounts. */
+class StrangersTest {
+    private static final int SLOT = Chunk.MAX_BYTES;
+    private static final int ADDRESS_SLOTS = 20;  // of 800: a quarter of a tenth
+    private static final String FILES = TestFiles.FILES;
+    private static final String TUS = "/api/drive/upload";
+    private static final Random RANDOM = new Random(1);
+
+    private static TestNode node;
+    private static TestClient root;
+    private static TestClient admin;
+    private static TestClient eve;
+    private static TestClient bob;
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start(Map.of("slots", "800", "anonymous-share", "10", "trusted-proxies", "127.0.0.1"));
+        root = TestAccounts.administrator(node);
+        admin = TestAdmin.adminSession(node);
+        eve = from(1).with(TestFiles.UPLOADER);
+        bob = from(2);
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @AfterEach
+    void removing_all_leaves_every_count_at_zero() {
+        admin.delete("strangers").is(204);
+
+        Document left = admin.get("strangers").ok();
+        assertThat(Stream.of("Bytes", "Files", "Chunks", "Used", "Addresses").map(left::number))
+                .containsOnly(OptionalLong.of(0));
+    }
+
+    @Test
+    void removal_keeps_chunks_that_have_another_owner_or_a_pin() {
+        TestClient ada = account("ada", null);
+        List<byte[]> chunks = IntStream.range(0, 5).mapToObj(i -> random(100)).toList();
+        ada.put("/api/drive/chunk", chunks.get(0)).is(200);
+        chunks.forEach(chunk -> eve.put("/api/drive/chunk", chunk).is(200));
+        ada.put("/api/drive/chunk", chunks.get(1)).is(200);
+        bob.put("/api/drive/chunk", chunks.get(2)).is(200);
+        bob.put("/api/drive/object", chunks.get(3)).is(201);
+        assertThat(chunks).allMatch(StrangersTest::exists);
+
+        admin.delete("strangers/192.0.2.1").is(204);
+
+        assertThat(chunks.stream().map(StrangersTest::exists)).containsExactly(true, true, true, true, false);
+        assertThat(admin.get("audit").text()).contains("remove-anonymous-data", "192.0.2.1/32");
+        admin.delete("strangers").is(204);
+        await().untilAsserted(() -> assertThat(chunks.stream().map(StrangersTest::exists))
+                .containsExactly(true, true, false, false, false));
+    }
+
+    @Test
+    void removal_keeps_the_files_and_copies_of_others() {
+        TestClient ida = account("ida", null);
+        eve.put(FILES + "public/shared/deep/own.txt", "own").is(201);
+        eve.put(FILES + "public/alone/empty/", "").is(201);
+        eve.put(FILES + "public/trashed.txt", "old").is(201);
+        assertThat(eve.post(FILES + "public/trashed.txt?trash").status()).isLessThan(300);
+        bob.put(FILES + "public/shared/bob.txt", "bob").is(201);
+        assertThat(ida.post(FILES + "public/shared/deep/own.txt?copy=copy.txt").status()).isLessThan(300);
+
+        admin.delete("strangers/192.0.2.1").is(204);
+
+        assertThat(bob.read(FILES + "public/shared/bob.txt")).isEqualTo("bob");
+        assertThat(bob.read(FILES + "public/copy.txt")).isEqualTo("own");
+        assertThat(Stream.of("shared/deep/own.txt", "shared/deep/", "alone/")
+                .map(path -> bob.status("GET", FILES + "public/" + path))).containsOnly(404);
+        assertThat(admin.get("strangers").all("Largest.Client")).containsExactly("192.0.2.2/32");
+    }
+
+    @Test
+    void removal_keeps_what_others_stored_through_sos_and_dtfc() {
+        TestClient ole = TestClient.of(node).basic(TestAccounts.appPassword(account("ole", null)));
+        String blob = ole.post("/upload", "blob").document().text("id").orElseThrow();
+        IntStream.range(0, 11).forEach(i -> eve.post("/upload", "blob").is(200));
+        String hash = ole.put("/dtfc/first.txt", "first").document().text("sha512").orElseThrow();
+        eve.put("/dtfc/first.txt", "first").is(200);
+        eve.put("/dtfc/second.txt", "second").is(200);
+        bob.put("/dtfc/second.txt", "second").is(200);
+
+        admin.delete("strangers/192.0.2.1").is(204);
+
+        assertThat(bob.get("/blobs").text()).contains(blob);
+        assertThat(bob.get("/dtfc/" + hash).text()).isEqualTo("first");
+        assertThat(node.directory().texts("SELECT name FROM directory.dtfc_name"))
+                .containsExactlyInAnyOrder("first.txt", "second.txt");
+        assertThat(node.directory().texts("""
+                SELECT left(owner, 7) FROM directory.version JOIN directory.space USING (space)
+                 WHERE name IN ('sos', 'dtfc')"""))
+                .containsExactlyInAnyOrder("account", "account", "address");
+    }
+
+    @Test
+    void one_address_gets_a_quarter_of_a_tenth_of_the_slots() {
+        assertThat(fill(eve)).isEqualTo(ADDRESS_SLOTS);
+
+        assertThat(Stream.of(eve.put("/api/drive/chunk", "more"), eve.put("/api/drive/object", "more"),
+                eve.postJson("/api/drive/store", "{\"Data\":[1]}"), eve.put(FILES + "public/more", "more"),
+                eve.put(FILES + "public/folder/", ""), create(eve, 1), eve.put("/dtfc/more", "more"),
+                eve.post("/upload", "more")).map(Reply::status)).containsOnly(507);
+        bob.put("/api/drive/chunk", "more").is(200);
+        Reply seen = admin.get("strangers");
+        assertThat(seen.all("Largest.Chunks")).containsExactly("20", "1");
+        assertThat(seen.ok().number("AddressLimit")).hasValue(ADDRESS_SLOTS * SLOT);
+    }
+
+    @Test
+    void all_addresses_together_get_a_tenth_unless_one_is_lifted() {
+        assertThat(IntStream.rangeClosed(1, 5).mapToLong(i -> fill(from(i))).sum()).isEqualTo(4 * ADDRESS_SLOTS);
+
+        from(9).put(FILES + "public/late", "late").is(507);
+        TestClient.of(node).put("/api/drive/chunk", "from loopback").is(507);
+        account("uma", null).put(FILES + "public/uma", "uma").is(201);
+        from(9).bearer(TestAdmin.createToken(admin, "writer")).put("/api/drive/chunk", "camera").is(200);
+        admin.json("PUT", "limits", new Document().with("Client", "192.0.2.9").with("Chunks", null)).is(200);
+        from(9).put(FILES + "public/late", "late").is(201);
+    }
+
+    @Test
+    void an_address_at_its_limit_may_store_its_chunks_again() {
+        byte[] chunk = random(10);
+        IntStream.range(0, 2 * ADDRESS_SLOTS).forEach(i -> eve.put("/api/drive/chunk", chunk).is(200));
+
+        assertThat(fill(eve)).isEqualTo(ADDRESS_SLOTS - 1);
+        eve.put("/api/drive/chunk", chunk).is(200);
+    }
+
+    @Test
+    void renewing_the_chunks_of_a_file_counts_like_storing_them() {
+        Document[] ids = IntStream.range(0, 2 * ADDRESS_SLOTS).mapToObj(i -> random(10)).map(bytes -> {
+            root.put("/api/drive/object", bytes).is(201);
+            return new Document().with("Id", Chunk.of(bytes).id());
+        }).toArray(Document[]::new);
+
+        assertThat(succeeded(eve.postBson("/api/drive/batch/renew", ids))).isEqualTo(ADDRESS_SLOTS);
+        assertThat(succeeded(eve.postBson("/api/drive/batch/renew", ids))).isEqualTo(ADDRESS_SLOTS);
+    }
+
+    @Test
+    void copies_of_an_empty_file_count_and_deleting_makes_room() {
+        eve.put(FILES + "public/tree/empty", "").is(201);
+
+        List<Integer> answers = TestClient.concurrently(2 * ADDRESS_SLOTS,
+                i -> eve.post(FILES + "public/tree/?copy=tree" + i + "/").status());
+
+        assertThat(answers.stream().filter(status -> status != 507)).hasSize(ADDRESS_SLOTS - 2);
+        eve.put(FILES + "public/more", "more").is(507);
+        eve.delete(FILES + "public/tree/empty").is(204);
+        eve.put(FILES + "public/more", "more").is(201);
+    }
+
+    @Test
+    void an_upload_of_unknown_length_ends_at_the_limit() {
+        InputStream tooLong = new ByteArrayInputStream(random((ADDRESS_SLOTS + 1) * SLOT));
+
+        eve.stream("PUT", "/api/drive/object", tooLong).is(507);
+
+        eve.put("/api/drive/object", random((ADDRESS_SLOTS - 2) * SLOT)).is(201);
+    }
+
+    @Test
+    void unfinished_uploads_count_from_their_creation() {
+        create(eve, ADDRESS_SLOTS * SLOT).is(507);
+
+        assertThat(IntStream.range(0, 2 * ADDRESS_SLOTS).filter(i -> create(eve, 100).status() == 201))
+                .hasSize(ADDRESS_SLOTS - 1);
+    }
+
+    @Test
+    void what_an_account_stores_elsewhere_counts_against_its_quota() {
+        TestClient kim = account("kim", 4L * SLOT);
+        byte[] tooMuch = random(5 * SLOT);
+        assertThat(Stream.of(kim.put("/api/drive/object", tooMuch), kim.put(FILES + "public/kim", tooMuch),
+                create(kim, tooMuch.length), kim.put("/dtfc/kim", tooMuch)).map(Reply::status)).containsOnly(507);
+
+        kim.put(FILES + "public/kim", random(SLOT)).is(201);
+        assertThat(fill(kim)).isEqualTo(2);
+
+        await().untilAsserted(() -> assertThat(admin.get("spaces/kim").ok().number("Outside").getAsLong())
+                .isBetween(3L * SLOT, 4L * SLOT));
+        kim.put(FILES + "kim/private", random(SLOT)).is(507);
+        kim.put(FILES + "kim/private", random(SLOT / 2)).is(201);
+    }
+
+    @Test
+    void a_resumable_upload_that_becomes_a_file_counts_once() {
+        TestClient lea = account("lea", 10L * SLOT);
+        Reply upload = lea.post(TUS, random(9 * SLOT), "Tus-Resumable", "1.0.0", "Upload-Metadata", "private",
+                "Upload-Length", Integer.toString(9 * SLOT), "Content-Type", "application/offset+octet-stream")
+                .is(201);
+        create(lea, 2 * SLOT).is(507);
+
+        lea.put(FILES + "lea/large?root=" + upload.header("Object-Location").replaceAll(".*/", ""), "",
+                "Apidrive-Key", upload.header("Apidrive-Key")).is(201);
+
+        lea.delete(upload.header("Location"), "Tus-Resumable", "1.0.0").is(204);
+        assertThat(admin.get("spaces/lea").ok().number("Used")).hasValue(9L * SLOT);
+    }
+
+    @Test
+    void the_command_line_sends_a_file_above_the_own_quota_to_a_group(@TempDir Path folder) throws IOException {
+        Path token = Files.writeString(folder.resolve("token"), TestAccounts.appPassword(account("zoe", 1_000L)));
+        root.ok("POST", "/api/admin/accounts", "Name", "team", "IsGroup", true);
+        root.put("/api/admin/accounts/team/members/zoe", "").is(204);
+        Path file = Files.write(folder.resolve("large"), random((16 << 20) + 1));
+
+        Cli.Run copy = Cli.run("cp", file, "drive:@team/", "--server", node.uri(""), "--token-file", token);
+
+        assertThat(copy.code()).as(copy.toString()).isZero();
+        assertThat(admin.get("spaces/team").ok().number("Used")).hasValue(Files.size(file));
+    }
+
+    @Test
+    void only_the_first_uploader_changes_the_label_of_an_object() {
+        TestClient max = account("max", null);
+        String object = max.put("/api/drive/object?name=report.txt", "report").is(201).header("Location");
+
+        eve.put("/api/drive/object?name=report.bat", "report").is(201);
+        eve.put(FILES + "public/report.bat", "report").is(201);
+        assertThat(bob.get(object).header("Content-Disposition")).contains("report.txt");
+
+        max.put("/api/drive/object?name=final.txt", "report").is(201);
+        assertThat(bob.get(object).header("Content-Disposition")).contains("final.txt");
+    }
+
+    @Test
+    void before_the_first_account_only_direct_loopback_exceeds_a_quarter() {
+        try (TestNode fresh = TestNode.start(Map.of("slots", "60", "anonymous-share", "10"))) {
+            assertThat(fill(TestClient.of(fresh).with("X-Forwarded-For", "192.0.2.1"))).isEqualTo(15);
+            assertThat(fill(TestClient.of(fresh))).isEqualTo(2 * ADDRESS_SLOTS);
+        }
+    }
+
+    /** Sends twice as many small chunks as an address may store; returns how many were stored. */
+    static long fill(TestClient client) {
+        return succeeded(client.postBson("/api/drive/batch/store", IntStream.range(0, 2 * ADDRESS_SLOTS)
+                .mapToObj(i -> new Document().with("Data", random(8))).toArray(Document[]::new)));
+    }
+
+    private static long succeeded(Reply batch) {
+        return Format.BSON.readDocuments(batch.is(200).bytes()).stream()
+                .filter(result -> result.number("status").isEmpty()).count();
+    }
+
+    private static TestClient from(int address) {
+        return TestClient.of(node).with("X-Forwarded-For", "192.0.2." + address);
+    }
+
+    private static TestClient account(String name, Long quota) {
+        TestClient person = TestAccounts.invite(root, name);
+        admin.json("PUT", "spaces/" + name, new Document().with("Quota", quota)).is(204);
+        return person;
+    }
+
+    private static Reply create(TestClient client, int length) {
+        return client.post(TUS, "", "Tus-Resumable", "1.0.0", "Upload-Length", Integer.toString(length));
+    }
+
+    private static byte[] random(int size) {
+        byte[] bytes = new byte[size];
+        RANDOM.nextBytes(bytes);
+        return bytes;
+    }
+
+    private static boolean exists(byte[] chunk) {
+        return bob.status("GET", "/api/drive/chunk/" + Chunk.of(chunk).id()) == 200;
+    }
+}
