@@ -57,8 +57,9 @@ final class Floods implements Section {
         SpaceClient client = new SpaceClient(node.get());
         routes.prepare(client);
         client.post("registration", Map.of(), account);
-        probe(client, plan.warmUp());
-        List<Double> usual = probe(client, plan.turn()).millis().stream().map(Statistics::median).toList();
+        probe(client, signIn(client), plan.warmUp());
+        List<Double> usual =
+                probe(client, signIn(client), plan.turn()).millis().stream().map(Statistics::median).toList();
         Markdown table = new Markdown("flooded route", "answers to the flood", "sign-in, ms", "listing, ms",
                 "upload of 4 KiB, ms", "failed", "slowest, as a part of its limit", "target")
                 .row("none", "", format("%.0f", usual.get(0)), format("%.0f", usual.get(1)),
@@ -66,11 +67,11 @@ final class Floods implements Section {
         int host = 0;
         for (Map.Entry<String, Flood.Requests> route : routes.all().entrySet()) {
             if (plan.wants(name(route.getKey()))) {
-                System.err.println(name(route.getKey()));
+                Map<String, String> token = signIn(client);
                 // Each flood has a new address, because some get theirs locked out.
                 Flood flood = new Flood(client.node().port(), InetAddress.getByName("127.0.1." + ++host),
                         route.getValue());
-                Probes probes = probe(client, plan.turn());
+                Probes probes = probe(client, token, plan.turn());
                 addRow(table, route.getKey(), flood.stop(), probes, usual);
             }
         }
@@ -84,12 +85,15 @@ final class Floods implements Section {
         return "floods: " + container + ": " + route;
     }
 
-    private Probes probe(SpaceClient client, Duration time) throws IOException {
+    private Map<String, String> signIn(SpaceClient client) throws IOException {
+        String jwt = client.post("jwt", Map.of(), account).text("AccessToken").orElseThrow();
+        return Map.of("Authorization", "Bearer " + jwt);
+    }
+
+    private Probes probe(SpaceClient client, Map<String, String> token, Duration time) {
         List<List<Double>> millis = List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         int failures = 0;
         long end = System.nanoTime() + time.toNanos();
-        Map<String, String> token = Map.of("Authorization",
-                "Bearer " + client.post("jwt", Map.of(), account).text("AccessToken").orElseThrow());
         do {
             List<byte[]> requests = List.of(
                     client.request("POST", "/api/drive/jwt", Map.of(), Format.JSON_TYPE, Format.JSON.write(account)),
@@ -128,6 +132,7 @@ final class Floods implements Section {
         }
         cells.addAll(List.of(Integer.toString(probes.failures()), format("%.2f", slowest),
                 Markdown.atMost(1, probes.failures() == 0 ? slowest : Double.POSITIVE_INFINITY, "%.0f")));
+        System.err.println(String.join(" | ", cells));
         table.row(cells.toArray(String[]::new));
     }
 }

@@ -140,7 +140,7 @@ public enum Setting {
     TRANSFER_RATE("8192", "Bytes per second below which a transfer is ended "
             + "if other transfers are waiting"),
     TRANSFER_WAIT("PT1M", "How long a request waits in a queue before it gets 503, PT0S to PT1H; "
-            + "only uploads and downloads wait less than a few seconds"),
+            + "requests other than transfers wait for at least 5 seconds"),
     NETWORK("default", "Name of the network: 1 to 64 letters, digits, . _ -; nodes of other networks "
             + "are refused"),
     NETWORK_KEY_FILE("", "File with the key that all nodes of a closed network share; a new drive creates it; empty: "

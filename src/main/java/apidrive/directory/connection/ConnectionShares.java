@@ -17,7 +17,7 @@ import apidrive.common.batch.FairQueue;
  * <p>Unlike a bulkhead, this also serves a client that is gone, because its request must still clean up.
  */
 public final class ConnectionShares {
-    private static final Duration MAX_WAIT = Duration.ofMinutes(1);  // as long as a statement may take
+    private static final Duration MIN_WAIT = Duration.ofMinutes(1);  // as long as a statement may take
     private static final Duration RETRY = Duration.ofSeconds(5);
 
     private final FairQueue queue;
@@ -30,8 +30,9 @@ public final class ConnectionShares {
     }
 
     /**
-     * Runs work that uses a connection. Throws BUSY after a minute of waiting. Stops waiting when {@code isUp} is
-     * false: the work then waits for the directory, and requests must not do that one after another.
+     * Runs work that uses a connection. Throws BUSY after {@link Client#maxWait}, but not within a minute. Stops
+     * waiting when {@code isUp} is false: the work then waits for the directory, and requests must not do that one
+     * after another.
      */
     <T> T run(BooleanSupplier isUp, Supplier<T> work) {
         Optional<Client> client = Client.current();
@@ -40,7 +41,7 @@ public final class ConnectionShares {
         }
         FairQueue.Ticket ticket = queue.enter(client);
         try {
-            await(ticket, isUp);
+            await(ticket, isUp, Math.max(MIN_WAIT.toNanos(), client.get().maxWait().toNanos()));
             if (!isUp.getAsBoolean()) {
                 client.get().endTurn();
             }
@@ -52,11 +53,11 @@ public final class ConnectionShares {
         }
     }
 
-    private static void await(FairQueue.Ticket ticket, BooleanSupplier isUp) {
+    private static void await(FairQueue.Ticket ticket, BooleanSupplier isUp, long maxNanos) {
         long start = System.nanoTime();
         try {
             while (isUp.getAsBoolean() && !ticket.awaitBriefly()) {
-                if (System.nanoTime() - start > MAX_WAIT.toNanos()) {
+                if (System.nanoTime() - start > maxNanos) {
                     throw BUSY.because("too many requests are waiting for the database", RETRY);
                 }
             }
