@@ -21,7 +21,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Rows stay for a year. The actions of administrators always get a row. Apart from those, an actor gets 200 rows a
  * day each for sign-ins, refused sign-ins and changes; further ones go to the node's log. Refusing them was rejected:
- * an intruder could then keep the owner from signing in, or from revoking a token.
+ * an intruder could then keep the owner from signing in, or from revoking a token. The first 20 of each action always
+ * get a row, so that a flood of one action hides no other.
  */
 public final class Audit {
     /** The outcome of a successful action. */
@@ -30,10 +31,11 @@ public final class Audit {
     private static final int MAX_LENGTH = 500;  // characters of a subject or an outcome
 
     private static final int MAX_PER_DAY = 200;
+    private static final int MIN_PER_ACTION = 20;  // rows a day, also beyond MAX_PER_DAY
     private static final String LAST_OF_DAY = " (further actions of this kind are only in the servers' logs)";
     /** Counts nothing for the changes of an administrator. */
-    private static final String RECENT = """
-            SELECT count(*) FROM directory.audit
+    private static final String ROWS_LEFT = """
+            SELECT GREATEST(? - count(*), ? - count(*) FILTER (WHERE action = ?)) FROM directory.audit
              WHERE actor = ? AND at > now() - interval '1 day' AND outcome = ? AND starts_with(action, 'sign-') = ?
                AND (? OR EXISTS (SELECT FROM directory.account WHERE name = ? AND NOT is_administrator))""";
     private static final String DELETE_OLD = "SELECT directory.delete_old_audit_rows()";
@@ -100,14 +102,15 @@ public final class Audit {
     private static void add(Connection connection, Actor actor, String action, String subject, String outcome,
             URI server) throws SQLException {
         boolean isSignIn = action.startsWith("sign-");
-        long recent = Sql.first(connection, RECENT, row -> row.getLong(1), actor.name(), outcome, isSignIn,
-                isSignIn || actor.name().equals(Subjects.EVERYBODY), actor.name()).orElseThrow();
-        if (recent >= MAX_PER_DAY) {
+        long left = Sql.first(connection, ROWS_LEFT, row -> row.getLong(1), MAX_PER_DAY, MIN_PER_ACTION, action,
+                actor.name(), outcome, isSignIn, isSignIn || actor.name().equals(Subjects.EVERYBODY), actor.name())
+                .orElseThrow();
+        if (left <= 0) {
             LOG.info("action beyond the daily limit of the audit log {}", line(actor, action, subject, outcome));
             return;
         }
         Sql.run(connection, INSERT, actor.name(), actor.client(), action,
-                truncate(subject) + (recent == MAX_PER_DAY - 1 ? LAST_OF_DAY : ""), truncate(outcome),
+                truncate(subject) + (left == 1 ? LAST_OF_DAY : ""), truncate(outcome),
                 Objects.toString(server, null));
     }
 

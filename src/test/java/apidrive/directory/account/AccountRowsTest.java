@@ -74,6 +74,19 @@ class AccountRowsTest {
     }
 
     @Test
+    void a_flood_of_one_action_hides_no_other() {
+        runner.run(connection -> {
+            for (int i = 0; i < 230; i++) {
+                Audit.recordSuccess(connection, ADA, i < 200 ? "change-application" : "create-token", "laptop");
+            }
+            Audit.recordSuccess(connection, ADA, "change-email", "ada");
+        });
+
+        assertThat(database.texts("SELECT action || ' ' || count(*) FROM directory.audit GROUP BY action"))
+                .contains("change-application 200", "create-token 20", "change-email 1");
+    }
+
+    @Test
     void setting_what_is_set_already_adds_no_audit_row() {
         Caller owner = new Caller("ada", CLIENT, false, Optional.of(ada), Optional.empty(), List.of());
         Application application = new Application(UUID.randomUUID(), "ada", "app", Optional.empty(),
