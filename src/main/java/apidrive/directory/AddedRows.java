@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 import apidrive.common.tree.Label;
+import apidrive.directory.right.Caller;
 
 /**
  * The cost of the rows that one {@link Change} adds, by the rules of {@link RowCountJob}. {@link RowLimit} charges it
@@ -31,10 +32,12 @@ public final class AddedRows {
      * Counts many rows before they are written. Throws QUOTA_EXCEEDED unless the space has room for them, and for the
      * rows counted so far.
      */
-    public void requireRoom(Connection connection, String space, long rows, long textBytes) throws SQLException {
+    public void requireRoom(Connection connection, String space, Caller caller, long rows, long textBytes)
+            throws SQLException {
         bytes += rows * RowUsage.ROW_BYTES + textBytes;
-        RowUsage usage = RowUsage.find(connection, space);
-        if (usage.bytes() + bytes > usage.limit()) {
+        RowUsage after = RowUsage.find(connection, space).plus(bytes);
+        after.requireOwnerFrom(RowUsage.OTHERS_ADD, connection, space, caller);
+        if (after.isFull()) {
             throw RowUsage.exceeded();
         }
     }

@@ -105,6 +105,7 @@ public final class Directory {
                 condition.require(Optional.empty());
             }
             LockRows.requireWritable(connection, found.space(), found.isVisible() ? path : path.parent(), caller);
+            rowLimit.requireRoom(connection, path.space(), caller);
             return found.rights().has(Right.SEE) && !caller.isLink() ? Spaces.remainingQuota(connection, path.space())
                     : Spaces.quotaBound(connection, path.space());
         });

@@ -129,7 +129,7 @@ final class FolderRows {
         }
         requirePathsFit(change.connection(), source.space(), source.last(), source.path(), to);
         long rights = caller.uploader(to) == null ? 0 : size.entries();
-        change.rows().requireRoom(change.connection(), to.space(), size.entries() + size.files() + rights,
+        change.rows().requireRoom(change.connection(), to.space(), caller, size.entries() + size.files() + rights,
                 size.textBytes());
         Sql.run(change.connection(), COPY, source.space(), source.last(), source.space(), folder.space(),
                 folder.last(), to.key(), change.now(), caller.uploader(to), caller.ownerId(to),

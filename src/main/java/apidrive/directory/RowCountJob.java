@@ -26,13 +26,15 @@ public final class RowCountJob implements Job {
     private static final int PAUSE_FACTOR = 4;
     private static final int SHORT_REST_FACTOR = 20;
     private static final int LONG_REST_FACTOR = 1_000;
+    private static final Duration MAX_COUNT = Duration.ofHours(1);  // other statements end after a minute
 
+    /** A count is urgent once the added bytes have taken half of the room that was left for links and shares. */
     private static final String CANDIDATES = """
             SELECT space, account IS NULL, counted + added >= row_limit * 0.75, is_urgent
               FROM directory.space JOIN directory.row_usage USING (space),
-                   LATERAL (SELECT added > counted / 8 + 1e6 OR counted + added >= row_limit * 0.9 AS is_urgent) AS a
-             WHERE is_urgent OR counted + added > row_limit / 16""";
-    private static final String NO_TIMEOUT = "SET LOCAL statement_timeout = 0";
+                   LATERAL (SELECT added > counted / 8 + 1e6 OR counted + 2 * added >= row_limit * %s) AS a (is_urgent)
+             WHERE is_urgent OR counted + added > row_limit / 16""".formatted(RowUsage.OTHERS_ADD);
+    private static final String LONG_TIMEOUT = "SET LOCAL statement_timeout = " + MAX_COUNT.toMillis();
     /**
      * Reads the reported bytes in the same snapshot as the rows. The pieces after the first stripe of a content do
      * not count, because the quota limits them.
@@ -105,20 +107,36 @@ public final class RowCountJob implements Job {
         }
         Candidate space = due.get();
         long start = System.nanoTime();
-        database.inTransactionByIndex(connection -> count(connection, space, now));
-        Duration took = Duration.ofNanos(System.nanoTime() - start);
-        lastCounts.put(space.space(), new LastCount(now, took));
-        return took.multipliedBy(PAUSE_FACTOR);
+        try {
+            database.inTransactionByIndex(connection -> countWithLongTimeout(connection, space, now));
+        } finally {  // a space whose count fails must not come first again, or no other space is counted
+            lastCounts.put(space.space(), new LastCount(now, Duration.ofNanos(System.nanoTime() - start)));
+        }
+        return lastCounts.get(space.space()).took().multipliedBy(PAUSE_FACTOR);
     }
 
     private Instant nextAt(Candidate space) {
         return lastCounts.getOrDefault(space.space(), LastCount.NEVER).nextAt(space.isUrgent());
     }
 
+    /** The socket has a timeout too. If it ended first, the statement would go on without a client. */
+    private static boolean countWithLongTimeout(Connection connection, Candidate candidate, Instant now)
+            throws SQLException {
+        Sql.run(connection, LONG_TIMEOUT);
+        int usual = connection.getNetworkTimeout();
+        connection.setNetworkTimeout(Runnable::run, (int) MAX_COUNT.toMillis());
+        try {
+            return count(connection, candidate, now);
+        } finally {
+            if (!connection.isClosed()) {
+                connection.setNetworkTimeout(Runnable::run, usual);
+            }
+        }
+    }
+
     /** Returns false if the space has been deleted. */
     private static boolean count(Connection connection, Candidate candidate, Instant now) throws SQLException {
         int space = candidate.space();
-        Sql.run(connection, NO_TIMEOUT);
         if (candidate.isTight()) {
             ChangeTable.shorten(connection, space, candidate.isPublic(), now);
         }

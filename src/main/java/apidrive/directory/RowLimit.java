@@ -1,5 +1,8 @@
 package apidrive.directory;
 
+import apidrive.common.problem.ProblemException;
+import apidrive.directory.right.Caller;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,19 +12,23 @@ import java.util.concurrent.atomic.AtomicLong;
  * Refuses changes that add rows to a space whose rows have reached their limit. Thread-safe.
  *
  * <p>A node adds up the cost of its changes in memory, and reports it to the space's {@link RowUsage} in steps. So
- * about one write in fifty runs a statement here, and writers do not queue for one row. While a space is full, each
- * change reports. So each node exceeds the limit by at most a few steps.
+ * about one write in fifty runs a statement here, and writers do not queue for one row. While a space is nearly full,
+ * each change reports. So each node exceeds the limit by at most a few steps.
  *
  * <p>A full space still allows deletions, although they add rows to the log. Those that could be repeated without end
  * use a reserve, and stop at twice the limit.
+ *
+ * <p>The owner cannot delete the log. So links, recipients and limited credentials stop before the limit: otherwise
+ * they could fill the log, and keep the owner from writing for 30 days.
  */
 final class RowLimit {
     private static final long STEP_BYTES = 64 * 1024;
     private static final int WITH_RESERVE = 2;  // times the limit
+    private static final double OTHERS_DELETE = 0.95;  // of the limit; deletions also add to the log
 
     private static final class Meter {
         private final AtomicLong unreported = new AtomicLong();
-        private volatile boolean hasRoom;  // as of the last report
+        private volatile boolean hasRoom;  // for every caller, as of the last report
     }
 
     private final Map<String, Meter> meters = new ConcurrentHashMap<>();
@@ -39,20 +46,34 @@ final class RowLimit {
             return;
         }
         RowUsage after = RowUsage.add(change.connection(), space, earlier + bytes);
-        meter.hasRoom = !after.isFull();
-        // A small change may cross the limit. Otherwise a space would never be full, and refuse no upload early.
-        if (!isAllowed(change, action, after.bytes() - Math.min(bytes, STEP_BYTES), after.limit())) {
+        meter.hasRoom = !after.hasReached(RowUsage.OTHERS_ADD);
+        try {
+            // A small change may cross the limit. Otherwise a space would never be full, and refuse no upload early.
+            require(change, space, action, after.plus(-Math.min(bytes, STEP_BYTES)));
+        } catch (ProblemException e) {
             meter.unreported.addAndGet(earlier);
-            throw RowUsage.exceeded();
+            throw e;
         }
     }
 
-    private static boolean isAllowed(Change change, Action action, long bytes, long limit) {
-        return switch (action) {
-            case TRASH, DELETE, PURGE -> !change.rows().needsReserve() || change.caller().isAdministrator()
-                    || bytes < WITH_RESERVE * limit;
-            case RESTORE -> bytes < WITH_RESERVE * limit;
-            default -> bytes < limit;
-        };
+    /** Refuses an upload before its bytes arrive. Runs no statement unless the space was nearly full. */
+    void requireRoom(Connection connection, String space, Caller caller) throws SQLException {
+        Meter meter = meters.get(space);
+        if (meter != null && !meter.hasRoom) {
+            RowUsage.find(connection, space).plus(meter.unreported.get())
+                    .requireOwnerFrom(RowUsage.OTHERS_ADD, connection, space, caller);
+        }
+    }
+
+    private static void require(Change change, String space, Action action, RowUsage usage) throws SQLException {
+        boolean isDeletion = action == Action.TRASH || action == Action.DELETE || action == Action.PURGE;
+        usage.requireOwnerFrom(isDeletion ? OTHERS_DELETE : RowUsage.OTHERS_ADD, change.connection(), space,
+                change.caller());
+        if (isDeletion && (!change.rows().needsReserve() || change.caller().isAdministrator())) {
+            return;
+        }
+        if (usage.hasReached(isDeletion || action == Action.RESTORE ? WITH_RESERVE : 1)) {
+            throw RowUsage.exceeded();
+        }
     }
 }

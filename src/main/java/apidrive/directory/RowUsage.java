@@ -8,6 +8,7 @@ import java.sql.SQLException;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Sql;
+import apidrive.directory.right.Caller;
 
 /**
  * The bytes that the rows of a space take in the directory, and their limit. {@code bytes} is an estimate: the last
@@ -19,6 +20,8 @@ public record RowUsage(long bytes, long limit) {
     static final int ROW_BYTES = 256;
     /** The name of an entry is also stored in lower case, and in an index. */
     static final int NAME_COPIES = 3;
+    /** The part of the limit of a private space up to which callers other than its owner may add rows. */
+    static final double OTHERS_ADD = 0.9;
     /** The columns that {@link #of} reads, for a query on {@code directory.space LEFT JOIN directory.row_usage}. */
     public static final String COLUMNS = "COALESCE(counted + added, 0) AS row_bytes, row_limit";
 
@@ -30,6 +33,10 @@ public record RowUsage(long bytes, long limit) {
                 ON CONFLICT (space) DO UPDATE SET added = old.added + excluded.added
             RETURNING counted + added AS row_bytes,
                       (SELECT row_limit FROM directory.space WHERE space.space = old.space)""";
+    private static final String OWNED = """
+            SELECT FROM directory.space WHERE name = ? AND (account IS NULL OR 'account ' || account = ANY (?))""";
+    private static final String TOO_MANY = "the space has too many files, folders, versions and shares, or too many "
+            + "changes in the last 30 days; ";
 
     public static RowUsage of(ResultSet row) throws SQLException {
         return new RowUsage(row.getLong("row_bytes"), row.getLong("row_limit"));
@@ -46,12 +53,31 @@ public record RowUsage(long bytes, long limit) {
 
     /** The error has no figures, because it also reaches the users of links. */
     static ProblemException exceeded() {
-        return QUOTA_EXCEEDED.because("the space has too many files, folders, versions and shares, or too many "
-                + "changes in the last 30 days; delete files and empty the trash, or ask an administrator for a "
+        return QUOTA_EXCEEDED.because(TOO_MANY + "delete files and empty the trash, or ask an administrator for a "
                 + "larger quota");
+    }
+
+    RowUsage plus(long added) {
+        return new RowUsage(bytes + added, limit);
     }
 
     boolean isFull() {
         return bytes >= limit;
+    }
+
+    boolean hasReached(double partOfLimit) {
+        return bytes >= partOfLimit * limit;
+    }
+
+    /**
+     * Throws QUOTA_EXCEEDED if a private space has reached this part of its limit, unless the caller is its owner, a
+     * member of its group or an administrator. A limited credential is none of these.
+     */
+    void requireOwnerFrom(double partOfLimit, Connection connection, String space, Caller caller) throws SQLException {
+        if (hasReached(partOfLimit) && !caller.isAdministrator()
+                && Sql.first(connection, OWNED, row -> true, space, caller.subjects(connection)).isEmpty()) {
+            throw QUOTA_EXCEEDED.because(TOO_MANY + "links, shares and limited credentials can write again when its "
+                    + "owner has deleted files and emptied the trash, or has a larger quota");
+        }
     }
 }

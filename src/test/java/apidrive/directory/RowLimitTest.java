@@ -20,6 +20,7 @@ import apidrive.cluster.replication.SmallNetwork;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.PageLimit;
+import apidrive.common.sql.SqlFailure;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
@@ -197,6 +198,50 @@ class RowLimitTest {
     }
 
     @Test
+    void a_recipient_that_floods_the_log_leaves_room_for_the_owner() {
+        Caller guest = guest(Right.values());
+        FilePath file = put("bucket/" + noise(1_000));
+        FilePath renamed = path("bucket/" + noise(1_000));
+        FilePath deleted = put("bucket/deleted");
+        setCounted(LIMIT * 9 / 10 - 2 * STEP);
+
+        repeatUntilRefused(i -> directory.move(i % 2 == 0 ? file : renamed, i % 2 == 0 ? renamed : file, guest,
+                Precondition.NONE, false));
+
+        assertThat(database.number(BYTES)).isLessThan(LIMIT * 9 / 10 + STEP);
+        assertRefused(() -> directory.requirePut(path("bucket/new"), guest, Precondition.NONE));
+        trash.add(deleted, guest, Precondition.NONE);
+        setCounted(LIMIT * 95 / 100);
+        directory.requirePut(path("bucket/own"), ada, Precondition.NONE);
+        FilePath own = put("bucket/own");
+        assertRefused(() -> trash.add(own, guest, Precondition.NONE));
+    }
+
+    @Test
+    void only_the_owner_may_copy_into_the_last_tenth() {
+        Caller guest = guest(Right.values());
+        FilePath folder = put("bucket/folder/file").parent();
+        setCounted(LIMIT * 9 / 10 - 500);
+
+        assertRefused(() -> directory.copy(folder, Optional.empty(), path("bucket/copy/"), guest, Precondition.NONE,
+                false));
+        directory.copy(folder, Optional.empty(), path("bucket/copy/"), ada, Precondition.NONE, false);
+    }
+
+    @Test
+    void a_count_that_fails_does_not_hold_up_other_spaces() {
+        database.execute("""
+                INSERT INTO directory.row_usage (space, added) SELECT space, 0 FROM directory.space WHERE name = 'sos';
+                UPDATE directory.row_usage SET added = 2000000;
+                ALTER TABLE directory.row_usage ADD CONSTRAINT fails CHECK (added > 0)""");
+        RowCountJob job = new RowCountJob(runner);
+        assertThatThrownBy(() -> job.step(now)).isInstanceOf(SqlFailure.class);
+        assertThatThrownBy(() -> job.step(now)).isInstanceOf(SqlFailure.class);
+
+        assertThat(job.step(now)).as("both spaces have had their turn").isPositive();
+    }
+
+    @Test
     void a_larger_quota_lifts_the_limit_at_once() {
         setCounted(LIMIT);
         repeatUntilRefused(i -> put(noise(1_000)));
@@ -254,9 +299,7 @@ class RowLimitTest {
     @Test
     void a_writer_without_the_right_to_delete_pushes_no_version_out() {
         keys.put(KEY, ada, draft(Map.of("by", "ada")), NO_TAGS, Precondition.NONE);
-        new Shares(directory, runner, new MasterKey(new byte[32])).create(new Shares.Grant(path("bucket/"),
-                new Rights(Set.of(Right.SEE, Right.CHANGE)), Optional.empty()), "everybody", ada);
-        Caller guest = Caller.ofSubject("guest", "127.0.0.1/32", "everybody");
+        Caller guest = guest(Right.SEE, Right.CHANGE);
 
         for (int i = 0; i < 12; i++) {
             directory.put(KEY.path(), guest, Precondition.NONE, draft(Map.of()));
@@ -267,6 +310,13 @@ class RowLimitTest {
         assertThat(database.number("SELECT count(*) FROM directory.version")).isEqualTo(26);
         IntStream.range(0, 9).forEach(i -> put("bucket/key"));
         assertThat(database.number("SELECT count(*) FROM directory.version")).isEqualTo(10);
+    }
+
+    /** Shares the bucket with everybody, and returns a caller without an account. */
+    private Caller guest(Right... rights) {
+        new Shares(directory, runner, new MasterKey(new byte[32])).create(
+                new Shares.Grant(path("bucket/"), new Rights(Set.of(rights)), Optional.empty()), "everybody", ada);
+        return Caller.ofSubject("guest", "127.0.0.1/32", "everybody");
     }
 
     private Directory newNode() {

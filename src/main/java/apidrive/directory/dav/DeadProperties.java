@@ -114,7 +114,7 @@ public final class DeadProperties {
         Object[] pair = {original.space(), original.last(), copy.space(), copy.last()};
         Optional<Size> size = Sql.first(connection, SIZE, row -> new Size(row.getLong(1), row.getLong(2)), pair);
         if (size.isPresent()) {
-            change.rows().requireRoom(connection, to.space(), size.get().rows(), size.get().bytes());
+            change.rows().requireRoom(connection, to.space(), change.caller(), size.get().rows(), size.get().bytes());
             Sql.run(connection, COPY, pair);
         }
     }

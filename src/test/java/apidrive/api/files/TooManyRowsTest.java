@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.api.s3.TestS3;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
 
 /** What clients see when the rows of their space reach the limit. */
 @TestMethodOrder(MethodOrderer.MethodName.class)
@@ -49,7 +51,15 @@ class TooManyRowsTest {
 
         assertThat(alice.post(FILES + "alice/many/?copy=more").is(507).text()).contains("empty the trash");
 
-        addFiles(2_000);
+        addFiles(1_200);  // 93 % of the limit
+        try (S3Client limited = s3.limitedClient("Access", "add")) {
+            assertThatThrownBy(() -> IntStream.range(0, 50).forEach(i ->
+                    limited.putObject(put -> put.bucket(bucket).key(noise()), RequestBody.empty())))
+                    .hasMessageContaining("limited credentials");
+        }
+        assertThat(alice.write(FILES + "alice/own", "")).isEqualTo(201);
+
+        addFiles(800);
         assertThat(alice.write(FILES + "alice/a", "")).isEqualTo(507);
         Awaitility.await().until(() -> dav.status("MKCOL", "/dav/alice/" + noise()) == 507);
         assertThatThrownBy(() -> s3.client().putObject(put -> put.bucket(bucket).key("a"), RequestBody.empty()))

@@ -40,7 +40,7 @@ public final class TestS3 implements AutoCloseable {
     }
 
     /** Returns a client with a new key; {@code limit} are members of its request. The caller closes it. */
-    S3Client limitedClient(Object... limit) {
+    public S3Client limitedClient(Object... limit) {
         String secret = credential(person, "access-key", limit);
         return client(node, AwsBasicCredentials.create(TokenText.parse(secret).orElseThrow().id().toString(), secret));
     }
