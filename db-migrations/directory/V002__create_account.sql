@@ -60,6 +60,7 @@ CREATE TABLE directory.credential (
         CHECK (kind IN ('password', 'token', 'app-password', 'access-key', 'link', 'grant')),
     name        text        NOT NULL CHECK (length(name) BETWEEN 1 AND 64),
     hash        text        NOT NULL,
+    old_hash    text,
     administers boolean     NOT NULL,
     created_at  timestamptz NOT NULL DEFAULT now(),
     used_at     timestamptz,
@@ -95,6 +96,7 @@ COMMENT ON COLUMN directory.credential.kind IS
 COMMENT ON COLUMN directory.credential.name IS 'What the credential is used for';
 COMMENT ON COLUMN directory.credential.hash IS
     'Argon2id (RFC 9106) in PHC string format for a password; SHA-256 for a random 256-bit secret';
+COMMENT ON COLUMN directory.credential.old_hash IS 'Hash of the previous secret of a grant, whose reuse ends the grant';
 COMMENT ON COLUMN directory.credential.encrypted_secret IS
     'Secret of an access key, encrypted with the master key (JWE); needed to check S3 signatures';
 COMMENT ON COLUMN directory.credential.administers IS
@@ -114,6 +116,7 @@ COMMENT ON COLUMN directory.credential.folder_entry IS
 CREATE TABLE directory.session (
     id         uuid        NOT NULL PRIMARY KEY,
     hash       text        NOT NULL,
+    old_hash   text,
     kind       text        NOT NULL CHECK (kind IN ('browser', 'program', 'key')),
     account    uuid        REFERENCES directory.account ON DELETE CASCADE,
     credential uuid        REFERENCES directory.credential ON DELETE CASCADE,
@@ -133,6 +136,7 @@ CREATE INDEX session_by_credential ON directory.session (credential);
 COMMENT ON TABLE directory.session IS 'One row per browser or program that is signed in';
 COMMENT ON COLUMN directory.session.id IS 'Random id; the first part of the cookie or refresh token';
 COMMENT ON COLUMN directory.session.hash IS 'SHA-256 of the secret in the cookie, or in the newest refresh token';
+COMMENT ON COLUMN directory.session.old_hash IS 'SHA-256 of the previous refresh token, whose reuse ends the session';
 COMMENT ON COLUMN directory.session.kind IS
     'A browser has a cookie, a program has a refresh token; a key is sent as a cookie or as a token';
 COMMENT ON COLUMN directory.session.account IS

@@ -17,8 +17,9 @@ import apidrive.directory.secret.TokenText;
 
 /**
  * The access that people give applications. A grant is a credential with a single-use secret: first the authorization
- * code, then each refresh token. A wrong secret may be a replay of a stolen one, so it revokes the grant (RFC 6749
- * §4.1.2, RFC 9700 §4.14.2). Access tokens are JWTs that name their grant. Thread-safe.
+ * code, then each refresh token. The previous secret may be a replay of a stolen one, so it revokes the grant (RFC
+ * 6749 §4.1.2, RFC 9700 §4.14.2), and so does any failed exchange of the code. Other wrong secrets do not, because
+ * access tokens are JWTs that name their grant. Thread-safe.
  */
 public final class Grants {
     private static final Duration CODE_LIFETIME = Duration.ofMinutes(1);
@@ -41,9 +42,10 @@ public final class Grants {
             JOIN directory.account AS owner ON owner.account = application.owner
             WHERE credential.id = ? AND ends_at > now() AND NOT person.is_disabled AND NOT owner.is_disabled""";
     private static final String ROTATE = """
-            UPDATE directory.credential SET hash = ?, used_at = now(), ends_at = now() + ?::interval
+            UPDATE directory.credential SET old_hash = hash, hash = ?, used_at = now(), ends_at = now() + ?::interval
             WHERE id = ? AND hash = ?""";
-    private static final String DELETE = "DELETE FROM directory.credential WHERE id = ?";
+    private static final String DELETE_REPLAYED =
+            "DELETE FROM directory.credential WHERE id = ? AND (old_hash IS NULL OR old_hash = ?)";
 
     /** A valid grant. Its identity has no session and is never an administrator. Scopes are separated by spaces. */
     public record Grant(UUID id, Identity identity, UUID application, String scope, String hash, Instant endsAt) {
@@ -118,7 +120,7 @@ public final class Grants {
         return find(id).filter(grant -> grant.application().equals(application.id()))
                 .flatMap(grant -> database.inTransaction(connection -> {
                     if (Sql.run(connection, ROTATE, next.hash(), REFRESH_LIFETIME.toString(), id, hash) == 0) {
-                        Sql.run(connection, DELETE, id);
+                        Sql.run(connection, DELETE_REPLAYED, id, hash);
                         return Optional.empty();
                     }
                     Document claims = new Document().with("sub", grant.identity().name()).with("grant", id.toString())

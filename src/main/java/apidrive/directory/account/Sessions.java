@@ -50,7 +50,8 @@ public final class Sessions {
     private static final String USE = """
             UPDATE directory.session SET used_at = now() WHERE id = ? AND used_at < now() - interval '1 minute'""";
     private static final String ROTATE = """
-            UPDATE directory.session SET hash = ?, used_at = now() WHERE id = ? AND hash = ?""";
+            UPDATE directory.session SET old_hash = hash, hash = ?, used_at = now() WHERE id = ? AND hash = ?""";
+    private static final String DELETE_REPLAYED = "DELETE FROM directory.session WHERE id = ? AND old_hash = ?";
     private static final String DELETE = """
             DELETE FROM directory.session WHERE id = ? AND account IS NOT DISTINCT FROM ?::uuid""";
     private static final String DELETE_ALL = "DELETE FROM directory.session WHERE account = ?";
@@ -145,8 +146,8 @@ public final class Sessions {
     }
 
     /**
-     * Replaces a refresh token with a new one; empty if it is not valid. Reusing a token ends its session, because
-     * the token may be stolen (RFC 9700 §4.14.2).
+     * Replaces a refresh token with a new one; empty if it is not valid. Reusing the previous token ends the session,
+     * because it may be stolen (RFC 9700 §4.14.2). Other wrong tokens do not: every JWT shows the session's id.
      */
     public Optional<Opened> refresh(String text) {
         Optional<TokenText> old = TokenText.parse(text);
@@ -156,7 +157,7 @@ public final class Sessions {
                     if (Sql.run(connection, ROTATE, next.hash(), session.id(), old.get().hash()) == 1) {
                         return Optional.of(new Opened(session.identity(), next));
                     }
-                    Sql.run(connection, DELETE, session.id(), session.identity().requireAccount());
+                    Sql.run(connection, DELETE_REPLAYED, session.id(), old.get().hash());
                     return Optional.empty();
                 }));
     }

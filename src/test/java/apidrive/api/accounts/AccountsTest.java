@@ -24,6 +24,8 @@ import apidrive.common.config.KeyFile;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.secret.MasterKey;
+import apidrive.directory.secret.Secret;
+import apidrive.directory.secret.TokenText;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
@@ -153,6 +155,18 @@ class AccountsTest {
                 .isEqualTo(401);
         assertThat(stranger.json("POST", "/api/drive/jwt", "RefreshToken", first).status()).isEqualTo(401);
         assertThat(account(program)).isEqualTo(401);
+    }
+
+    @Test
+    void a_wrong_refresh_token_does_not_end_the_session() {
+        invite(admin, "joy");
+        String token = jwt("Name", "joy", "Password", PASSWORD).text("RefreshToken").orElseThrow();
+        String guess = new TokenText(TokenText.parse(token).orElseThrow().id(), Secret.random()).text();
+
+        assertThat(stranger.json("POST", "/api/drive/jwt", "RefreshToken", guess).status()).isEqualTo(401);
+        String next = jwt("RefreshToken", token).text("RefreshToken").orElseThrow();
+        assertThat(stranger.json("POST", "/api/drive/jwt", "RefreshToken", guess).status()).isEqualTo(401);
+        assertThat(jwt("RefreshToken", next).text("AccessToken")).isPresent();
     }
 
     @Test

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
+import apidrive.directory.secret.Secret;
+import apidrive.directory.secret.TokenText;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -104,6 +106,15 @@ class OAuthTest {
         assertThat(concurrently(4, i -> sendForm(app, "POST", "/oauth2/token/", "grant_type", "refresh_token",
                 "refresh_token", tokens.get("refresh_token")).status())).containsExactlyInAnyOrder(200, 400, 400, 400);
         expect(client(tokens), 401, ME);
+    }
+
+    @Test
+    void a_wrong_refresh_token_does_not_revoke_the_grant() {
+        String token = redeem(200, consent()).get("refresh_token");
+        String guess = new TokenText(TokenText.parse(token).orElseThrow().id(), Secret.random()).text();
+
+        expect(app, 400, TOKEN, "grant_type", "refresh_token", "refresh_token", guess);
+        expect(app, 200, TOKEN, "grant_type", "refresh_token", "refresh_token", token);
     }
 
     @Test
