@@ -1,5 +1,5 @@
--- The directory itself, the nodes that use it, and the lock of its jobs. No statement on this schema touches the tables
--- of a node, so the directory can be in a database of its own.
+-- The directory itself, the nodes that use it, and the lock of its jobs. No statement on this schema touches the
+-- tables of a node, so the directory can be in a database of its own.
 
 CREATE TABLE directory.identity (
     only_one      boolean     NOT NULL PRIMARY KEY DEFAULT true CHECK (only_one),
@@ -10,18 +10,21 @@ CREATE TABLE directory.identity (
     created_at    timestamptz NOT NULL DEFAULT now()
 );
 
-COMMENT ON TABLE directory.identity IS 'One row, written by the node that creates the drive: the identity of the directory';
+COMMENT ON TABLE directory.identity IS
+    'One row, written by the node that creates the drive: the identity of the directory';
 COMMENT ON COLUMN directory.identity.only_one IS 'Always true, so that the table has at most one row';
 COMMENT ON COLUMN directory.identity.id IS 'Id of the directory: a hash of its public key';
 COMMENT ON COLUMN directory.identity.encrypted_key IS
-    'Ed25519 key that signs releases, encrypted with the master key; a node that cannot decrypt it has another master key';
-COMMENT ON COLUMN directory.identity.epoch IS 'Raised when the directory is restored or adopted; nodes refuse older epochs';
+    'Ed25519 key that signs releases, encrypted with the master key; a node that cannot decrypt it has another one';
+COMMENT ON COLUMN directory.identity.epoch IS
+    'Raised when the directory is restored or adopted; nodes refuse older epochs';
 COMMENT ON COLUMN directory.identity.is_behind IS
     'Whether a node remembers a later state; then no node uses the directory until an operator adopts it';
 COMMENT ON COLUMN directory.identity.created_at IS 'When the drive was created';
 
 CREATE TABLE directory.join_token (
     hash           text        NOT NULL PRIMARY KEY,
+    id             uuid        NOT NULL DEFAULT gen_random_uuid(),
     is_for_storage boolean     NOT NULL,
     ends_at        timestamptz NOT NULL,
     used_by        uuid
@@ -29,6 +32,7 @@ CREATE TABLE directory.join_token (
 
 COMMENT ON TABLE directory.join_token IS 'One row per token with which a node fetches the keys of the drive';
 COMMENT ON COLUMN directory.join_token.hash IS 'SHA-256 of the token''s id and of the keys that the drive had then';
+COMMENT ON COLUMN directory.join_token.id IS 'Random id, by which the table origin names the token';
 COMMENT ON COLUMN directory.join_token.is_for_storage IS 'Whether the token yields only the network key';
 COMMENT ON COLUMN directory.join_token.ends_at IS 'When the token expires unless it has been used';
 COMMENT ON COLUMN directory.join_token.used_by IS 'Id of the node that has used the token; null: none yet';
@@ -111,10 +115,12 @@ CREATE TABLE directory.backup_restore (
     items    bigint  NOT NULL DEFAULT 0
 );
 
-COMMENT ON TABLE directory.backup_restore IS 'One row while a backup is being restored; no node uses the directory then';
+COMMENT ON TABLE directory.backup_restore IS
+    'One row while a backup is being restored; no node uses the directory then';
 COMMENT ON COLUMN directory.backup_restore.only_one IS 'Always true, so that the table has at most one row';
 COMMENT ON COLUMN directory.backup_restore.dump IS 'SHA-256 of the dump that was loaded; it names the restore point';
-COMMENT ON COLUMN directory.backup_restore.items IS 'Contents, parts, objects and uploads whose chunks are stored again';
+COMMENT ON COLUMN directory.backup_restore.items IS
+    'Contents, parts, objects and uploads whose chunks are stored again';
 
 COMMENT ON TABLE directory.flyway_schema_history IS 'One row per migration of this schema; written by Flyway';
 COMMENT ON COLUMN directory.flyway_schema_history.installed_rank IS 'Position in the order in which migrations ran';

@@ -9,6 +9,7 @@ CREATE TABLE directory.account (
     is_administrator boolean          NOT NULL,
     is_disabled      boolean          NOT NULL DEFAULT false,
     created_at       timestamptz      NOT NULL DEFAULT now(),
+    reset_at         timestamptz,
     CHECK (NOT is_group OR NOT (is_administrator OR is_disabled))
 );
 
@@ -21,6 +22,7 @@ COMMENT ON COLUMN directory.account.is_group IS 'Whether this is a group, which 
 COMMENT ON COLUMN directory.account.is_administrator IS 'Whether the account may do everything';
 COMMENT ON COLUMN directory.account.is_disabled IS 'Whether its credentials and the links that it created are refused';
 COMMENT ON COLUMN directory.account.created_at IS 'When the account was created';
+COMMENT ON COLUMN directory.account.reset_at IS 'When all its credentials were last ended; null: never';
 
 CREATE TABLE directory.membership (
     member   uuid NOT NULL REFERENCES directory.account ON DELETE CASCADE,
@@ -40,7 +42,8 @@ CREATE TABLE directory.application (
     owner         uuid   NOT NULL REFERENCES directory.account ON DELETE CASCADE,
     name          text   NOT NULL CHECK (length(name) BETWEEN 1 AND 64),
     hash          text,
-    redirect_uris text[] NOT NULL
+    redirect_uris text[] NOT NULL,
+    is_suspended  boolean NOT NULL DEFAULT false
 );
 
 -- Lists the applications of an account.
@@ -52,6 +55,7 @@ COMMENT ON COLUMN directory.application.owner IS 'Account that registered the ap
 COMMENT ON COLUMN directory.application.name IS 'Name on the consent page';
 COMMENT ON COLUMN directory.application.hash IS 'SHA-256 of the client_secret; null: a public client';
 COMMENT ON COLUMN directory.application.redirect_uris IS 'The only URIs that get authorization codes';
+COMMENT ON COLUMN directory.application.is_suspended IS 'Whether it is refused until its owner has reviewed it';
 
 CREATE TABLE directory.credential (
     id          uuid        NOT NULL PRIMARY KEY,
@@ -62,6 +66,7 @@ CREATE TABLE directory.credential (
     hash        text        NOT NULL,
     old_hash    text,
     administers boolean     NOT NULL,
+    is_suspended boolean    NOT NULL DEFAULT false,
     created_at  timestamptz NOT NULL DEFAULT now(),
     used_at     timestamptz,
     ends_at     timestamptz,
@@ -96,11 +101,14 @@ COMMENT ON COLUMN directory.credential.kind IS
 COMMENT ON COLUMN directory.credential.name IS 'What the credential is used for';
 COMMENT ON COLUMN directory.credential.hash IS
     'Argon2id (RFC 9106) in PHC string format for a password; SHA-256 for a random 256-bit secret';
-COMMENT ON COLUMN directory.credential.old_hash IS 'Hash of the previous secret of a grant, whose reuse ends the grant';
+COMMENT ON COLUMN directory.credential.old_hash IS
+    'Hash of the previous secret of a grant, whose reuse ends the grant';
 COMMENT ON COLUMN directory.credential.encrypted_secret IS
     'Secret of an access key, encrypted with the master key (JWE); needed to check S3 signatures';
 COMMENT ON COLUMN directory.credential.administers IS
     'Whether it allows administration; its account, if any, must also be an administrator';
+COMMENT ON COLUMN directory.credential.is_suspended IS
+    'Whether it is refused until the administrator who created it has reviewed it';
 COMMENT ON COLUMN directory.credential.created_at IS 'When the credential was created';
 COMMENT ON COLUMN directory.credential.used_at IS 'Last use, to the minute; null: not used yet';
 COMMENT ON COLUMN directory.credential.ends_at IS 'When the credential stops working; null: never';
@@ -120,6 +128,7 @@ CREATE TABLE directory.session (
     kind       text        NOT NULL CHECK (kind IN ('browser', 'program', 'key')),
     account    uuid        REFERENCES directory.account ON DELETE CASCADE,
     credential uuid        REFERENCES directory.credential ON DELETE CASCADE,
+    creator    uuid        REFERENCES directory.account ON DELETE SET NULL,
     name       text        NOT NULL,
     client     cidr        NOT NULL,
     user_agent text        NOT NULL,
@@ -132,6 +141,7 @@ CREATE TABLE directory.session (
 -- Find the sessions of an account, and those to delete when their credential is deleted.
 CREATE INDEX session_by_account ON directory.session (account);
 CREATE INDEX session_by_credential ON directory.session (credential);
+CREATE INDEX session_by_creator ON directory.session (creator) WHERE creator IS NOT NULL;
 
 COMMENT ON TABLE directory.session IS 'One row per browser or program that is signed in';
 COMMENT ON COLUMN directory.session.id IS 'Random id; the first part of the cookie or refresh token';
@@ -142,6 +152,8 @@ COMMENT ON COLUMN directory.session.kind IS
 COMMENT ON COLUMN directory.session.account IS
     'Account that signed in; null: an administrator with a token or link of this node';
 COMMENT ON COLUMN directory.session.credential IS 'Password or token that was used to sign in; null: a link';
+COMMENT ON COLUMN directory.session.creator IS
+    'Account that created the token or link which opened this session without an account; its reset ends the session';
 COMMENT ON COLUMN directory.session.name IS 'Name of the account, token or link';
 COMMENT ON COLUMN directory.session.client IS 'Address from which the client signed in; for IPv6 its /64 network';
 COMMENT ON COLUMN directory.session.user_agent IS 'The client''s User-Agent header';

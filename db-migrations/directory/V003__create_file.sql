@@ -243,7 +243,8 @@ CREATE TABLE directory.share (
     max_downloads integer          CHECK (max_downloads > 0),
     downloads     bigint           NOT NULL DEFAULT 0 CHECK (downloads BETWEEN 0 AND max_downloads),
     PRIMARY KEY (space, entry, subject),
-    FOREIGN KEY (space, entry, subject) REFERENCES directory.right ON DELETE CASCADE
+    UNIQUE (space, id),
+    FOREIGN KEY (space, entry, subject) REFERENCES directory.right ON UPDATE CASCADE ON DELETE CASCADE
 );
 
 -- Find a share by its id, a link by its secret, and the shares that an account has received or created.

@@ -12,6 +12,7 @@ CREATE TABLE directory.store (
     settings       jsonb            NOT NULL DEFAULT '{}',
     secrets        text,
     is_draining    boolean          NOT NULL DEFAULT false,
+    is_suspended   boolean          NOT NULL DEFAULT false,
     capacity       bigint           CHECK (capacity >= 0),
     used           bigint           NOT NULL DEFAULT 0 CHECK (used >= 0),
     failing_since  timestamptz,
@@ -40,6 +41,8 @@ COMMENT ON COLUMN directory.store.zone IS 'Failure domain: stores that may fail 
 COMMENT ON COLUMN directory.store.settings IS 'Settings that are not secret, such as the URL';
 COMMENT ON COLUMN directory.store.secrets IS 'Keys and tokens, encrypted with the master key (JWE, RFC 7516)';
 COMMENT ON COLUMN directory.store.is_draining IS 'Whether its pieces move to other stores, so that it can be removed';
+COMMENT ON COLUMN directory.store.is_suspended IS
+    'Whether it may belong to an intruder; it gets no pieces, and its files move to the servers';
 COMMENT ON COLUMN directory.store.capacity IS 'Capacity in bytes, as the store last reported it; null: unknown';
 COMMENT ON COLUMN directory.store.used IS 'Bytes in use, as the store last reported them; includes data of others';
 COMMENT ON COLUMN directory.store.failing_since IS 'Time of the first failed health check; null: the last one passed';
@@ -59,7 +62,8 @@ CREATE TABLE directory.storage_policy (
 
 COMMENT ON TABLE directory.storage_policy IS 'One row per private space that has chosen where its contents are stored';
 COMMENT ON COLUMN directory.storage_policy.space IS 'Number of the space';
-COMMENT ON COLUMN directory.storage_policy.location IS 'Kinds of stores that get the pieces; external: all but servers';
+COMMENT ON COLUMN directory.storage_policy.location IS
+    'Kinds of stores that get the pieces; external: all but servers';
 COMMENT ON COLUMN directory.storage_policy.data_pieces IS 'Pieces that are needed to read a stripe; 1: plain copies';
 COMMENT ON COLUMN directory.storage_policy.parity_pieces IS 'Further pieces; this many stores may be lost';
 COMMENT ON COLUMN directory.storage_policy.min_bytes IS 'Smaller contents get copies instead of erasure coding';
@@ -91,7 +95,8 @@ CREATE UNIQUE INDEX piece_set_by_pin ON directory.piece_set (space, pin, state) 
 -- Find the sets of a content, the sets to give up or delete, and the sets whose chunks are to be released.
 CREATE INDEX piece_set_by_content ON directory.piece_set (content, root);
 CREATE INDEX piece_set_by_due ON directory.piece_set (state, due_at) WHERE state <> 'active';
-CREATE INDEX piece_set_by_release ON directory.piece_set (release_at) WHERE state = 'active' AND release_at IS NOT NULL;
+CREATE INDEX piece_set_by_release ON directory.piece_set (release_at)
+    WHERE state = 'active' AND release_at IS NOT NULL;
 
 COMMENT ON TABLE directory.piece_set IS 'One row per coding of a content or part into pieces';
 COMMENT ON COLUMN directory.piece_set.space IS 'Space of the content';
@@ -157,8 +162,10 @@ CREATE TABLE directory.piece_deletion (
 -- Finds the keys that are to be deleted now.
 CREATE INDEX piece_deletion_by_time ON directory.piece_deletion (store, due_at);
 
-COMMENT ON TABLE directory.piece_deletion IS 'One row per key that no piece refers to, until it is deleted in its store';
+COMMENT ON TABLE directory.piece_deletion IS
+    'One row per key that no piece refers to, until it is deleted in its store';
 COMMENT ON COLUMN directory.piece_deletion.store IS 'Store that may have the key';
 COMMENT ON COLUMN directory.piece_deletion.key IS 'Key in the store';
 COMMENT ON COLUMN directory.piece_deletion.due_at IS 'When the key is deleted';
-COMMENT ON COLUMN directory.piece_deletion.is_started IS 'Whether deletion has begun; no piece may get the key any more';
+COMMENT ON COLUMN directory.piece_deletion.is_started IS
+    'Whether deletion has begun; no piece may get the key any more';

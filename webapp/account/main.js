@@ -3,16 +3,17 @@
 import { el } from '../shared/dom.js';
 import { DriveUnavailable } from '../shared/http.js';
 import { faceTile, icon } from '../shared/icons.js';
-import { router, errorCard } from '../shared/parts.js';
+import { router, errorCard, reviewNotice } from '../shared/parts.js';
 import { loadSession, missingDirectory, signOut } from '../shared/session.js';
 import { consentForm } from './consent.js';
 import { restorePlace } from './provider-trip.js';
 import { passwordLinkForm, providerFailure, registrationForm, signInForm } from './sign-in.js';
 import { apps } from './views/apps.js';
+import { review } from './views/review.js';
 import { security } from './views/security.js';
 import { storage } from './views/storage.js';
 
-const VIEWS = new Map(Object.entries({ storage, apps, security }));
+const VIEWS = new Map(Object.entries({ storage, apps, security, review }));
 const BACK = /^#back\/(view\/[0-9a-f-]*|drive\/.*)?$/i; // the only allowed redirect targets after a sign-in
 const byId = (id) => document.getElementById(id);
 
@@ -42,7 +43,8 @@ const show = router(async () => {
     return proceed();
   }
   showSide(session, wanted);
-  return VIEWS.get(wanted).build({ session, reload: show });
+  const view = await VIEWS.get(wanted).build({ session, reload: show });
+  return [wanted !== 'review' && reviewNotice(session), view];
 });
 
 function showSide(session, current) {
@@ -56,6 +58,7 @@ function showSide(session, current) {
   byId('who').replaceChildren(faceTile(name),
     el('div', {}, el('b', {}, name), name !== session.Account && el('small', {}, session.Account)));
   byId('administration').hidden = !session.IsAdministrator;
+  byId('tabs').querySelector('[href="#review"]').hidden = session.ToReview === 0 && current !== 'review';
   for (const link of byId('tabs').children) {
     link.ariaCurrent = link.hash === `#${current}` ? 'page' : null;
   }
@@ -63,9 +66,9 @@ function showSide(session, current) {
   byId('tabs').querySelector('[aria-current]').scrollIntoView({ block: 'nearest', inline: 'center' });
 }
 
-/** Goes on to the files, and removes a used token from the address and the history. */
-function startOver() {
-  history.replaceState(null, '', location.pathname);
+/** Goes on to the review or the files, and removes a used token from the address and the history. */
+function startOver(session) {
+  history.replaceState(null, '', location.pathname + (session.ToReview > 0 ? '#review' : ''));
   return show();
 }
 

@@ -84,7 +84,8 @@ export async function passwordLinkForm(token, done) {
   }
   const [title, text] = link.IsInvitation ? ['Welcome to API Drive', 'Choose a password, and your account is ready.']
     : ['Choose a new password',
-      'This signs you out everywhere else. Your app passwords, tokens and access keys stop working.'];
+      'This signs you out everywhere else, and ends your app passwords, tokens and access keys. '
+      + 'Your links, shares and storage are suspended until you have reviewed them.'];
   return pageCard(title, text, form([
     field('Name for signing in', { readonly: true, value: link.Name, autocomplete: 'username' }),
     newPasswordField('Password'),

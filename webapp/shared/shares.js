@@ -22,6 +22,9 @@ export const subjectOf = (share) => ({ link: 'Anyone with the link', everybody: 
 
 /** Describes a share, for example "can see and download · until 12 Jan · with password". */
 export function termsOf(share) {
+  if (share.IsSuspended) {
+    return 'suspended until it is reviewed';
+  }
   const verbs = Object.keys(VERBS).filter((right) => share.Rights.includes(right)).map((right) => VERBS[right]);
   return [
     share.Rights.includes('see') ? `can ${list.format(verbs)}` : 'can only add files',

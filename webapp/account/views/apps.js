@@ -2,12 +2,12 @@
 
 import { el } from '../../shared/dom.js';
 import {
-  confirmAction, button, copyField, endField, endsAt, field, form, iconButton, openDialog, submit,
+  button, copyField, endField, endsAt, field, form, iconButton, openDialog, option, submit,
 } from '../../shared/forms.js';
 import { drive, send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
 import { head, row } from '../../shared/parts.js';
-import { date, sentence, until } from '../../shared/format.js';
+import { date, plural, sentence, until } from '../../shared/format.js';
 import { describeLimit, limitFields, limitOf } from './limit.js';
 
 const CREDENTIALS = drive('account/credentials');
@@ -44,15 +44,25 @@ export const apps = {
   },
 };
 
-function credentialRow({ Id, Kind, Name, CreatedAt, UsedAt, EndsAt, IsFolderMissing }, reload, limit) {
+function credentialRow({ Id, Kind, Name, SetUp, CreatedAt, UsedAt, EndsAt, IsFolderMissing }, reload, limit) {
   const use = [Kind === 'access-key' && `Key ID ${Id}`, `Created ${date(CreatedAt)}`,
     UsedAt ? `last used ${date(UsedAt)}` : 'never used', until(EndsAt)].filter(Boolean).join(' · ');
   const about = [limit && el('span', { class: 'limit' }, limit), IsFolderMissing
     && el('span', { class: 'limit error' }, 'Does not work: its folder was renamed, moved or deleted.'), use];
-  const remove = () => confirmAction(`Delete “${Name}”?`,
-    'Programs that use it can no longer open your files. You cannot undo this.', 'Delete',
-    () => send('DELETE', `${CREDENTIALS}/${Id}`).then(reload));
+  const remove = () => confirmDeletion({ Id, Name, SetUp }, reload);
   return row({ tile: iconTile('key'), name: Name, about }, iconButton('delete', 'Delete', Name, remove));
+}
+
+function confirmDeletion({ Id, Name, SetUp }, reload) {
+  const dialog = openDialog(`Delete “${Name}”?`);
+  dialog.show(form([el('p', {}, 'Programs that use it can no longer open your files. You cannot undo this.'),
+    SetUp > 0 && option(`Suspend the ${plural(SetUp, 'thing')} that it has set up`,
+      { type: 'checkbox', name: 'suspend' },
+      'Links and shares go on working otherwise. Choose this if it was stolen.'),
+  ], [button('Cancel', dialog.close), submit('Delete', 'danger')], async ({ suspend }) => {
+    await send('DELETE', `${CREDENTIALS}/${Id}${suspend ? '?suspend=true' : ''}`).then(reload);
+    dialog.close();
+  }));
 }
 
 async function create(kind, account, reload) {

@@ -1,7 +1,9 @@
 // The password of the account, and where it is signed in.
 
 import { el } from '../../shared/dom.js';
-import { confirmAction, button, field, form, newPasswordField, openDialog, submit } from '../../shared/forms.js';
+import {
+  confirmAction, button, field, form, newPasswordField, openDialog, option, submit,
+} from '../../shared/forms.js';
 import { drive, withMessages, send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
 import { head, row } from '../../shared/parts.js';
@@ -25,7 +27,7 @@ export const security = {
         button('Change password', () => changePassword(session, reload)))),
       el('section', { class: 'part' }, el('div', { class: 'head' },
         el('div', {}, el('h2', {}, 'Where you are signed in'),
-          el('p', {}, 'If you do not recognize one of these, change your password.'))),
+          el('p', {}, 'If you do not recognize one of these, change your password and end everything else.'))),
       el('ul', { class: 'rows' }, sessions.map((one) => sessionRow(one, reload))))];
   },
 };
@@ -37,12 +39,15 @@ function changePassword(session, reload) {
     el('input', { hidden: true, readonly: true, autocomplete: 'username', value: session.Account }),
     field('Current password', { name: 'old', type: 'password', required: true, autocomplete: 'current-password' }),
     newPasswordField('New password'),
-  ], [button('Cancel', dialog.close), submit('Save password')], async ({ old, password }) => {
-    await send('PUT', drive('account/password'), { OldPassword: old, Password: password })
+    option('End everything else', { type: 'checkbox', name: 'ends' },
+      'Choose this if somebody else may have used your account. App passwords, tokens and access keys stop working. '
+      + 'Links, shares and storage are suspended until you have reviewed them.'),
+  ], [button('Cancel', dialog.close), submit('Save password')], async ({ old, password, ends }) => {
+    await send('PUT', drive('account/password'), { OldPassword: old, Password: password, EndsEverythingElse: !!ends })
       .catch(withMessages({ 403: 'That is not your current password. Try again.', 429: LOCKED_OUT }));
     await reload();
     dialog.show(el('p', { role: 'status' },
-      'Your password is changed. App passwords, tokens and access keys still work.'),
+      `Your password is changed. App passwords, tokens and access keys ${ends ? 'no longer' : 'still'} work.`),
       el('div', { class: 'buttons' }, button('Done', dialog.close, 'primary')));
   }));
 }

@@ -16,7 +16,8 @@ const MAX_PARITY = 7;
 
 /** Counts the stores that a policy with this location can use. */
 export const usableStores = (stores, location) => stores
-  .filter(({ Kind, State }) => State !== 'removing' && LOCATIONS[location].includes(Kind)).length;
+  .filter(({ Kind, State }) => !['removing', 'suspended'].includes(State) && LOCATIONS[location].includes(Kind))
+  .length;
 
 export function choosePolicy({ Policy: policy, Stores: stores }, url, refresh) {
   const dialog = openDialog('Choose where files go');

@@ -98,9 +98,15 @@ async function saveMembers(group, accounts, values) {
   }
 }
 
-async function resetPassword(account) {
-  const link = await api.post(`accounts/${account.Name}/password-link`);
-  showLink(openDialog(account.HasPassword ? 'Reset password' : 'Invite again'), link);
+function resetPassword(account) {
+  const dialog = openDialog(account.HasPassword ? 'Reset password' : 'Invite again');
+  dialog.show(form([
+    el('p', {}, `${account.Name} chooses a password with a link. Using it ends all other access to the account.`),
+    option('Lock everybody out now', { type: 'checkbox', name: 'lockOut' },
+      'Choose this if somebody else may be using the account. Its password, keys, links and shares stop working.'),
+  ], [button('Cancel', dialog.close), submit('Create link')], async ({ lockOut }) => {
+    showLink(dialog, await api.post(`accounts/${account.Name}/password-link${lockOut ? '?lockOut=true' : ''}`));
+  }));
 }
 
 async function remove({ Name }, { reload, notify }) {

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import apidrive.api.accounts.AccountResource;
 import apidrive.api.accounts.CredentialResource;
 import apidrive.api.accounts.EncryptionResource;
+import apidrive.api.accounts.ReviewResource;
 import apidrive.api.accounts.ShareResource;
 import apidrive.api.accounts.SignInResource;
 import apidrive.api.accounts.UnfinishedUploadResource;
@@ -34,6 +35,7 @@ import apidrive.directory.account.Grants;
 import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.Passwords;
 import apidrive.directory.account.Sessions;
+import apidrive.directory.origin.Reviews;
 import apidrive.directory.policy.Policies;
 import apidrive.directory.s3.Multiparts;
 import apidrive.directory.secret.JwtSigner;
@@ -121,13 +123,15 @@ final class AccessModule implements AutoCloseable {
         Sessions sessions = new Sessions(database);
         Credentials credentials = new Credentials(database);
         Shares shares = shares(directory, database);
+        Reviews reviews = new Reviews(database, shares);
         return List.of(
-                new SignInResource(authenticator, accounts, passwords, sessions, credentials,
+                new SignInResource(authenticator, accounts, passwords, sessions, credentials, reviews,
                         new AccessTokens(jwts, sessions)),
                 new ShareAdminResource(shares),
                 new AccountResource(authenticator, accounts, passwords, sessions, spaces),
                 new CredentialResource(authenticator, credentials, accessKeys(database),
                         new CredentialLimits(database), clock),
+                new ReviewResource(authenticator, reviews, shares),
                 new UnfinishedUploadResource(authenticator, new Multiparts(directory, database)),
                 new EncryptionResource(authenticator, new AccountKeys(database), new EncryptedSpaces(database)),
                 new ShareResource(authenticator, shares, accounts, config.url(), clock),

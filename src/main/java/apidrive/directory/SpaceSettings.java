@@ -2,6 +2,8 @@ package apidrive.directory;
 
 import java.util.Optional;
 
+import apidrive.directory.store.StoragePolicy;
+
 /**
  * How a private space stores new files.
  *
@@ -10,4 +12,12 @@ import java.util.Optional;
  */
 public record SpaceSettings(int maxVersions, Optional<Integer> copies, boolean isCompressed) {
     public static final int MAX_VERSIONS = 1_000;
+    /** The default of the column {@code max_versions}. */
+    public static final int DEFAULT_VERSIONS = 10;
+
+    /** Whether a space keeps fewer versions or copies with these settings than by default. */
+    boolean isBelowDefaults() {
+        return maxVersions < DEFAULT_VERSIONS
+                || copies.filter(count -> count < StoragePolicy.DEFAULT.layout().pieces()).isPresent();
+    }
 }

@@ -17,6 +17,8 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.account.Audit;
+import apidrive.directory.origin.OriginKind;
+import apidrive.directory.origin.Origins;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Subjects;
 import apidrive.directory.s3.MultipartRows;
@@ -86,7 +88,8 @@ public final class Spaces {
                                WHERE (moved.space, moved.pin) = (object.space, object.pin)
                                  AND state = 'active' AND release_at IS NULL))
                    THEN array_remove(earlier_copies, copies) || copies ELSE '{}' END
-             WHERE name = ? AND account IS NOT NULL AND (? OR 'account ' || account = ANY (?))""";
+             WHERE name = ? AND account IS NOT NULL AND (? OR 'account ' || account = ANY (?))
+            RETURNING space""";
     private static final String OF_ACCOUNT = """
             SELECT name FROM directory.space
              WHERE account = ANY (?::uuid || ARRAY(SELECT group_id FROM directory.membership WHERE member = ?))
@@ -187,13 +190,14 @@ public final class Spaces {
         caller.requireSignIn();
         database.run(connection -> {
             Optional<SpaceSettings> old = Sql.first(connection, SETTINGS + " FOR NO KEY UPDATE", Spaces::read, name);
-            if (Sql.run(connection, CONFIGURE, settings.maxVersions(), settings.copies().orElse(null),
-                    settings.isCompressed(), name, caller.isAdministrator(), caller.subjects(connection)) == 0) {
-                throw unknown(name);
-            }
+            int space = Sql.first(connection, CONFIGURE, row -> row.getInt(1), settings.maxVersions(),
+                    settings.copies().orElse(null), settings.isCompressed(), name, caller.isAdministrator(),
+                    caller.subjects(connection)).orElseThrow(() -> unknown(name));
             if (old.equals(Optional.of(settings))) {
                 return;
             }
+            Origins.update(connection, Origins.Target.ofSpace(OriginKind.SETTINGS, space), settings.isBelowDefaults(),
+                    caller.actor());
             Audit.recordSuccess(connection, new Audit.Actor(caller.name(), caller.client()), "configure-space", name
                     + " versions=" + settings.maxVersions() + " compressed=" + settings.isCompressed()
                     + " copies=" + settings.copies().map(Object::toString).orElse("default"));

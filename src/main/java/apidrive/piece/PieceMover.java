@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.ChunkId;
 import apidrive.directory.FileVersion;
 import apidrive.directory.store.Layout;
 import apidrive.directory.store.Movable;
@@ -121,7 +122,7 @@ public final class PieceMover {
 
         /** Throws STORE_UNAVAILABLE if the store may only be asleep. */
         private boolean isGone(Piece piece, Piece.Place place) {
-            return place.store().isDraining() || piece.isDamaged() || stripeReader.fetch(piece).isEmpty();
+            return !place.store().isUsable() || piece.isDamaged() || stripeReader.fetch(piece).isEmpty();
         }
 
         private void write() {
@@ -146,10 +147,29 @@ public final class PieceMover {
             tables.pieces().add(new Stripe(set, stripe, all), clock.instant());
         }
 
+        /** If the stores withhold the pieces, uses an earlier coding whose pieces are not deleted yet. */
         private byte[] read() {
+            try {
+                return read(source);
+            } catch (ProblemException failure) {
+                List<StoredBytes> codings = pieceReader.allCodings(object.content(), ChunkId.of(object.root()));
+                for (StoredBytes earlier : codings.stream().skip(1).toList()) {
+                    try {
+                        byte[] bytes = read(earlier);
+                        source = earlier;
+                        return bytes;
+                    } catch (ProblemException e) {
+                        failure.addSuppressed(e);
+                    }
+                }
+                throw failure;
+            }
+        }
+
+        private byte[] read(StoredBytes coding) {
             long from = (long) stripe * set.stripeBytes();
-            int length = (int) Math.min(set.stripeBytes(), source.size() - from);
-            try (RangeReader range = source.openRange(from, from + length)) {
+            int length = (int) Math.min(set.stripeBytes(), coding.size() - from);
+            try (RangeReader range = coding.openRange(from, from + length)) {
                 byte[] bytes = new byte[length];
                 new DataInputStream(range.stream()).readFully(bytes);
                 return bytes;

@@ -34,6 +34,7 @@ import apidrive.directory.Precondition;
 import apidrive.directory.PrivateContent;
 import apidrive.directory.Spaces;
 import apidrive.directory.VersionDraft;
+import apidrive.directory.origin.Suspension;
 import apidrive.directory.policy.DrivePolicy;
 import apidrive.directory.right.Caller;
 import apidrive.directory.secret.MasterKey;
@@ -68,6 +69,7 @@ final class SpaceWithStores implements AutoCloseable {
     boolean isLowOnSpace;
     boolean hasLostLock;
     private List<Job> jobs;
+    private final UUID account = UUID.randomUUID();
     private final Database runner = new Database(database.runner());
     private final Directory directory =
             new Directory(runner, () -> SmallNetwork.SELF, () -> now, RESTORE_WINDOW, () -> { });
@@ -85,7 +87,6 @@ final class SpaceWithStores implements AutoCloseable {
     final PieceMover mover = new PieceMover(tables, objects, reader, stripes, writer, () -> now);
 
     SpaceWithStores(int storeCount) {
-        UUID account = UUID.randomUUID();
         database.execute("""
                 INSERT INTO directory.account (account, name, display_name, is_group, is_administrator)
                 VALUES ('%s', 'ada', 'Ada', false, false)""".formatted(account));
@@ -106,6 +107,22 @@ final class SpaceWithStores implements AutoCloseable {
         registry.add(Optional.of(NAME), new Stores.Draft(new StoreAddress(id, StoreKind.MEMBER, Map.of()),
                 "store " + stores.size(), "", Map.of()), CALLER);
         return store;
+    }
+
+    void addServer() {
+        UUID id = UUID.randomUUID();
+        stores.add(new FaultyStore(id, LocalStores.open(database, id)));
+        tables.stores().saveServer(id, "http://server", "", false);
+    }
+
+    /** Suspends a store, as the reset of the account that added it does. */
+    void suspend(FaultyStore store) {
+        database.execute("""
+                INSERT INTO directory.origin (kind, target, account, actor, credential_kind, credential_name, client,
+                                              needs_review)
+                VALUES ('store', '%s', '%s', 'ada', 'password', 'password', '127.0.0.1', false)"""
+                .formatted(store.id, account));
+        runner.run(connection -> Suspension.ofAccount(connection, account, false));
     }
 
     void remove(FaultyStore store) {

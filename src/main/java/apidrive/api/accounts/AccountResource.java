@@ -86,9 +86,10 @@ public final class AccountResource {
     @Path("password")
     @Consumes(Format.JSON_TYPE)
     public void changePassword(Document body, @Context HttpServletRequest request) {
-        Fields fields = new Fields(body);
-        passwords.change(authenticator.requireSession(request), fields.required("OldPassword"),
-                fields.required("Password"), authenticator.client(request));
+        Identity identity = authenticator.requireSession(request);
+        Fields fields = new Fields(body).only("OldPassword", "Password", "EndsEverythingElse");
+        passwords.change(identity, fields.required("OldPassword"), fields.required("Password"),
+                fields.flag("EndsEverythingElse").orElse(false), authenticator.client(request));
     }
 
     @GET

@@ -4,6 +4,7 @@ import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -29,6 +30,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 
 /** The tokens, app passwords and access keys of the caller's account. Every route needs a session. */
@@ -54,7 +56,9 @@ public final class CredentialResource {
     public List<Document> list(@Context HttpServletRequest request) {
         Identity identity = authenticator.requireSession(request);
         Caller owner = owner(identity, request);
-        return credentials.list(identity.account()).stream().map(one -> describe(one, owner)).toList();
+        Map<UUID, Long> setUp = credentials.countSetUp(identity.requireAccount());
+        return credentials.list(identity.account()).stream()
+                .map(one -> describe(one, owner).with("SetUp", setUp.getOrDefault(one.id(), 0L))).toList();
     }
 
     /** Creates a token, an app password or an access key. Only this answer contains the secret. */
@@ -79,9 +83,15 @@ public final class CredentialResource {
 
     @DELETE
     @Path("{id}")
-    public void revoke(@PathParam("id") String id, @Context HttpServletRequest request) {
+    public void revoke(@PathParam("id") String id, @QueryParam("suspend") boolean suspends,
+            @Context HttpServletRequest request) {
         Identity identity = authenticator.requireSession(request);
-        credentials.revoke(identity.account(), Fields.id(id), authenticator.actor(identity, request));
+        Audit.Actor actor = authenticator.actor(identity, request);
+        if (suspends) {
+            credentials.revokeAndSuspend(identity.requireAccount(), Fields.id(id), actor);
+        } else {
+            credentials.revoke(identity.account(), Fields.id(id), actor);
+        }
     }
 
     private CredentialLimit limit(Fields fields, Credential.Kind kind, Caller owner) {

@@ -31,7 +31,7 @@ public final class ShareDocuments {
                 .with("HasPassword", share.link().flatMap(Share.Link::passwordHash).isPresent())
                 .with("MaxDownloads", share.link().flatMap(Share.Link::maxDownloads).orElse(null))
                 .with("Downloads", share.link().map(Share.Link::downloads).orElse(0L))
-                .with("IsInTrash", share.isInTrash())
+                .with("IsInTrash", share.isInTrash()).with("IsSuspended", share.isSuspended())
                 .with("Url", url.orElse(null));
     }
 }

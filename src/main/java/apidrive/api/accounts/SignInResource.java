@@ -16,6 +16,7 @@ import apidrive.directory.account.Credentials;
 import apidrive.directory.account.Identity;
 import apidrive.directory.account.Passwords;
 import apidrive.directory.account.Sessions;
+import apidrive.directory.origin.Reviews;
 import apidrive.directory.secret.JwtSigner;
 import apidrive.http.Fields;
 import apidrive.http.auth.AuthHeaders;
@@ -40,15 +41,17 @@ public final class SignInResource {
     private final Passwords passwords;
     private final Sessions sessions;
     private final Credentials credentials;
+    private final Reviews reviews;
     private final AccessTokens jwts;
 
     public SignInResource(Authenticator authenticator, Accounts accounts, Passwords passwords, Sessions sessions,
-            Credentials credentials, AccessTokens jwts) {
+            Credentials credentials, Reviews reviews, AccessTokens jwts) {
         this.authenticator = authenticator;
         this.accounts = accounts;
         this.passwords = passwords;
         this.sessions = sessions;
         this.credentials = credentials;
+        this.reviews = reviews;
         this.jwts = jwts;
     }
 
@@ -149,6 +152,8 @@ public final class SignInResource {
                 .with("DisplayName", account.map(Account::displayName).orElse(name))
                 .with("IsAdministrator", identity.filter(Identity::isAdministrator).isPresent())
                 .with("IsSession", identity.flatMap(Identity::session).isPresent())
+                .with("ToReview", identity.filter(one -> one.session().isPresent()).flatMap(Identity::account)
+                        .map(reviews::count).orElse(0L))
                 .with("Csrf", identity.flatMap(one -> cookie).map(AuthHeaders::csrfToken).orElse(null))
                 .with("PublicAccess", authenticator.publicAccess().text())
                 .with("Registration", authenticator.policy().isRegistrationOpen());

@@ -39,7 +39,7 @@ final class StatusDocuments {
         Store store = share.store();
         Document document = new Document().with("Id", store.id().toString()).with("Name", store.name())
                 .with("Kind", store.address().kind().text()).with("IsShared", store.space().isEmpty())
-                .with("State", store.isDraining() ? "removing" : store.failure().isPresent() ? "failing" : "working")
+                .with("State", state(store))
                 .with("FailingSince", store.failure().map(Store.Failure::since).orElse(null))
                 .with("Capacity", store.usage().capacity().orElse(null)).with("Used", store.usage().used())
                 .with("Pieces", share.pieces()).with("Bytes", share.bytes());
@@ -50,6 +50,13 @@ final class StatusDocuments {
         new TreeMap<>(store.address().settings()).forEach(settings::with);
         return document.with("Zone", store.zone()).with("Settings", settings)
                 .with("Error", store.failure().map(Store.Failure::error).orElse(null));
+    }
+
+    private static String state(Store store) {
+        if (!store.isUsable()) {
+            return store.isDraining() ? "removing" : "suspended";
+        }
+        return store.failure().isPresent() ? "failing" : "working";
     }
 
     /** The error of a move may come from any store that the space reads from or writes to. */

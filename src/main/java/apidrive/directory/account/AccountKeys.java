@@ -10,6 +10,8 @@ import java.util.UUID;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.directory.origin.OriginKind;
+import apidrive.directory.origin.Origins;
 
 /** The key pairs with which accounts open encrypted spaces. Clients encrypt the private keys. Thread-safe. */
 public final class AccountKeys {
@@ -63,6 +65,7 @@ public final class AccountKeys {
             if (Sql.run(connection, INSERT, account, key.publicKey(), key.byPassword(), key.byRecoveryKey()) == 0) {
                 throw KEY_CONFLICT.because("you have an encryption password already");
             }
+            Origins.record(connection, Origins.Target.of(OriginKind.ENCRYPTION_KEY, account), actor);
             Audit.recordSuccess(connection, actor, "create-encryption-key", actor.name());
         });
     }
@@ -76,6 +79,7 @@ public final class AccountKeys {
             if (Sql.run(connection, SET_PASSWORD, byPassword, account, publicKey) == 0) {
                 throw KEY_CONFLICT.because("this is not the key pair of your account");
             }
+            Origins.record(connection, Origins.Target.of(OriginKind.ENCRYPTION_KEY, account), actor);
             Audit.recordSuccess(connection, actor, "change-encryption-password", actor.name());
         });
     }
@@ -88,6 +92,7 @@ public final class AccountKeys {
                 throw KEY_CONFLICT.because("only you have the key of " + String.join(", ", spaces)
                         + "; let a member accept it, or empty the space and stop its encryption");
             }
+            Origins.delete(connection, Origins.Target.of(OriginKind.ENCRYPTION_KEY, account));
             if (Sql.run(connection, DELETE, account) > 0) {
                 Audit.recordSuccess(connection, actor, "delete-encryption-key", actor.name());
             }

@@ -23,6 +23,9 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.FilePath;
 import apidrive.directory.Spaces;
 import apidrive.directory.legacy.HifadhiSpace;
+import apidrive.directory.origin.OriginKind;
+import apidrive.directory.origin.Origins;
+import apidrive.directory.origin.Suspension;
 import apidrive.directory.right.Subjects;
 import apidrive.directory.share.Shares;
 
@@ -58,6 +61,7 @@ public final class Accounts {
     private static final String ADD_MEMBER = """
             INSERT INTO directory.membership (member, group_id) VALUES (?, ?) ON CONFLICT DO NOTHING""";
     private static final String REMOVE_MEMBER = "DELETE FROM directory.membership WHERE member = ? AND group_id = ?";
+    private static final String SPACE = "SELECT space FROM directory.space WHERE account = ?";
     private static final String DELETE_LINKS = "DELETE FROM directory.credential WHERE account = ? AND kind = 'link'";
 
     /** A new account or group. Without a display name, people see its name. */
@@ -138,6 +142,12 @@ public final class Accounts {
                         draft.isGroup(), draft.isAdministrator());
         Spaces.create(connection, name, id.orElseThrow(() -> NAME_TAKEN.because("the name '" + name + "' is in use")));
         setEmail(connection, id.get(), draft.email());
+        if (!draft.isGroup()) {
+            Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, id.get()), actor);
+        }
+        if (draft.isAdministrator()) {
+            Origins.record(connection, Origins.Target.of(OriginKind.ADMINISTRATOR, id.get()), actor);
+        }
         Audit.recordSuccess(connection, actor, draft.isGroup() ? "create-group" : "create-account",
                 name + (draft.isAdministrator() ? " administrator" : ""));
         return lock(connection, name);
@@ -150,28 +160,53 @@ public final class Accounts {
 
     /**
      * Changes an account. Disabling it ends its sessions, and its shares with addresses and with everybody. A former
-     * administrator loses the shares that they created in the spaces of others. Throws NOT_FOUND and MALFORMED.
+     * administrator loses the shares that they created in the spaces of others. Both suspend the stores and settings
+     * that the account chose in other spaces than its own. Throws NOT_FOUND and MALFORMED.
      */
     public void update(String name, Update update, Audit.Actor actor) {
+        database.run(connection -> update(connection, lock(connection, name), update, actor));
+    }
+
+    /**
+     * Takes away the administrator's rights of an account that an intruder may control, and suspends everything that
+     * it has set up. Throws NOT_FOUND.
+     */
+    public void distrust(String name, boolean disables, Audit.Actor actor) {
         database.run(connection -> {
             Account account = lock(connection, name);
-            boolean isAdministrator = update.isAdministrator().orElse(account.isAdministrator());
-            boolean isDisabled = update.isDisabled().orElse(account.isDisabled());
-            if (account.isGroup() && (isAdministrator || isDisabled)) {
-                throw MALFORMED.because("a group can neither be an administrator nor be disabled");
-            }
-            Sql.run(connection, UPDATE, Account.label(update.displayName().orElse(account.displayName())),
-                    isAdministrator, isDisabled, account.id());
-            if (isDisabled) {
-                Sessions.signOutAll(connection, account.id());
-                Shares.deleteAnonymous(connection, account.id());
-            }
-            Shares.deleteUnauthorized(connection, account.id());
-            if (!lock(connection, name).equals(account)) {
-                Audit.recordSuccess(connection, actor, "change-account",
-                        account.name() + " administrator=" + isAdministrator + " disabled=" + isDisabled);
-            }
+            update(connection, account,
+                    new Update(Optional.empty(), Optional.of(false), Optional.of(disables || account.isDisabled())),
+                    actor);
+            Suspension.ofAccount(connection, account.id(), false);
         });
+    }
+
+    private static void update(Connection connection, Account account, Update update, Audit.Actor actor)
+            throws SQLException {
+        boolean isAdministrator = update.isAdministrator().orElse(account.isAdministrator());
+        boolean isDisabled = update.isDisabled().orElse(account.isDisabled());
+        if (account.isGroup() && (isAdministrator || isDisabled)) {
+            throw MALFORMED.because("a group can neither be an administrator nor be disabled");
+        }
+        if (isAdministrator != account.isAdministrator()) {
+            Origins.update(connection, Origins.Target.of(OriginKind.ADMINISTRATOR, account.id()), isAdministrator,
+                    actor);
+        }
+        if (isDisabled || account.isDisabled()) {
+            Origins.update(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), !isDisabled, actor);
+        }
+        Sql.run(connection, UPDATE, Account.label(update.displayName().orElse(account.displayName())),
+                isAdministrator, isDisabled, account.id());
+        if (isDisabled) {
+            Sessions.signOutAll(connection, account.id());
+            Shares.deleteAnonymous(connection, account.id());
+        }
+        Shares.deleteUnauthorized(connection, account.id());
+        Suspension.ofLostSpaces(connection, account.id());
+        if (!lock(connection, account.name()).equals(account)) {
+            Audit.recordSuccess(connection, actor, "change-account",
+                    account.name() + " administrator=" + isAdministrator + " disabled=" + isDisabled);
+        }
     }
 
     /**
@@ -182,6 +217,7 @@ public final class Accounts {
         database.run(connection -> {
             Account account = lock(connection, name);
             setEmail(connection, account.id(), email);
+            Origins.update(connection, Origins.Target.of(OriginKind.EMAIL, account.id()), email.isPresent(), actor);
             if (account.hasPassword()) {
                 deleteLinks(connection, account.id());
             }
@@ -210,6 +246,8 @@ public final class Accounts {
             Spaces.delete(connection, account.name());
             AccountKeys.requireDeletable(connection, account);
             Shares.deleteAllOf(connection, account.id());
+            Sql.run(connection, UPDATE, account.displayName(), false, !account.isGroup(), account.id());
+            Suspension.ofLostSpaces(connection, account.id());  // being disabled, it has lost all spaces
             Audit.recordSuccess(connection, actor, "delete-account", account.name());
             return Sql.run(connection, DELETE, account.id());
         });
@@ -217,7 +255,8 @@ public final class Accounts {
 
     /**
      * Adds a person to a group, or removes one. A former member loses the shares that they created in the group's
-     * space, because these could give them access again. Throws NOT_FOUND and MALFORMED.
+     * space, because these could give them access again, and their stores and settings there are suspended. Throws
+     * NOT_FOUND and MALFORMED.
      */
     public void setMember(String groupName, String memberName, boolean isMember, Audit.Actor actor) {
         database.run(connection -> {
@@ -229,7 +268,10 @@ public final class Accounts {
             if (Sql.run(connection, isMember ? ADD_MEMBER : REMOVE_MEMBER, member.id(), group.id()) == 0) {
                 return;
             }
+            Optional<Integer> space = Sql.first(connection, SPACE, row -> row.getInt(1), group.id());
+            Origins.update(connection, new Origins.Target(OriginKind.MEMBER, member.id(), space), isMember, actor);
             Shares.deleteUnauthorized(connection, member.id());
+            Suspension.ofLostSpaces(connection, member.id());
             Audit.recordSuccess(connection, actor, isMember ? "add-member" : "remove-member",
                     group.name() + " " + member.name());
         });

@@ -10,23 +10,29 @@ import java.util.UUID;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.directory.origin.OriginKind;
+import apidrive.directory.origin.Origins;
 
-/** The registered OAuth 2.0 clients. Lookups ignore clients whose owner is disabled. Thread-safe. */
+/**
+ * The registered OAuth 2.0 clients. Lookups ignore clients that are suspended, or whose owner is disabled.
+ * Thread-safe.
+ */
 public final class Applications {
     private static final int MAX_PER_ACCOUNT = 20;
 
     private static final String SELECT = """
             SELECT id, account.name, application.name, hash, redirect_uris
             FROM directory.application JOIN directory.account ON account = owner
-            WHERE NOT is_disabled
+            WHERE NOT is_disabled AND NOT is_suspended
             """;
     private static final String BY_ID = SELECT + "AND id = ?";
     private static final String OF_OWNER = SELECT + "AND owner = ? ORDER BY application.name, id";
+    private static final String ALL_OF_OWNER = "SELECT FROM directory.application WHERE owner = ?";
     private static final String INSERT = """
             INSERT INTO directory.application (id, owner, name, hash, redirect_uris) VALUES (?, ?, ?, ?, ?)""";
     private static final String UPDATE = """
             UPDATE directory.application SET name = ?, redirect_uris = ?
-             WHERE id = ? AND (name <> ? OR redirect_uris <> ?::text[])""";
+             WHERE id = ? AND NOT is_suspended AND (name <> ? OR redirect_uris <> ?::text[])""";
     private static final String DELETE = "DELETE FROM directory.application WHERE id = ?";
 
     private final Database database;
@@ -50,12 +56,13 @@ public final class Applications {
     public void create(Application application, Audit.Actor actor) {
         database.inTransaction(connection -> {
             UUID owner = Accounts.lock(connection, application.owner()).id();
-            if (Sql.rows(connection, OF_OWNER, row -> true, owner).size() >= MAX_PER_ACCOUNT) {
+            if (Sql.rows(connection, ALL_OF_OWNER, row -> true, owner).size() >= MAX_PER_ACCOUNT) {
                 throw FORBIDDEN.because("you have " + MAX_PER_ACCOUNT + " applications; delete some");
             }
             Audit.recordSuccess(connection, actor, "create-application", application.name());
-            return Sql.run(connection, INSERT, application.id(), owner, application.name(),
+            Sql.run(connection, INSERT, application.id(), owner, application.name(),
                     application.hash().orElse(null), application.redirectUris().toArray(String[]::new));
+            return Origins.record(connection, Origins.Target.of(OriginKind.APPLICATION, application.id()), actor);
         });
     }
 
@@ -66,6 +73,7 @@ public final class Applications {
             String name = application.name();
             if (Sql.run(connection, UPDATE, name, uris, application.id(), name, uris) > 0) {
                 Audit.recordSuccess(connection, actor, "change-application", name);
+                Origins.record(connection, Origins.Target.of(OriginKind.APPLICATION, application.id()), actor);
             }
         });
     }

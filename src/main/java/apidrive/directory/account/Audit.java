@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
@@ -46,8 +47,19 @@ public final class Audit {
             SELECT number, at, actor, client::text, action, subject, outcome, server
               FROM directory.audit WHERE number < ? ORDER BY number DESC LIMIT ?""";
 
-    /** The source of an action: the token's name, and the client's address (null for the command line). */
-    public record Actor(String name, String client) {
+    /**
+     * The source of an action.
+     *
+     * @param name       of the account or token
+     * @param client     the client's address; null for the command line
+     * @param credential id of the token or key that the client sent; empty for a session
+     */
+    public record Actor(String name, String client, Optional<UUID> account, Optional<UUID> session,
+            Optional<UUID> credential) {
+        /** An actor that has not signed in. */
+        public Actor(String name, String client) {
+            this(name, client, Optional.empty(), Optional.empty(), Optional.empty());
+        }
     }
 
     /** A row of the audit table. {@code server} is empty for a change of the directory alone. */

@@ -17,6 +17,9 @@ import apidrive.directory.right.CredentialLimit;
  */
 public record Credential(UUID id, Kind kind, String name, Identity identity, Instant createdAt,
         Optional<Instant> usedAt, Optional<Instant> endsAt) {
+    /** The name of a reset link that was sent by e-mail. Other reset links have the name of their account. */
+    public static final String MAILED_LINK = "sent by e-mail";
+
     /** The kinds of random secrets. */
     public enum Kind {
         /** Unless it is limited, has all rights of its account, including any administrator rights. */

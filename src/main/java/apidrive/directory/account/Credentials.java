@@ -8,7 +8,9 @@ import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -16,6 +18,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.directory.FilePath;
+import apidrive.directory.origin.Suspension;
 import apidrive.directory.right.CredentialLimit;
 import apidrive.directory.secret.TokenText;
 
@@ -34,7 +37,8 @@ public final class Credentials {
                    administers AND is_administrator IS NOT FALSE AS acts_as_administrator, credential.created_at,
                    used_at, ends_at, hash, encrypted_secret, access, folder_space, folder_path, folder_entry
               FROM directory.credential LEFT JOIN directory.account USING (account)
-             WHERE kind <> 'password' AND is_disabled IS NOT TRUE AND (ends_at IS NULL OR ends_at > now())
+             WHERE kind <> 'password' AND is_disabled IS NOT TRUE AND NOT is_suspended
+               AND (ends_at IS NULL OR ends_at > now())
             """;
     static final String BY_ID = SELECT + "AND id = ?";
     private static final String OF_ACCOUNT = SELECT + "AND account = ? AND kind <> 'link' ORDER BY 7, id";
@@ -47,6 +51,9 @@ public final class Credentials {
             WHERE id = ? AND account IS NOT DISTINCT FROM ?::uuid AND kind <> 'password'
             RETURNING name""";
     private static final String DELETE_ENDED = "DELETE FROM directory.credential WHERE ends_at <= now()";
+    private static final String LOCK_ACCOUNT = "SELECT FROM directory.account WHERE account = ? FOR NO KEY UPDATE";
+    private static final String COUNT_SET_UP = """
+            SELECT credential, count(*) FROM directory.origin WHERE account = ? AND NOT needs_review GROUP BY 1""";
     private static final String LOCK_SESSION = "SELECT id FROM directory.session WHERE id = ? FOR KEY SHARE";
 
     private final Database database;
@@ -110,10 +117,30 @@ public final class Credentials {
 
     /** Deletes a credential of this account, or of the node, and ends its sessions. Throws NOT_FOUND. */
     public void revoke(Optional<UUID> account, UUID id, Audit.Actor actor) {
+        database.run(connection -> revoke(connection, account, id, actor));
+    }
+
+    /** Deletes a credential of this account, and suspends what was set up with it. Throws NOT_FOUND. */
+    public void revokeAndSuspend(UUID account, UUID id, Audit.Actor actor) {
         database.run(connection -> {
-            Audit.recordSuccess(connection, actor, "revoke-token",
-                    delete(connection, account, id).orElseThrow(() -> NOT_FOUND.because("there is no token " + id)));
+            Sql.first(connection, LOCK_ACCOUNT, row -> true, account);
+            revoke(connection, Optional.of(account), id, actor);
+            Suspension.ofCredential(connection, account, id);
         });
+    }
+
+    /** Counts the shares and other things of an account by the credential that set them up. Omits those with none. */
+    public Map<UUID, Long> countSetUp(UUID account) {
+        Map<UUID, Long> counts = new HashMap<>();
+        database.run(connection -> Sql.each(connection, COUNT_SET_UP,
+                row -> counts.put(row.getObject(1, UUID.class), row.getLong(2)), account));
+        return counts;
+    }
+
+    private static void revoke(Connection connection, Optional<UUID> account, UUID id, Audit.Actor actor)
+            throws SQLException {
+        Audit.recordSuccess(connection, actor, "revoke-token",
+                delete(connection, account, id).orElseThrow(() -> NOT_FOUND.because("there is no token " + id)));
     }
 
     /** Deletes a link; returns false if another request has used it meanwhile. */
@@ -131,7 +158,7 @@ public final class Credentials {
     }
 
     /** Keeps a session from being ended before this transaction commits. Throws UNAUTHENTICATED if it has ended. */
-    static void lockSession(Connection connection, UUID id) throws SQLException {
+    public static void lockSession(Connection connection, UUID id) throws SQLException {
         if (Sql.first(connection, LOCK_SESSION, row -> true, id).isEmpty()) {
             throw UNAUTHENTICATED.because("your session has ended; sign in again");
         }

@@ -15,6 +15,8 @@ import java.util.UUID;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.directory.origin.OriginKind;
+import apidrive.directory.origin.Origins;
 import apidrive.directory.right.Subjects;
 import apidrive.directory.secret.Argon2Hash;
 import apidrive.directory.secret.TokenText;
@@ -37,15 +39,6 @@ public final class Passwords {
             INSERT INTO directory.credential (id, account, kind, name, hash, administers)
             VALUES (gen_random_uuid(), ?, 'password', 'password', ?, true) RETURNING id""";
     private static final String MOVE_SESSION = "UPDATE directory.session SET credential = ? WHERE id = ?";
-    private static final String DELETE_OLD = """
-            DELETE FROM directory.credential WHERE account = ? AND kind IN ('password', 'link') AND id <> ?""";
-    private static final String DELETE_ALL = "DELETE FROM directory.credential WHERE account = ?";
-    /** A session from a cloud provider has no credential, whose deletion would end it. */
-    private static final String END_PROVIDER_SESSIONS = """
-            DELETE FROM directory.session WHERE account = ? AND credential IS NULL""";
-    private static final String END_PROVIDER_SIGN_IN = """
-            UPDATE directory.store SET allows_sign_in = false
-             WHERE allows_sign_in AND space IN (SELECT space FROM directory.space WHERE account = ?)""";
 
     /** An invitation, or a link that resets a password. */
     public record Link(TokenText token, Instant endsAt) {
@@ -103,11 +96,13 @@ public final class Passwords {
     /**
      * Changes the password, and ends all other sessions. Cloud accounts no longer sign in, because an intruder may
      * have connected them. Throws FORBIDDEN if the old password is wrong.
+     *
+     * @param endsEverything whether to end all other credentials, and suspend what was set up, as a reset does
      */
-    public void change(Identity identity, String oldPassword, String password, String client) {
+    public void change(Identity identity, String oldPassword, String password, boolean endsEverything, String client) {
         requireLength(password);
         confirm(identity, oldPassword, client);
-        replace(identity, password, client);
+        replace(identity, password, endsEverything, client);
     }
 
     /**
@@ -120,37 +115,66 @@ public final class Passwords {
                 .filter(session -> session.device().kind() == Sessions.Kind.KEY)
                 .filter(session -> session.createdAt().plus(RECENT_SIGN_IN).isAfter(clock.instant()))
                 .orElseThrow(() -> FORBIDDEN.because("send the current password, or sign in again first"));
-        replace(identity, password, client);
+        replace(identity, password, false, client);
     }
 
-    private void replace(Identity identity, String password, String client) {
+    private void replace(Identity identity, String password, boolean endsEverything, String client) {
         String hash = hash(password);
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             Account account = Accounts.lock(connection, identity.name());
             Credentials.lockSession(connection, identity.session().orElseThrow());
             UUID id = insert(connection, account, hash);
             Sql.run(connection, MOVE_SESSION, id, identity.session().orElseThrow());
-            Sql.run(connection, END_PROVIDER_SESSIONS, account.id());
-            Sql.run(connection, END_PROVIDER_SIGN_IN, account.id());
+            Revocation revocation = new Revocation(connection, account.id(), Optional.of(id));
+            if (endsEverything) {
+                revocation.endEverything(false);
+            } else {
+                revocation.endSignIns();
+            }
             Audit.recordSuccess(connection, new Audit.Actor(account.name(), client), "change-password",
-                    account.name());
-            return Sql.run(connection, DELETE_OLD, account.id(), id);
+                    account.name() + (endsEverything ? " and end everything else" : ""));
         });
     }
 
-    /** Creates a link that sets the password of an account, and revokes any earlier link. Throws NOT_FOUND. */
-    public Link createLink(String name, Audit.Actor actor) {
+    /**
+     * Creates a link that sets the password of an account, and revokes any earlier link. Throws NOT_FOUND.
+     *
+     * @param locksOut whether to end the password and everything else now. Otherwise an intruder keeps access until
+     *                 the link is used, and can revoke it by changing the password
+     */
+    public Link createLink(String name, boolean locksOut, Audit.Actor actor) {
         return database.inTransaction(connection -> {
             Account account = Accounts.lock(connection, name);
             if (account.isGroup()) {
                 throw MALFORMED.because("a group has no password");
             }
-            Instant end = clock.instant().plus(account.hasPassword() ? RESET_LIFETIME : INVITATION_LIFETIME);
-            Accounts.deleteLinks(connection, account.id());
-            Audit.recordSuccess(connection, actor, "create-password-link", account.name());
-            return new Link(Credentials.create(connection, new Credential.Draft(Optional.of(account.id()),
-                    Credential.Kind.LINK, account.name(), false, Optional.of(end))), end);
+            Optional<UUID> creator =
+                    Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor);
+            if (locksOut) {
+                new Revocation(connection, account.id(), Optional.empty()).endEverything(false);
+                Audit.recordSuccess(connection, actor, "lock-out", account.name());
+            }
+            Link link = createLink(connection, account, account.name(), actor);
+            if (!creator.equals(Optional.of(account.id()))) {  // a reset deletes the account's own links anyway
+                Origins.record(connection, Origins.Target.of(OriginKind.TOKEN, link.token().id()), actor);
+            }
+            return link;
         });
+    }
+
+    /** Creates a reset link for the account's e-mail address, and revokes any earlier link. Throws NOT_FOUND. */
+    public Link createMailedLink(String name, String client) {
+        return database.inTransaction(connection -> createLink(connection, Accounts.lock(connection, name),
+                Credential.MAILED_LINK, new Audit.Actor(Subjects.EVERYBODY, client)));
+    }
+
+    private Link createLink(Connection connection, Account account, String name, Audit.Actor actor)
+            throws SQLException {
+        Instant end = clock.instant().plus(account.hasPassword() ? RESET_LIFETIME : INVITATION_LIFETIME);
+        Accounts.deleteLinks(connection, account.id());
+        Audit.recordSuccess(connection, actor, "create-password-link", account.name());
+        return new Link(Credentials.create(connection, new Credential.Draft(Optional.of(account.id()),
+                Credential.Kind.LINK, name, false, Optional.of(end))), end);
     }
 
     /** Returns an invitation or reset link without using it up. Throws UNAUTHENTICATED if it has ended. */
@@ -162,7 +186,8 @@ public final class Passwords {
 
     /**
      * Sets the password through a link, and opens a session. All other sessions and credentials of the account end,
-     * because an intruder may have created them. Throws UNAUTHENTICATED if the link has ended.
+     * and what it has set up is suspended, because an intruder may have created them. Throws UNAUTHENTICATED if the
+     * link has ended.
      */
     public Sessions.Opened useLink(String token, String password, Sessions.Device device) {
         Credential link = findLink(token);
@@ -173,12 +198,8 @@ public final class Passwords {
             if (account.isDisabled() || !Credentials.consume(connection, link)) {
                 throw linkEnded();
             }
-            // Deleting the password ends its sessions, and blocks until any tokens that they are creating are
-            // committed. DELETE_ALL then deletes those tokens too.
-            Sql.run(connection, DELETE_OLD, account.id(), link.id());
-            Sql.run(connection, END_PROVIDER_SESSIONS, account.id());
-            Sql.run(connection, DELETE_ALL, account.id());
-            Sql.run(connection, END_PROVIDER_SIGN_IN, account.id());
+            new Revocation(connection, account.id(), Optional.empty())
+                    .endEverything(link.name().equals(Credential.MAILED_LINK));
             Audit.recordSuccess(connection, new Audit.Actor(account.name(), device.client()), "set-password",
                     account.name());
             return open(connection, account, hash, device);

@@ -54,6 +54,11 @@ public final class Sessions {
     private static final String DELETE_REPLAYED = "DELETE FROM directory.session WHERE id = ? AND old_hash = ?";
     private static final String DELETE = """
             DELETE FROM directory.session WHERE id = ? AND account IS NOT DISTINCT FROM ?::uuid""";
+    /** The lock makes the reset of the creator wait, so that it finds the new session. */
+    private static final String LOCK_TOKEN = """
+            SELECT origin.account FROM directory.credential LEFT JOIN directory.origin ON token = id
+             WHERE id = ? AND NOT is_suspended FOR NO KEY UPDATE OF credential""";
+    private static final String SET_CREATOR = "UPDATE directory.session SET creator = ?::uuid WHERE id = ?";
     private static final String DELETE_ALL = "DELETE FROM directory.session WHERE account = ?";
     private static final String DELETE_ENDED = """
             DELETE FROM directory.session WHERE LEAST(ends_at, used_at + max_idle) <= now()""";
@@ -90,15 +95,22 @@ public final class Sessions {
     public Optional<Opened> openWithToken(String text, Device device) {
         return new Credentials(database).find(text)
                 .filter(found -> found.identity().account().isEmpty() && found.identity().isAdministrator())
-                .flatMap(found -> database.inTransaction(connection -> {
-                    boolean isLink = found.kind() == Credential.Kind.LINK;
-                    if (isLink && !Credentials.consume(connection, found)) {
-                        return Optional.empty();
-                    }
-                    Audit.recordSuccess(connection, new Audit.Actor(found.name(), device.client()), "sign-in",
-                            "by " + found.kind().text());
-                    return open(connection, found.name(), null, isLink ? null : found.id(), device);
-                }));
+                .flatMap(found -> database.inTransaction(connection -> openWithToken(connection, found, device)));
+    }
+
+    private static Optional<Opened> openWithToken(Connection connection, Credential token, Device device)
+            throws SQLException {
+        Optional<Optional<UUID>> creator = Sql.first(connection, LOCK_TOKEN,
+                row -> Optional.ofNullable(row.getObject(1, UUID.class)), token.id());
+        boolean isLink = token.kind() == Credential.Kind.LINK;
+        if (creator.isEmpty() || isLink && !Credentials.consume(connection, token)) {
+            return Optional.empty();
+        }
+        Audit.recordSuccess(connection, new Audit.Actor(token.name(), device.client()), "sign-in",
+                "by " + token.kind().text());
+        Opened session = open(connection, token.name(), null, isLink ? null : token.id(), device).orElseThrow();
+        Sql.run(connection, SET_CREATOR, creator.get().orElse(null), session.secret().id());
+        return Optional.of(session);
     }
 
     /** Opens a session for an administrator who has used a link from the command line. */

@@ -25,7 +25,8 @@ public record LostChanges(long files, long audited, List<String> revocations) {
              WHERE at >= ? AND action IN ('share', 'unshare')
              UNION ALL
             SELECT at, action, subject FROM directory.audit
-             WHERE at >= ? AND outcome = 'done' AND action ~ '^(revoke|remove|delete|change|block|set-password)'
+             WHERE at >= ? AND outcome = 'done'
+               AND action ~ '^(revoke|remove|delete|change|block|set-password|lock-out|review)'
              ORDER BY at""";
 
     public static LostChanges since(Database directory, Instant dump) {

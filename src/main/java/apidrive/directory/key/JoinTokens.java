@@ -21,6 +21,8 @@ import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.account.Audit;
+import apidrive.directory.origin.OriginKind;
+import apidrive.directory.origin.Origins;
 import apidrive.directory.secret.MasterKey;
 import apidrive.directory.secret.Secret;
 
@@ -31,11 +33,12 @@ import apidrive.directory.secret.Secret;
 public final class JoinTokens {
     private static final String ADVICE = "; create a new one on the admin page or with 'apidrive join-token'";
     private static final String DIRECTORY = "SELECT id FROM directory.identity";
-    private static final String DELETE_OLD =
-            "DELETE FROM directory.join_token WHERE ends_at < now() - interval '30 days'";
+    private static final String DELETE_OLD = """
+            WITH old AS (DELETE FROM directory.join_token WHERE ends_at < now() - interval '30 days' RETURNING id)
+            DELETE FROM directory.origin WHERE target IN (SELECT id FROM old) AND kind = 'join-token'""";
     private static final String CREATE = """
-            INSERT INTO directory.join_token (hash, is_for_storage, ends_at) VALUES (?, ?, now() + interval '1 hour')
-            RETURNING ends_at""";
+            INSERT INTO directory.join_token (id, hash, is_for_storage, ends_at)
+            VALUES (?, ?, ?, now() + interval '1 hour') RETURNING ends_at""";
     private static final String FIND = """
             SELECT is_for_storage, ends_at <= now(), used_by FROM directory.join_token WHERE hash = ? FOR UPDATE""";
     private static final String USE = "UPDATE directory.join_token SET used_by = ? WHERE hash = ?";
@@ -66,8 +69,10 @@ public final class JoinTokens {
         String hash = hash(key.id(), grant());
         return directory.inTransaction(connection -> {
             Sql.run(connection, DELETE_OLD);
-            Instant endsAt = Sql.first(connection, CREATE, row -> Instants.instant(row, 1), hash, isForStorage)
-                    .orElseThrow();
+            Origins.Target target = Origins.Target.of(OriginKind.JOIN_TOKEN, UUID.randomUUID());
+            Instant endsAt = Sql.first(connection, CREATE, row -> Instants.instant(row, 1), target.id(), hash,
+                    isForStorage).orElseThrow();
+            Origins.record(connection, target, actor);
             Audit.recordSuccess(connection, actor, "create-join-token",
                     key.id() + (isForStorage ? " for a storage node" : " for a full node"));
             UUID id = Sql.first(connection, DIRECTORY, row -> row.getObject(1, UUID.class)).orElseThrow();
@@ -91,7 +96,7 @@ public final class JoinTokens {
         Row row = Sql.first(connection, FIND,
                 found -> new Row(found.getBoolean(1), found.getBoolean(2), found.getObject(3, UUID.class)), hash)
                 .orElseThrow(() -> FORBIDDEN.because("the join token is unknown: it is of another drive, or older "
-                        + "than the drive's keys or its last restore" + ADVICE));
+                        + "than the drive's keys, its last restore, or a password reset of its creator" + ADVICE));
         if (row.hasEnded()) {
             throw FORBIDDEN.because("the join token has expired, because it is more than an hour old" + ADVICE);
         }

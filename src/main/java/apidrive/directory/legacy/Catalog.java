@@ -60,7 +60,7 @@ public final class Catalog {
                            FROM directory.share JOIN directory.right USING (space, entry, subject)
                            JOIN directory.account ON account = substring(subject FROM '^account (.*)')::uuid
                           WHERE ? AND space = chosen.space AND entry = chosen.entry
-                            AND (ends_at IS NULL OR ends_at > now())
+                            AND (ends_at IS NULL OR ends_at > now()) AND (may_see OR may_add)
                           ORDER BY name) AS shared_with,
                    (SELECT COALESCE(jsonb_object_agg(name, count), '{}')::text FROM (
                         SELECT CASE WHEN kind = 'server' THEN '' ELSE store.name END AS name, count(*)

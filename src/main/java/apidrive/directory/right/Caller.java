@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import apidrive.common.owner.Owner;
 import apidrive.common.sql.Sql;
 import apidrive.directory.FilePath;
+import apidrive.directory.account.Audit;
 
 /**
  * The client that sent a request: the subjects that determine its rights, and its name in the change log.
@@ -29,26 +30,36 @@ import apidrive.directory.FilePath;
  *                        session
  * @param limit           the limit of that credential, which {@link apidrive.directory.PathLookup} applies
  * @param owner           against which its public files and objects count
+ * @param session         id of the session, if the client sent a cookie or a JWT
  */
 public record Caller(String name, String client, boolean isAdministrator, Optional<UUID> account,
         Optional<String> secret, List<String> otherSubjects, Set<UUID> lockTokens, Optional<UUID> credential,
-        CredentialLimit limit, Owner owner) {
+        CredentialLimit limit, Owner owner, Optional<UUID> session) {
+    /**
+     * A request that began before a reset, such as a slow upload, loses its rights with its session or credential.
+     * Long after a reset that is not checked, so that a long download outlasts a session that expires.
+     */
     private static final String ACCOUNT_AND_GROUPS = """
             SELECT unnest(account || ARRAY(SELECT group_id FROM directory.membership WHERE member = account))
-              FROM directory.account WHERE account = ? AND NOT is_disabled""";
+              FROM directory.account, (SELECT ?::uuid) AS sent (id)
+             WHERE account = ? AND NOT is_disabled
+               AND (reset_at IS NULL OR reset_at < now() - interval '30 days' OR sent.id IS NULL
+                    OR EXISTS (SELECT FROM directory.session WHERE id = sent.id)
+                    OR EXISTS (SELECT FROM directory.credential WHERE id = sent.id))""";
 
     /** A caller without lock tokens and without a credential. */
     public Caller(String name, String client, boolean isAdministrator, Optional<UUID> account,
             Optional<String> secret, List<String> otherSubjects) {
         this(name, client, isAdministrator, account, secret, otherSubjects, Set.of(), Optional.empty(),
                 CredentialLimit.NONE, account.map(Owner::ofAccount)
-                        .orElseGet(() -> isAdministrator ? Owner.OPERATOR : Owner.ofAddress(client, false)));
+                        .orElseGet(() -> isAdministrator ? Owner.OPERATOR : Owner.ofAddress(client, false)),
+                Optional.empty());
     }
 
     /** A client of SOS or dtfc, which has rights in the spaces of these protocols only. */
     public static Caller ofProtocol(String name, String client, Owner owner) {
         return new Caller(name, client, false, Optional.empty(), Optional.empty(), List.of(Subjects.PROTOCOL),
-                Set.of(), Optional.empty(), CredentialLimit.NONE, owner);
+                Set.of(), Optional.empty(), CredentialLimit.NONE, owner, Optional.empty());
     }
 
     public static Caller ofSubject(String name, String client, String subject) {
@@ -57,19 +68,19 @@ public record Caller(String name, String client, boolean isAdministrator, Option
 
     public Caller withLockTokens(Set<UUID> tokens) {
         return new Caller(name, client, isAdministrator, account, secret, otherSubjects, tokens, credential, limit,
-                owner);
+                owner, session);
     }
 
     public Caller withSubject(String subject) {
         return new Caller(name, client, isAdministrator, account, secret,
                 Stream.concat(otherSubjects.stream(), Stream.of(subject)).toList(), lockTokens, credential, limit,
-                owner);
+                owner, session);
     }
 
     /** Returns the caller with all rights of its account. The code that calls this must apply the limit itself. */
     public Caller withoutLimit() {
         return new Caller(name, client, isAdministrator, account, secret, otherSubjects, lockTokens, credential,
-                CredentialLimit.NONE, owner);
+                CredentialLimit.NONE, owner, session);
     }
 
     /**
@@ -86,6 +97,17 @@ public record Caller(String name, String client, boolean isAdministrator, Option
 
     public boolean isLink() {
         return otherSubjects.stream().anyMatch(subject -> subject.startsWith(Subjects.LINK));
+    }
+
+    /** Returns the caller with the session that was just opened for it. */
+    public Caller withSession(UUID id) {
+        return new Caller(name, client, isAdministrator, account, secret, otherSubjects, lockTokens, credential, limit,
+                owner, Optional.of(id));
+    }
+
+    /** Returns the caller as the audit log and the origins of things name it. */
+    public Audit.Actor actor() {
+        return new Audit.Actor(name, client, account, session, credential);
     }
 
     /** The subjects under which the caller may have uploaded public files and objects; new uploads use the first. */
@@ -110,7 +132,8 @@ public record Caller(String name, String client, boolean isAdministrator, Option
     /** Returns the subjects of the caller's account and its groups; none if it is disabled, or if limited. */
     public List<String> accountAndGroups(Connection connection) throws SQLException {
         return account.isEmpty() || limit.isLimited() ? List.of() : Sql.rows(connection, ACCOUNT_AND_GROUPS,
-                row -> Subjects.account(row.getObject(1, UUID.class)), account.get());
+                row -> Subjects.account(row.getObject(1, UUID.class)), credential.or(this::session).orElse(null),
+                account.get());
     }
 
     /**

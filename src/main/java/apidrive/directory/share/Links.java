@@ -16,7 +16,7 @@ import apidrive.directory.secret.Secret;
 /** Opens shared links, checks their passwords, and counts their downloads. Thread-safe. */
 public final class Links {
     private static final String FIND = Share.SELECT + """
-            WHERE subject = ? AND top = '/' AND author.is_disabled IS NOT TRUE
+            WHERE subject = ? AND top = '/' AND author.is_disabled IS NOT TRUE AND (may_see OR may_add)
               AND (ends_at IS NULL OR ends_at > now()) AND (max_downloads IS NULL OR downloads < max_downloads)""";
     private static final String COUNT = """
             UPDATE directory.share SET downloads = downloads + 1
@@ -45,8 +45,8 @@ public final class Links {
     }
 
     /**
-     * Finds a link, without checking its password. Throws LINK_NOT_FOUND if it is unknown, has ended or is used up, if
-     * its file is in the trash, or if its creator is disabled.
+     * Finds a link, without checking its password. Throws LINK_NOT_FOUND if it is unknown, has ended, is suspended or
+     * is used up, if its file is in the trash, or if its creator is disabled.
      */
     public Open open(String secret) {
         return database.inTransactionByIndex(connection ->

@@ -56,6 +56,11 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
             long downloads) {
     }
 
+    /** Whether the share waits for a review, and has no rights until then. */
+    public boolean isSuspended() {
+        return rights.granted().isEmpty();
+    }
+
     /** One of {@code link}, {@code account} (also for a group), {@code address} and {@code everybody}. */
     public String kind() {
         return subject.split(" ")[0];

@@ -7,8 +7,11 @@ import static apidrive.common.problem.Problem.NOT_FOUND;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Page;
@@ -21,6 +24,8 @@ import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
+import apidrive.directory.origin.OriginKind;
+import apidrive.directory.origin.Origins;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
@@ -53,6 +58,13 @@ public final class Shares {
                    (space, entry, subject, id, creator, created_at, secret, password, max_downloads)
             SELECT space, entry, subject, ?, ?::uuid, now(), ?, ?, ?::integer FROM granted""";
     private static final String BY_ID = Share.SELECT + "WHERE id = ?";
+    private static final String BY_IDS = Share.SELECT + "WHERE id = ANY (?)";
+    private static final String LINKS = "SELECT id FROM directory.share WHERE id = ANY (?) AND secret IS NOT NULL";
+    /** The foreign key of the share follows the subject of the right. */
+    private static final String SET_SUBJECT = """
+            UPDATE directory.right SET subject = ?
+             WHERE (space, entry, subject) IN (SELECT space, entry, subject FROM directory.share WHERE id = ?)""";
+    private static final String SET_SECRET = "UPDATE directory.share SET secret = ? WHERE id = ?";
     private static final String ALL = Share.SELECT + "WHERE id > ? ORDER BY id";
     private static final String GIVEN = Share.SELECT + """
             WHERE id > ? AND (creator = ?::uuid OR creator IS NULL AND ? OR share.space = ANY (ARRAY(
@@ -62,6 +74,7 @@ public final class Shares {
             ORDER BY id""";
     private static final String RECEIVED = Share.SELECT + """
             WHERE id > ? AND subject = ANY (?) AND top = '/' AND (ends_at IS NULL OR ends_at > now())
+              AND (may_see OR may_add)
             ORDER BY id""";
     private static final String DELETE = """
             DELETE FROM directory.right AS granted USING directory.share
@@ -115,8 +128,25 @@ public final class Shares {
      * not get it, because they would still know it after leaving the group.
      */
     public Optional<String> secret(Share share, Caller caller) {
-        return share.link().filter(link -> share.creator().equals(caller.account()))
+        return share.link().filter(link -> share.creator().equals(caller.account()) && !share.isSuspended())
                 .flatMap(link -> key.decrypt(link.encryptedSecret()));
+    }
+
+    /** Gives new secrets to those of these shares that are links. Checks no rights. */
+    public void replaceSecrets(Connection connection, List<UUID> ids) throws SQLException {
+        for (UUID id : Sql.rows(connection, LINKS, row -> row.getObject(1, UUID.class),
+                connection.createArrayOf("uuid", ids.toArray()))) {
+            String secret = Secret.random();
+            Sql.run(connection, SET_SUBJECT, Subjects.link(secret), id);
+            Sql.run(connection, SET_SECRET, key.encrypt(secret), id);
+        }
+    }
+
+    /** Returns those of these shares that exist. Checks no rights. */
+    public Map<UUID, Share> byId(List<UUID> ids) {
+        return database.inTransactionByIndex(connection -> Sql.rows(connection, BY_IDS, Share::of,
+                connection.createArrayOf("uuid", ids.toArray()))).stream()
+                .collect(Collectors.toMap(Share::id, share -> share));
     }
 
     /** Returns a page of the shares of all spaces, sorted by id. Checks no rights. */
@@ -203,6 +233,8 @@ public final class Shares {
                 link.map(Share.Link::encryptedSecret).orElse(null),
                 link.flatMap(Share.Link::passwordHash).orElse(null),
                 link.flatMap(Share.Link::maxDownloads).orElse(null));
+        Origins.record(connection, new Origins.Target(OriginKind.SHARE, id, Optional.of(found.space())),
+                caller.actor());
         Share share = Sql.first(connection, BY_ID, Share::of, id).orElseThrow();
         change.rows().add(2, link.map(Share.Link::encryptedSecret).orElse(""));
         change.log(found.space(), Action.SHARE, describe(share));

@@ -12,7 +12,8 @@ import apidrive.common.sql.Sql;
 
 /**
  * Releases the chunks of moved objects. The chunks stay for the restore window, because older backups know only them,
- * and they serve all reads meanwhile. They are released only while all pieces are intact. Thread-safe.
+ * and they serve all reads meanwhile. They are released only while all pieces are intact, and none is in a
+ * suspended store. Thread-safe.
  */
 public final class ChunkReleases {
     /** Twice the longest pause between dumps of the directory: after this time, a dump knows where new pieces are. */
@@ -22,7 +23,7 @@ public final class ChunkReleases {
             SELECT space, piece_set, pin,
                    EXISTS (SELECT FROM directory.piece JOIN directory.store USING (store)
                             WHERE (piece.space, piece.piece_set) = (moved.space, moved.piece_set)
-                              AND (is_damaged OR failing_since IS NOT NULL)),
+                              AND (is_damaged OR is_suspended OR failing_since IS NOT NULL)),
                    EXISTS (SELECT FROM directory.piece
                             WHERE (piece.space, piece.piece_set) = (moved.space, moved.piece_set) AND is_damaged
                             GROUP BY stripe HAVING count(*) > parity_pieces)

@@ -19,6 +19,19 @@ public record PieceSet(int space, UUID id, Layout layout) {
         return Math.toIntExact((size + stripeBytes() - 1) / stripeBytes());
     }
 
+    /**
+     * Returns the condition that a piece of the set {@code alias} is in a suspended store. While no store is
+     * suspended, it reads no piece.
+     */
+    static String isInSuspendedStore(String alias) {
+        return """
+                (EXISTS (SELECT FROM directory.store WHERE is_suspended) AND EXISTS (
+                    SELECT FROM directory.piece
+                     WHERE (piece.space, piece.piece_set) = (%1$s.space, %1$s.piece_set)
+                       AND store = ANY (ARRAY(SELECT store FROM directory.store WHERE is_suspended))))"""
+                .formatted(alias);
+    }
+
     /** Reads {@link #COLUMNS} from the first five columns. */
     static PieceSet read(ResultSet row) throws SQLException {
         return new PieceSet(row.getInt("space"), row.getObject("piece_set", UUID.class), layout(row));

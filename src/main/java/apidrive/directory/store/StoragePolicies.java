@@ -15,6 +15,8 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Digest;
+import apidrive.directory.origin.OriginKind;
+import apidrive.directory.origin.Origins;
 import apidrive.directory.right.Caller;
 
 /** The storage policies of spaces, and the contents that do not follow them yet. Thread-safe. */
@@ -22,7 +24,16 @@ public final class StoragePolicies {
     private static final String SELECT = """
             SELECT location, data_pieces, parity_pieces, min_bytes, min_age_seconds
               FROM directory.storage_policy WHERE space = ?""";
-    private static final String SPACES = "SELECT space FROM directory.storage_policy";
+    private static final String SPACES = """
+            SELECT space FROM directory.storage_policy
+             UNION
+            SELECT space.space FROM directory.store JOIN directory.space ON space.space = store.space
+             WHERE is_suspended
+             UNION
+            SELECT space.space FROM directory.store, directory.space
+             WHERE is_suspended AND store.space IS NULL
+               AND EXISTS (SELECT FROM directory.piece WHERE piece.store = store.store AND piece.space = space.space)
+            """;
     private static final String SET = """
             INSERT INTO directory.storage_policy
                    (space, location, data_pieces, parity_pieces, min_bytes, min_age_seconds)
@@ -43,10 +54,10 @@ public final class StoragePolicies {
                   WHERE space = ? AND pin > ? AND content IS NOT NULL ORDER BY pin LIMIT ?)
                  ORDER BY pin LIMIT ?)
             SELECT page.content, page.pin, page.root, page.size, stored_at, is_fixed,
-                   location, data_pieces, parity_pieces
+                   location, data_pieces, parity_pieces, %s AS is_suspended
               FROM page LEFT JOIN directory.piece_set
                 ON piece_set.space = page.space AND piece_set.pin = page.pin AND state = 'active'
-             ORDER BY page.pin""";
+             ORDER BY page.pin""".formatted(PieceSet.isInSuspendedStore("piece_set"));
 
     /** An object, and the layout that it should move to; empty if it should stay as it is. */
     public record Candidate(Movable object, Optional<Layout> target) {
@@ -75,6 +86,10 @@ public final class StoragePolicies {
             requireStores(connection, number, layout);
             if (Sql.run(connection, SET, number, layout.location().text(), layout.data(), layout.parity(),
                     policy.minBytes(), policy.minAge().toSeconds()) > 0) {
+                boolean isAsSafeAsDefault = layout.location() == Location.SERVERS
+                        && layout.parity() >= StoragePolicy.DEFAULT.layout().parity();
+                Origins.update(connection, Origins.Target.ofSpace(OriginKind.STORAGE_POLICY, number),
+                        !isAsSafeAsDefault, caller.actor());
                 Stores.audit(connection, caller, "set-storage-policy",
                         space + " " + layout.location().text() + " " + layout.data() + "+" + layout.parity());
             }
@@ -95,7 +110,7 @@ public final class StoragePolicies {
         });
     }
 
-    /** Returns the numbers of the spaces that have set a policy. */
+    /** Returns the numbers of the spaces that have set a policy, or may have pieces in a suspended store. */
     public List<Integer> spaces() {
         return database.rows(SPACES, row -> row.getInt(1));
     }
@@ -123,6 +138,9 @@ public final class StoragePolicies {
             throws SQLException {
         Movable object = new Movable(space, row.getObject("content", UUID.class), row.getObject("pin", UUID.class),
                 Digest.ofBytes(row.getBytes("root")));
+        if (row.getBoolean("is_suspended")) {
+            return new Candidate(object, Optional.of(StoragePolicy.DEFAULT.layout()));
+        }
         if (row.getBoolean("is_fixed")) {
             return new Candidate(object, Optional.empty());
         }

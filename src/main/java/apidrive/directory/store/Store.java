@@ -7,14 +7,15 @@ import java.util.UUID;
 /**
  * A row of {@code store}, without its secrets.
  *
- * @param space      the number of the space that may use it; empty if all spaces may
- * @param zone       stores with the same zone may fail together; empty for a zone of its own
- * @param isDraining whether its pieces move to other stores, so that it can be removed
- * @param usage      as of the last health check that passed
- * @param failure    empty if the last health check passed
+ * @param space       the number of the space that may use it; empty if all spaces may
+ * @param zone        stores with the same zone may fail together; empty for a zone of its own
+ * @param isDraining  whether its pieces move to other stores, so that it can be removed
+ * @param isSuspended whether it may belong to an intruder, so that its files move to the servers
+ * @param usage       as of the last health check that passed
+ * @param failure     empty if the last health check passed
  */
 public record Store(StoreAddress address, Optional<Integer> space, String name, String zone, boolean isDraining,
-        StoreUsage usage, Optional<Failure> failure, Recheck recheck) {
+        boolean isSuspended, StoreUsage usage, Optional<Failure> failure, Recheck recheck) {
 
     /** A store that has lost or changed one piece has probably lost more, so the scrub then reads all of them. */
     public enum Recheck {
@@ -32,8 +33,13 @@ public record Store(StoreAddress address, Optional<Integer> space, String name, 
         return address.id();
     }
 
+    /** Whether the store is meant to keep pieces. */
+    public boolean isUsable() {
+        return !isDraining && !isSuspended;
+    }
+
     /** Whether new pieces may go to this store now. */
     public boolean acceptsPieces() {
-        return !isDraining && failure.isEmpty();
+        return isUsable() && failure.isEmpty();
     }
 }

@@ -24,7 +24,7 @@ public final class StoreRows {
     /** The columns that {@link #store} reads. */
     static final String COLUMNS = """
             store, kind, settings::text, store.space, name, zone, is_draining, capacity, used, failing_since, error,
-            recheck""";
+            recheck, is_suspended""";
     private static final String SELECT = "SELECT " + COLUMNS + " FROM directory.store";
     private static final String OWN_SPACE = """
             SELECT space FROM directory.space
@@ -51,7 +51,7 @@ public final class StoreRows {
 
     static List<Store> usableBy(Connection connection, int space, Location location) throws SQLException {
         return visibleTo(connection, space).stream()
-                .filter(store -> !store.isDraining() && location.includes(store.address().kind())).toList();
+                .filter(store -> store.isUsable() && location.includes(store.address().kind())).toList();
     }
 
     static List<Store> all(Connection connection) throws SQLException {
@@ -88,7 +88,7 @@ public final class StoreRows {
         Optional<Store.Failure> failure = row.getString("error") == null ? Optional.empty()
                 : Optional.of(new Store.Failure(Instants.instant(row, "failing_since"), row.getString("error")));
         return new Store(address, Optional.ofNullable(row.getObject("space", Integer.class)), row.getString("name"),
-                row.getString("zone"), row.getBoolean("is_draining"), usage, failure,
+                row.getString("zone"), row.getBoolean("is_draining"), row.getBoolean("is_suspended"), usage, failure,
                 Store.Recheck.valueOf(row.getString("recheck").toUpperCase(Locale.ROOT)));
     }
 }

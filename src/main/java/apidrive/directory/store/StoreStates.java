@@ -40,7 +40,7 @@ public final class StoreStates {
         return database.autocommit(connection -> StoreRows.find(connection, id));
     }
 
-    /** Returns the stores in this location that a space may use: its own and the shared ones, unless draining. */
+    /** Returns the stores in this location that a space may use: its own and the shared ones, if usable. */
     public List<Store> usableBy(int space, Location location) {
         return database.autocommit(connection -> StoreRows.usableBy(connection, space, location));
     }

@@ -20,6 +20,8 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.ExternalSignIn;
+import apidrive.directory.origin.OriginKind;
+import apidrive.directory.origin.Origins;
 import apidrive.directory.policy.DrivePolicy;
 import apidrive.directory.right.Caller;
 import apidrive.directory.secret.MasterKey;
@@ -176,19 +178,21 @@ public final class Stores implements StoreSecrets {
                 draft.zone(), StoreRows.json(address.settings()), encrypt(draft.secrets())) == 0) {
             throw NAME_TAKEN.because("there is already a store with the name '" + draft.name() + "'");
         }
+        Origins.record(connection, new Origins.Target(OriginKind.STORE, address.id(), owner), caller.actor());
         audit(connection, caller, "add-store", space.orElse("all spaces") + " " + draft.name());
     }
 
     public void replaceSecrets(Connection connection, Optional<String> space, UUID id, Map<String, String> secrets,
             Caller caller) throws SQLException {
+        Optional<Integer> owner = owner(connection, space, caller.requireSignIn());
         String name = Sql.first(connection, REPLACE_SECRETS, row -> row.getString(1), encrypt(secrets), id,
-                owner(connection, space, caller.requireSignIn()).orElse(null))
-                .orElseThrow(() -> NOT_FOUND.because("there is no such store"));
+                owner.orElse(null)).orElseThrow(() -> NOT_FOUND.because("there is no such store"));
+        Origins.record(connection, new Origins.Target(OriginKind.STORE, id, owner), caller.actor());
         audit(connection, caller, "change-store-credentials", space.orElse("all spaces") + " " + name);
     }
 
     static void audit(Connection connection, Caller caller, String action, String subject) throws SQLException {
-        Audit.recordSuccess(connection, new Audit.Actor(caller.name(), caller.client()), action, subject);
+        Audit.recordSuccess(connection, caller.actor(), action, subject);
     }
 
     public static Optional<Integer> owner(Connection connection, Optional<String> space, Caller caller)

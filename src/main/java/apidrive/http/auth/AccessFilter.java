@@ -50,7 +50,7 @@ public final class AccessFilter extends HttpFilter {
 
     /** Returns the administrator who sent the request, for the audit log. */
     public static Audit.Actor actor(HttpServletRequest request) {
-        return new Audit.Actor(admin(request).name(), admin(request).client());
+        return admin(request).actor();
     }
 
     @Override

@@ -153,7 +153,8 @@ public final class Authenticator {
     }
 
     public Audit.Actor actor(Identity identity, HttpServletRequest request) {
-        return new Audit.Actor(identity.name(), client(request));
+        return new Audit.Actor(identity.name(), client(request), identity.account(), identity.session(),
+                identity.token());
     }
 
     public Sessions.Device device(HttpServletRequest request, Sessions.Kind kind) {
@@ -203,7 +204,7 @@ public final class Authenticator {
                 identity.filter(Identity::isAdministrator).isPresent(), identity.flatMap(Identity::account),
                 secret.filter(text -> isAdmitted).map(Subjects::secret), subjects, Set.of(),
                 identity.flatMap(Identity::token), identity.map(Identity::limit).orElse(CredentialLimit.NONE),
-                owner(request, identity));
+                owner(request, identity), identity.flatMap(Identity::session));
     }
 
     /**

@@ -18,6 +18,8 @@ public final class NodeSessions implements IdentitySource {
     /** The name of the operator in the audit log. */
     public static final String NAME = "command line";
 
+    /** Names no session, because the directory would take one that it does not know for one that has ended. */
+    private static final Identity OPERATOR = new Identity(NAME, Optional.empty(), true);
     private static final String INSERT = """
             INSERT INTO apidrive.admin_session (id, hash, is_link, ends_at) VALUES (?, ?, ?, now() + ?::interval)""";
     private static final String HASH =
@@ -39,23 +41,23 @@ public final class NodeSessions implements IdentitySource {
 
     /** Deletes a link; returns false if the text is not the token of a valid one. */
     public boolean consumeLink(String text) {
-        return find(text, true).filter(this::close).isPresent();
+        return find(text, true).filter(this::delete).isPresent();
     }
 
     /** Opens a session of an administrator. Its secret works as a cookie and as a token. */
     public Sessions.Opened open() {
         TokenText secret = create(false, Sessions.BROWSER_LIFETIME);
-        return new Sessions.Opened(identity(secret.id()), secret);
+        return new Sessions.Opened(OPERATOR, secret);
     }
 
-    /** Ends a session; returns false if this node has none with the id. */
-    public boolean close(UUID id) {
-        return database.update(DELETE, id) == 1;
+    /** Ends the session of a request, if it is one of this node's. */
+    public void close(HttpServletRequest request) {
+        AuthHeaders.credential(request).flatMap(text -> find(text, false)).ifPresent(this::delete);
     }
 
     @Override
     public Optional<Identity> find(HttpServletRequest request) {
-        return AuthHeaders.credential(request).flatMap(text -> find(text, false)).map(NodeSessions::identity);
+        return AuthHeaders.credential(request).flatMap(text -> find(text, false)).map(id -> OPERATOR);
     }
 
     private Optional<UUID> find(String text, boolean isLink) {
@@ -70,7 +72,7 @@ public final class NodeSessions implements IdentitySource {
         return token;
     }
 
-    private static Identity identity(UUID session) {
-        return new Identity(NAME, Optional.empty(), true, Optional.of(session), Optional.empty());
+    private boolean delete(UUID id) {
+        return database.update(DELETE, id) == 1;
     }
 }

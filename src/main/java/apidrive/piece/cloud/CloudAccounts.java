@@ -103,9 +103,11 @@ public final class CloudAccounts {
         return database.inTransaction(connection -> {
             Profile profile = grant.profile();
             Account account = ExternalSignIn.register(connection, profile.name(), profile.email(), device.client());
-            stores.add(connection, Optional.of(account.name()), draft(grant, List.of()), caller(account, device));
+            Sessions.Opened session = ExternalSignIn.open(connection, account, grant.provider().title(), device);
+            stores.add(connection, Optional.of(account.name()), draft(grant, List.of()),
+                    caller(account, device).withSession(session.secret().id()));
             Sql.run(connection, ALLOW_SIGN_IN, grant.address().id());
-            return ExternalSignIn.open(connection, account, grant.provider().title(), device);
+            return session;
         });
     }
 

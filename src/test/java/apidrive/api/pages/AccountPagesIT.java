@@ -3,6 +3,8 @@ package apidrive.api.pages;
 import static apidrive.legacy.cloudstrype.CloudstrypeRequests.expect;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAdmin.linkToken;
+import static apidrive.testing.TestFiles.FILES;
+import static apidrive.testing.TestFiles.createLink;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -200,6 +202,49 @@ class AccountPagesIT {
         browser.click("Storage");
         browser.awaitText("To add a computer or cloud storage, ask an administrator.");
         browser.screenshot("account-storage-not-allowed");
+    }
+
+    @Test
+    void after_a_reset_the_owner_keeps_one_link_and_removes_the_rest() {
+        TestClient admin = administrator(node);
+        TestClient rita = TestAccounts.invite(admin, "rita");
+        admin.ok("PUT", "/api/admin/accounts/rita", "IsAdministrator", true);
+        rita.write(FILES + "rita/Offers/March.pdf", "an offer");
+        rita.ok("POST", "/api/admin/accounts", "Name", "jonas");
+        String offer = createLink(rita, "rita/Offers/March.pdf");
+        rita.ok("PUT", "/api/drive/account/spaces/rita", "MaxVersions", 1);
+        rita.ok("POST", "/api/admin/tokens", "Name", "Backup");
+        String all = createLink(rita.signedOut().basic(TestAccounts.appPassword(rita)), "rita/");
+
+        open("/account/#" + TestAccounts.tokenOf(admin.ok("POST", "/api/admin/accounts/rita/password-link")));
+        browser.type("password", PASSWORD, Keys.ENTER);
+        browser.awaitText("with the app password “dav”, from 127.0.0.1");
+        browser.assertFitsAndIsAccessible("account-review");
+        browser.click("Back to files");
+        browser.awaitText("5 things need your review");
+        browser.assertFitsAndIsAccessible("drive-review-notice");
+        browser.click("Review now");
+        browser.click("Keep: “March.pdf”, shared");
+        browser.clickOn("input[value=same]");
+        browser.assertFitsAndIsAccessible("account-review-keep");
+        browser.clickOn("dialog [type=submit]");
+        browser.await("the link is kept", () -> browser.driver.findElements(By.tagName("dialog")).isEmpty());
+        browser.click("Remove all");
+        browser.clickOn("dialog [type=submit]");
+        browser.click("Keep: Account jonas");
+        browser.awaitText("Nothing is left to review");
+
+        TestClient stranger = admin.signedOut();
+        assertThat(List.of(stranger.status("GET", offer), stranger.status("GET", all))).containsExactly(200, 404);
+
+        browser.click("Security");
+        browser.click("Change password");
+        browser.clickOn("[name=ends]");
+        browser.assertFitsAndIsAccessible("account-change-password");
+        browser.type("old", PASSWORD, Keys.TAB, PASSWORD + "!", Keys.ENTER);
+        browser.click("Done");
+        browser.awaitText("need your review");
+        assertThat(stranger.status("GET", offer)).isEqualTo(404);
     }
 
     @Test

@@ -108,6 +108,7 @@ class RightsTableTest {
             session | PUT storage/spaces/{space}/policy, DELETE storage/spaces/{space}/stores/{id}
             session | PUT account/spaces/{name}
             admin   | GET storage/shared, DELETE storage/shared/{id}, POST storage/shared/{id}/verify
+            session | GET account/review, POST account/review/keep, POST account/review/remove
             session | PUT account/password, GET account/sessions, DELETE account/sessions/{id}
             session | GET account/credentials, POST account/credentials, DELETE account/credentials/{id}""");
     private static final Map<ProtocolName, List<Row>> PROTOCOLS = Map.of(

@@ -10,6 +10,8 @@ import java.util.Optional;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Credential;
 import apidrive.directory.account.Credentials;
+import apidrive.directory.origin.OriginKind;
+import apidrive.directory.origin.Origins;
 import apidrive.directory.secret.TokenText;
 
 /** Single-use links to the admin page. The token is in the URL fragment, so it stays out of requests and logs. */
@@ -31,6 +33,8 @@ public final class AdminLink {
         Credential.Draft link = new Credential.Draft(Optional.empty(), Credential.Kind.LINK, name, true,
                 Optional.of(endsAt));
         Audit.recordSuccess(connection, actor, "create-link", link.name());
-        return of(url, Credentials.create(connection, link));
+        TokenText token = Credentials.create(connection, link);
+        Origins.record(connection, Origins.Target.of(OriginKind.TOKEN, token.id()), actor);
+        return of(url, token);
     }
 }

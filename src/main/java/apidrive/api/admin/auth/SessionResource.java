@@ -73,9 +73,8 @@ public final class SessionResource {
         if (identity.account().isPresent()) {
             return Response.temporaryRedirect(URI.create("../drive/session")).build();
         }
-        if (identity.session().isPresent() && !nodeSessions.close(identity.session().get())) {
-            sessions.signOut(Optional.empty(), identity.session().get(), AccessFilter.actor(request));
-        }
+        identity.session().ifPresentOrElse(id -> sessions.signOut(Optional.empty(), id, AccessFilter.actor(request)),
+                () -> nodeSessions.close(request));
         return Response.noContent()
                 .header(HttpHeaders.SET_COOKIE, authenticator.cookie(request, AuthHeaders.SESSION, "", "/")).build();
     }

@@ -14,6 +14,8 @@ import apidrive.common.wire.Format;
 import apidrive.directory.account.Audit;
 import apidrive.directory.account.Credential;
 import apidrive.directory.account.Credentials;
+import apidrive.directory.origin.OriginKind;
+import apidrive.directory.origin.Origins;
 import apidrive.directory.secret.TokenText;
 import apidrive.http.Fields;
 import apidrive.http.auth.AccessFilter;
@@ -75,9 +77,11 @@ public final class TokenResource {
                 .orElseThrow(() ->
                         MALFORMED.because("Token must be a token of another drive, and Kind must be writer")))
                 .orElseGet(TokenText::random);
-        database.inTransaction(connection -> {
-            Audit.recordSuccess(connection, AccessFilter.actor(request), "create-" + kind, draft.name());
-            return Credentials.insert(connection, token, draft);
+        Audit.Actor actor = AccessFilter.actor(request);
+        database.run(connection -> {
+            Audit.recordSuccess(connection, actor, "create-" + kind, draft.name());
+            Credentials.insert(connection, token, draft);
+            Origins.record(connection, Origins.Target.of(OriginKind.TOKEN, token.id()), actor);
         });
         return new Document().with("Name", draft.name()).with("Token", token.text());
     }

@@ -26,6 +26,7 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.StreamingOutput;
 
@@ -71,7 +72,7 @@ public final class AccountAdminResource {
         Account account = policy.change(PolicyResource.changes(fields.object("Policy").orElseGet(Document::new)),
                 actor, connection -> Accounts.create(connection, draft, actor));
         return account.isGroup() ? new Document().with("Name", account.name()).with("Url", null).with("EndsAt", null)
-                : passwordLink(account.name(), request);
+                : passwordLink(account.name(), false, request);
     }
 
     @PUT
@@ -91,8 +92,9 @@ public final class AccountAdminResource {
 
     @POST
     @Path("accounts/{name}/password-link")
-    public Document passwordLink(@PathParam("name") String name, @Context HttpServletRequest request) {
-        Passwords.Link link = passwords.createLink(name, AccessFilter.actor(request));
+    public Document passwordLink(@PathParam("name") String name, @QueryParam("lockOut") boolean locksOut,
+            @Context HttpServletRequest request) {
+        Passwords.Link link = passwords.createLink(name, locksOut, AccessFilter.actor(request));
         return new Document().with("Name", name).with("Url", url + "/account/#" + link.token().text())
                 .with("EndsAt", link.endsAt());
     }

@@ -62,6 +62,9 @@ public final class SharesCommand extends Subcommand {
         if (share.get("HasPassword", Boolean.class).orElse(false)) {
             parts.add("password");
         }
+        if (share.get("IsSuspended", Boolean.class).orElse(false)) {
+            parts.add("suspended");
+        }
         if (share.get("IsInTrash", Boolean.class).orElse(false)) {
             parts.add("in the trash");
         }

@@ -10,10 +10,8 @@ import java.util.Optional;
 
 import apidrive.directory.account.Account;
 import apidrive.directory.account.Accounts;
-import apidrive.directory.account.Audit;
 import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.Passwords;
-import apidrive.directory.right.Subjects;
 import apidrive.legacy.cloudstrype.Template;
 
 /**
@@ -55,8 +53,7 @@ public record AccountMail(Optional<Mailer> mailer, Accounts accounts, Passwords 
      * Returns the e-mail; empty if the address changed before the link was created. A later change revokes the link.
      */
     private Optional<Mailer.Mail> reset(Account account, String client) {
-        String token = passwords.createLink(account.name(), new Audit.Actor(Subjects.EVERYBODY, client))
-                .token().text();
+        String token = passwords.createMailedLink(account.name(), client).token().text();
         return accounts.findByName(account.name()).filter(current -> current.email().equals(account.email()))
                 .map(current -> mail(current, "Reset your API Drive password", "reset", Map.of("name", current.name(),
                         "link", url + "/account/#" + token, "uid", Users.uid(current.id()), "token", token)));

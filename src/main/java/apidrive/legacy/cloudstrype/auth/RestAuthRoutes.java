@@ -76,7 +76,7 @@ record RestAuthRoutes(AuthParts parts) {
         return InvalidField.translate(Map.of(Problem.FORBIDDEN, "old_password", Problem.MALFORMED, CONFIRMATION_FIELD),
                 () -> {
             input.text("old_password").ifPresentOrElse(
-                    old -> parts.passwords().change(call.identity(), old, password, client),
+                    old -> parts.passwords().change(call.identity(), old, password, false, client),
                     () -> parts.passwords().changeAfterSignIn(call.identity(), password, client));
             return done(call, "New password has been saved.");
         });

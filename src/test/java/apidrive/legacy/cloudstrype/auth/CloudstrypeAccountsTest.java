@@ -6,6 +6,7 @@ import static apidrive.legacy.cloudstrype.CloudstrypeRequests.sendForm;
 import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestFiles.FILES;
+import static apidrive.testing.TestFiles.createLink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -237,6 +238,19 @@ class CloudstrypeAccountsTest {
         assertThat(expect(stranger, 400, RESET + "confirm/", fields)).containsOnlyKeys("token");
         expect(dan, 401, "GET /api/auth/me");
         expect(stranger, 200, LOGIN, "username", "dan", "password", NEW);
+    }
+
+    @Test
+    void a_reset_by_e_mail_suspends_shares_and_keeps_the_address_that_got_the_link() throws Exception {
+        TestClient gus = createUser(admin, "gus");
+        expect(gus, 200, "PATCH /api/auth/user/me", "email", "gustav@example.org", "current_password", PASSWORD);
+        String link = createLink(gus, "gus/");
+        expect(stranger, 200, RESET, "email", "gustav@example.org");
+
+        expect(stranger, 200, RESET + "confirm/", confirmation(mail("gustav", 0)));
+
+        assertThat(stranger.status("GET", link)).isEqualTo(404);
+        expect(stranger, 200, LOGIN, "email", "gustav@example.org", "password", NEW);
     }
 
     @Test

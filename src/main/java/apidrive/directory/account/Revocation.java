@@ -1,0 +1,56 @@
+package apidrive.directory.account;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.common.sql.Sql;
+import apidrive.directory.origin.Suspension;
+import apidrive.directory.right.Subjects;
+
+/**
+ * Ends the access that an intruder may have to an account. The transaction must have locked the account.
+ *
+ * @param password id of a new password, which stays with its sessions
+ */
+record Revocation(Connection connection, UUID account, Optional<UUID> password) {
+    private static final String DELETE_ALL =
+            "DELETE FROM directory.credential WHERE account = ? AND id IS DISTINCT FROM ?::uuid";
+    private static final String DELETE_OLD = DELETE_ALL + " AND kind IN ('password', 'link')";
+    /** A session from a cloud provider has no credential, whose deletion would end it. */
+    private static final String END_PROVIDER_SESSIONS =
+            "DELETE FROM directory.session WHERE account = ? AND credential IS NULL";
+    private static final String END_PROVIDER_SIGN_IN = """
+            UPDATE directory.store SET allows_sign_in = false
+             WHERE allows_sign_in AND space IN (SELECT space FROM directory.space WHERE account = ?)""";
+    /** An invitation that is accepted has no password yet, and no requests that could still run. */
+    private static final String SET_RESET = """
+            UPDATE directory.account SET reset_at = now()
+             WHERE account = ? AND (EXISTS (SELECT FROM directory.credential WHERE account = account.account)
+                                    OR EXISTS (SELECT FROM directory.session WHERE account = account.account))""";
+    private static final String DELETE_LOCKS = "DELETE FROM directory.lock WHERE creator = ?";
+    /** The URL of a resumable upload works without a credential. */
+    private static final String END_UPLOADS = """
+            UPDATE directory.upload SET expires_at = 'epoch', writer = NULL WHERE uploader = ? AND root IS NULL""";
+
+    /** Ends the old password, reset links, sign-ins with providers, and the sessions of all these. */
+    void endSignIns() throws SQLException {
+        Sql.run(connection, DELETE_OLD, account, password.orElse(null));
+        Sql.run(connection, END_PROVIDER_SESSIONS, account);
+        Sql.run(connection, END_PROVIDER_SIGN_IN, account);
+    }
+
+    /**
+     * Also ends all other credentials, WebDAV locks and resumable uploads, and suspends what the account has set up.
+     * For {@code isAddressProven} see {@link Suspension#ofAccount}.
+     */
+    void endEverything(boolean isAddressProven) throws SQLException {
+        Sql.run(connection, SET_RESET, account);
+        endSignIns();  // waits until the tokens that the sessions are creating are committed, so they are found next
+        Sql.run(connection, DELETE_ALL, account, password.orElse(null));
+        Sql.run(connection, DELETE_LOCKS, Subjects.account(account));
+        Sql.run(connection, END_UPLOADS, Subjects.account(account));
+        Suspension.ofAccount(connection, account, isAddressProven);
+    }
+}

@@ -1,0 +1,167 @@
+package apidrive.directory.origin;
+
+import static apidrive.directory.origin.OriginKind.APPLICATION;
+import static apidrive.directory.origin.OriginKind.EMAIL;
+import static apidrive.directory.origin.OriginKind.JOIN_TOKEN;
+import static apidrive.directory.origin.OriginKind.SETTINGS;
+import static apidrive.directory.origin.OriginKind.SHARE;
+import static apidrive.directory.origin.OriginKind.STORAGE_POLICY;
+import static apidrive.directory.origin.OriginKind.STORE;
+import static apidrive.directory.origin.OriginKind.TOKEN;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+
+import apidrive.common.sql.Sql;
+import apidrive.directory.SpaceSettings;
+import apidrive.directory.account.Credential;
+import apidrive.directory.store.StoragePolicy;
+
+/** One statement for each kind of thing. Its only parameter is the numbers of the origins to act on. */
+record Effects(Map<OriginKind, String> statements) {
+    /** The values that a suspended policy or setting falls back to. */
+    private static final int COPIES = StoragePolicy.DEFAULT.layout().pieces();
+    private static final int VERSIONS = SpaceSettings.DEFAULT_VERSIONS;
+
+    static final Effects SUSPEND = new Effects(Map.of(
+            SHARE, """
+            WITH suspended AS (
+                UPDATE directory.origin SET saved = jsonb_build_object('Rights', array_remove(ARRAY[
+                           CASE WHEN may_see THEN 'see' END, CASE WHEN may_read THEN 'read' END,
+                           CASE WHEN may_add THEN 'add' END, CASE WHEN may_change THEN 'change' END,
+                           CASE WHEN may_delete THEN 'delete' END], NULL))
+                  FROM directory.share JOIN directory.right USING (space, entry, subject)
+                 WHERE (share.space, share.id) = (origin.space, origin.share) AND number = ANY (?)
+                RETURNING share.space, entry, subject)
+            UPDATE directory.right
+               SET may_see = false, may_read = false, may_add = false, may_change = false, may_delete = false
+             WHERE (space, entry, subject) IN (SELECT * FROM suspended)""",
+            // Chunks whose release is scheduled, but not done, serve the reads again.
+            STORE, """
+            WITH suspended AS (
+                UPDATE directory.store SET is_suspended = true
+                 WHERE store IN (SELECT store FROM directory.origin WHERE number = ANY (?)) RETURNING store),
+            kept AS (
+                DELETE FROM directory.pending_release AS pending USING directory.piece_set AS moved
+                 WHERE pending.pin = moved.pin AND pending.due_at > now() AND state = 'active'
+                   AND NOT EXISTS (SELECT FROM directory.released_pin WHERE pin = moved.pin)
+                   AND EXISTS (SELECT FROM directory.piece JOIN suspended USING (store)
+                                WHERE (piece.space, piece.piece_set) = (moved.space, moved.piece_set))
+                RETURNING moved.space, moved.piece_set, pending.due_at)
+            UPDATE directory.piece_set AS moved SET release_at = kept.due_at FROM kept
+             WHERE (moved.space, moved.piece_set) = (kept.space, kept.piece_set)""",
+            STORAGE_POLICY, """
+            WITH suspended AS (
+                UPDATE directory.origin SET saved = jsonb_build_object('Location', location, 'DataPieces', data_pieces,
+                           'ParityPieces', parity_pieces, 'MinBytes', min_bytes, 'MinAgeSeconds', min_age_seconds)
+                  FROM directory.storage_policy AS policy WHERE policy.space = origin.space AND number = ANY (?)
+                RETURNING origin.space)
+            UPDATE directory.storage_policy
+               SET location = 'servers', data_pieces = 1, parity_pieces = %d, min_bytes = %d, min_age_seconds = 0
+             WHERE space IN (SELECT * FROM suspended)""".formatted(COPIES - 1, StoragePolicy.DEFAULT_MIN_BYTES),
+            SETTINGS, """
+            WITH suspended AS (
+                UPDATE directory.origin SET saved = jsonb_build_object('MaxVersions', max_versions, 'Copies', copies)
+                  FROM directory.space WHERE space.space = origin.space AND number = ANY (?) RETURNING origin.space)
+            UPDATE directory.space
+               SET max_versions = GREATEST(max_versions, %1$d),
+                   copies = CASE WHEN copies < %2$d THEN %2$d ELSE copies END,
+                   earlier_copies = array_remove(earlier_copies, copies) || copies
+             WHERE space IN (SELECT * FROM suspended)""".formatted(VERSIONS, COPIES),
+            APPLICATION, setSuspended("application", true),
+            EMAIL, """
+            WITH suspended AS (
+                UPDATE directory.origin SET saved = jsonb_build_object('Email', email)
+                  FROM directory.account WHERE account.account = person AND number = ANY (?) RETURNING person),
+            links AS (
+                DELETE FROM directory.credential
+                 WHERE account IN (SELECT * FROM suspended) AND kind = 'link' AND name = '%s')
+            UPDATE directory.account SET email = NULL WHERE account IN (SELECT * FROM suspended)"""
+                    .formatted(Credential.MAILED_LINK),
+            TOKEN, setSuspended("credential", true),
+            // An unused join token would end within an hour anyway, so it leaves nothing to review.
+            JOIN_TOKEN, """
+            WITH unused AS (
+                DELETE FROM directory.join_token
+                 WHERE used_by IS NULL AND id IN (SELECT target FROM directory.origin WHERE number = ANY (?))
+                RETURNING id)
+            DELETE FROM directory.origin WHERE target IN (SELECT id FROM unused) AND kind = 'join-token'"""));
+
+    /** Runs when the origins no longer need a review. */
+    static final Effects KEEP = new Effects(Map.of(
+            SHARE, """
+            UPDATE directory.right AS granted
+               SET may_see = saved -> 'Rights' @> '"see"', may_read = saved -> 'Rights' @> '"read"',
+                   may_add = saved -> 'Rights' @> '"add"', may_change = saved -> 'Rights' @> '"change"',
+                   may_delete = saved -> 'Rights' @> '"delete"'
+              FROM directory.origin JOIN directory.share ON (share.space, share.id) = (origin.space, origin.share)
+             WHERE (granted.space, granted.entry, granted.subject) = (share.space, share.entry, share.subject)
+               AND number = ANY (?)""",
+            STORE, """
+            UPDATE directory.store
+               SET is_suspended = EXISTS (SELECT FROM directory.origin WHERE store = store.store AND needs_review)
+             WHERE store IN (SELECT store FROM directory.origin WHERE number = ANY (?))""",
+            STORAGE_POLICY, """
+            UPDATE directory.storage_policy AS policy
+               SET location = saved ->> 'Location', data_pieces = (saved ->> 'DataPieces')::smallint,
+                   parity_pieces = (saved ->> 'ParityPieces')::smallint, min_bytes = (saved ->> 'MinBytes')::bigint,
+                   min_age_seconds = (saved ->> 'MinAgeSeconds')::bigint
+              FROM directory.origin WHERE policy.space = origin.space AND number = ANY (?)""",
+            SETTINGS, """
+            UPDATE directory.space
+               SET max_versions = (saved ->> 'MaxVersions')::integer, copies = (saved ->> 'Copies')::integer,
+                   earlier_copies = array_remove(earlier_copies, copies) || copies
+              FROM directory.origin WHERE space.space = origin.space AND number = ANY (?)""",
+            APPLICATION, setSuspended("application", false),
+            // An address that another account has taken meanwhile stays there.
+            EMAIL, """
+            UPDATE directory.account SET email = saved ->> 'Email' FROM directory.origin
+             WHERE account.account = person AND number = ANY (?)
+               AND NOT EXISTS (SELECT FROM directory.account AS other WHERE other.email = saved ->> 'Email')""",
+            TOKEN, setSuspended("credential", false)));
+
+    /** A store stays suspended while it is being removed, so that its files go on moving to the servers. */
+    static final Effects REMOVE = new Effects(Map.of(
+            SHARE, """
+            DELETE FROM directory.right WHERE (space, entry, subject) IN (
+                SELECT share.space, entry, subject
+                  FROM directory.origin JOIN directory.share ON (share.space, share.id) = (origin.space, origin.share)
+                 WHERE number = ANY (?))""",
+            STORE, """
+            UPDATE directory.store SET is_draining = true
+             WHERE store IN (SELECT store FROM directory.origin WHERE number = ANY (?))""",
+            APPLICATION, delete("application"),
+            TOKEN, delete("credential")));
+
+    /** A row of {@code origin}. */
+    record Row(long number, OriginKind kind) {
+        /** Reads the first two columns. */
+        static Row of(ResultSet row) throws SQLException {
+            return new Row(row.getLong(1), OriginKind.parse(row.getString(2)));
+        }
+    }
+
+    /** Runs the statements for these origins, in the order of {@link OriginKind}. */
+    void apply(Connection connection, List<Row> rows) throws SQLException {
+        for (OriginKind kind : OriginKind.values()) {
+            Long[] numbers = rows.stream().filter(row -> row.kind() == kind).map(Row::number).toArray(Long[]::new);
+            if (numbers.length > 0 && statements.containsKey(kind)) {
+                Sql.run(connection, statements.get(kind), connection.createArrayOf("bigint", numbers));
+            }
+        }
+    }
+
+    private static String setSuspended(String table, boolean value) {
+        return """
+                UPDATE directory.%s SET is_suspended = %s
+                 WHERE id IN (SELECT target FROM directory.origin WHERE number = ANY (?))""".formatted(table, value);
+    }
+
+    private static String delete(String table) {
+        return "DELETE FROM directory.%s WHERE id IN (SELECT target FROM directory.origin WHERE number = ANY (?))"
+                .formatted(table);
+    }
+}

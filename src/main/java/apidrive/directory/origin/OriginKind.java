@@ -1,0 +1,54 @@
+package apidrive.directory.origin;
+
+import java.util.Locale;
+
+/** The things that keep working when the credential that set them up has ended. */
+public enum OriginKind {
+    SHARE(true),
+    STORE(true),
+    STORAGE_POLICY(true),
+    /** Settings of a space that keep fewer versions or copies than the defaults. */
+    SETTINGS(true),
+    /** An OAuth application, to which other people may have granted access. */
+    APPLICATION(true),
+    /** A changed e-mail address, which can reset the password. */
+    EMAIL(true),
+    /** A token of the drive, a link to the admin page, or an unused link that sets another person's password. */
+    TOKEN(true),
+    ENCRYPTION_KEY(false),
+    /** An account that an administrator created, enabled, or made a password link for. */
+    ACCOUNT(false),
+    /** The rights of an administrator, given to an account. */
+    ADMINISTRATOR(false),
+    /** A membership in a group. */
+    MEMBER(false),
+    JOIN_TOKEN(false);
+
+    private final boolean isSuspendable;
+
+    OriginKind(boolean isSuspendable) {
+        this.isSuspendable = isSuspendable;
+    }
+
+    /**
+     * Whether the thing stops working until it is reviewed. The others are only shown: one forgotten password must not
+     * lock out everybody whom an administrator has invited.
+     */
+    public boolean isSuspendable() {
+        return isSuspendable;
+    }
+
+    /** The name in the API and the database, such as {@code storage-policy}. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    static OriginKind parse(String text) {
+        return valueOf(text.toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
+
+    /** Whether a change by another account leaves the earlier one some control, as over the server behind a store. */
+    boolean hasSeveralOrigins() {
+        return this == STORE || this == ACCOUNT;
+    }
+}

@@ -1,0 +1,110 @@
+package apidrive.directory.origin;
+
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.UNAUTHENTICATED;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.common.sql.Sql;
+import apidrive.directory.account.Audit;
+
+/** Records who set a thing up. The calling method owns the transaction, and has already written the thing. */
+public final class Origins {
+    /** The condition that the account {@code me} may decide about the thing of the row {@code origin}. */
+    static final String MANAGES = """
+            (origin.kind = 'application' OR origin.kind IN ('email', 'encryption-key') AND origin.target = me.account
+             OR me.is_administrator AND NOT me.is_disabled
+             OR origin.kind <> 'member' AND EXISTS (
+                SELECT FROM directory.space AS managed
+                 WHERE managed.space = origin.space AND (managed.account = me.account OR NOT me.is_disabled
+                       AND managed.account IN (SELECT group_id FROM directory.membership WHERE member = me.account))))
+            """;
+
+    /** Makes a reset, or the removal from a group, wait for this transaction. */
+    private static final String LOCK_ACCOUNT = """
+            SELECT account FROM directory.account
+             WHERE account = COALESCE(?::uuid, (SELECT creator FROM directory.session WHERE id = ?::uuid),
+                                      (SELECT account FROM directory.origin WHERE token = ?::uuid))
+               FOR SHARE""";
+    private static final String DELETE =
+            "DELETE FROM directory.origin WHERE kind = ? AND target = ? AND space IS NOT DISTINCT FROM ?::integer";
+    private static final String DELETE_EARLIER =
+            DELETE + " AND (? OR account IS NOT DISTINCT FROM ?::uuid) RETURNING needs_review";
+    /** Inserts nothing if the credential or session has ended since the request was authenticated. */
+    private static final String INSERT = """
+            INSERT INTO directory.origin (kind, target, space, account, actor, client, needs_review,
+                                          credential, credential_kind, credential_name)
+            SELECT ?, ?, ?::integer, ?::uuid, ?, ?::cidr, ?, used.* FROM (
+                SELECT id, kind, name FROM directory.credential WHERE id = ?::uuid AND NOT is_suspended
+                 UNION ALL
+                SELECT credential.id,
+                       COALESCE(credential.kind, CASE WHEN session.account IS NULL THEN 'link' ELSE 'provider' END),
+                       COALESCE(credential.name, session.name)
+                  FROM directory.session LEFT JOIN directory.credential ON credential.id = session.credential
+                 WHERE session.id = ?::uuid) AS used
+            RETURNING NOT EXISTS (SELECT FROM directory.account AS me WHERE me.account = ?::uuid AND NOT %s)"""
+            .formatted(MANAGES);
+
+    /** Identifies a thing. {@code space} is the number of the space that it belongs to. */
+    public record Target(OriginKind kind, UUID id, Optional<Integer> space) {
+        /** A thing that belongs to no space. */
+        public static Target of(OriginKind kind, UUID id) {
+            return new Target(kind, id, Optional.empty());
+        }
+
+        /** A thing of which each space has one. */
+        public static Target ofSpace(OriginKind kind, int space) {
+            return new Target(kind, new UUID(0, 0), Optional.of(space));
+        }
+    }
+
+    private Origins() {
+    }
+
+    /**
+     * Records that a client has created or changed a thing; does nothing if it sent no credential and has no session.
+     * A slow request can outlast a reset, so this throws UNAUTHENTICATED if the credential or session has ended, and
+     * FORBIDDEN if the account has lost its right.
+     *
+     * @return the account whose reset will suspend the thing; for a token or link of the drive, that of its creator
+     */
+    public static Optional<UUID> record(Connection connection, Target target, Audit.Actor actor) throws SQLException {
+        UUID session = actor.session().orElse(null);
+        UUID credential = actor.credential().orElse(null);
+        if (session == null && credential == null) {
+            return Optional.empty();
+        }
+        Optional<UUID> account = Sql.first(connection, LOCK_ACCOUNT, row -> row.getObject(1, UUID.class),
+                actor.account().orElse(null), session, credential);
+        OriginKind kind = target.kind();
+        Integer space = target.space().orElse(null);
+        boolean wasInReview = Sql.rows(connection, DELETE_EARLIER, row -> row.getBoolean(1), kind.text(), target.id(),
+                space, !kind.hasSeveralOrigins(), account.orElse(null)).contains(true);
+        boolean isAllowed = Sql.first(connection, INSERT, row -> row.getBoolean(1), kind.text(), target.id(), space,
+                account.orElse(null), actor.name(), actor.client(), wasInReview && kind.hasSeveralOrigins(),
+                credential, session, actor.account().orElse(null))
+                .orElseThrow(() -> UNAUTHENTICATED.because("your session or credential has ended; sign in again"));
+        if (!isAllowed) {
+            throw FORBIDDEN.because("you no longer have the right to do this");
+        }
+        return account;
+    }
+
+    /** Records the origin if {@code needsOrigin}; otherwise deletes it, because the thing is gone or harmless. */
+    public static void update(Connection connection, Target target, boolean needsOrigin, Audit.Actor actor)
+            throws SQLException {
+        if (needsOrigin) {
+            record(connection, target, actor);
+        } else {
+            delete(connection, target);
+        }
+    }
+
+    /** Deletes the origins of a thing that no foreign key covers. */
+    public static void delete(Connection connection, Target target) throws SQLException {
+        Sql.run(connection, DELETE, target.kind().text(), target.id(), target.space().orElse(null));
+    }
+}

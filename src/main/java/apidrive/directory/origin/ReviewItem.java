@@ -1,0 +1,62 @@
+package apidrive.directory.origin;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.common.sql.Instants;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+
+/**
+ * A thing that waits for a review.
+ *
+ * @param target  id of the thing
+ * @param name    of the store, application, token or account; empty for other things
+ * @param space   name of its space, or of the group of a membership
+ * @param details what else identifies the thing, and the values that keeping it restores
+ */
+public record ReviewItem(long number, OriginKind kind, UUID target, Optional<String> name, Optional<String> space,
+        Document details, Creation creation) {
+    /** The query that {@link #of} reads, without its WHERE clause. */
+    static final String SELECT = """
+            SELECT number, origin.kind, target, space.name AS space_name, actor, credential_kind, credential_name,
+                   host(client) AS address, origin.created_at,
+                   COALESCE(store.name, application.name, token.name, person.name COLLATE "default") AS name,
+                   (saved || jsonb_strip_nulls(jsonb_build_object(
+                       'Kind', COALESCE(store.kind, CASE WHEN token.account IS NOT NULL THEN 'password-link'
+                                                         WHEN NOT token.administers THEN 'writer' ELSE token.kind END),
+                       'Url', left(store.settings ->> 'Url', 300), 'Bucket', store.settings ->> 'Bucket',
+                       'RedirectUris', application.redirect_uris,
+                       'Server', (SELECT used_by FROM directory.join_token WHERE id = target))))::text AS details
+              FROM directory.origin
+              LEFT JOIN directory.space ON space.space = origin.space
+              LEFT JOIN directory.store ON store.store = origin.store
+              LEFT JOIN directory.application ON application.id = origin.application
+              LEFT JOIN directory.credential AS token ON token.id = origin.token
+              LEFT JOIN directory.account AS person ON person.account = origin.person
+            """;
+
+    /**
+     * When and how a thing was set up or last changed.
+     *
+     * @param actor          name of the account, token or link
+     * @param credentialKind a {@link apidrive.directory.account.Credential.Kind}, password, or provider
+     * @param client         the client's address
+     */
+    public record Creation(Instant at, String actor, String credentialKind, String credentialName, String client) {
+    }
+
+    static ReviewItem of(ResultSet row) throws SQLException {
+        Creation creation = new Creation(Instants.instant(row, "created_at"), row.getString("actor"),
+                row.getString("credential_kind"), row.getString("credential_name"), row.getString("address"));
+        return new ReviewItem(row.getLong("number"), OriginKind.parse(row.getString("kind")),
+                row.getObject("target", UUID.class), Optional.ofNullable(row.getString("name")),
+                Optional.ofNullable(row.getString("space_name")),
+                Format.JSON.readDocument(row.getString("details").getBytes(UTF_8)), creation);
+    }
+}

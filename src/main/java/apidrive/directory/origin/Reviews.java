@@ -1,0 +1,147 @@
+package apidrive.directory.origin;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.NOT_FOUND;
+
+import java.sql.Array;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.directory.account.AccountKeys;
+import apidrive.directory.account.Accounts;
+import apidrive.directory.account.Audit;
+import apidrive.directory.account.Credentials;
+import apidrive.directory.share.Shares;
+
+/**
+ * Lets a person keep or remove what a {@link Suspension} has marked: the things of their own account, and those that a
+ * former member has left in their spaces. The actor must have the session of an account. Thread-safe.
+ */
+public final class Reviews {
+    /** The number of items per page. */
+    public static final int PAGE = 50;
+
+    /** A store that is being removed needs no decision. */
+    private static final String WAITING = """
+            SELECT number, origin.kind FROM directory.origin, directory.account AS me
+             WHERE me.account = ? AND needs_review AND (origin.account = me.account OR origin.account IS NULL)
+               AND NOT EXISTS (SELECT FROM directory.store WHERE store = origin.store AND is_draining) AND
+            """ + Origins.MANAGES;
+    private static final String COUNT = "SELECT count(*) FROM (" + WAITING + ") AS waiting";
+    private static final String ITEMS = ReviewItem.SELECT + """
+            WHERE number IN (SELECT number FROM (%s AND number < ? ORDER BY number DESC LIMIT ?) AS waiting)
+            ORDER BY number DESC""".formatted(WAITING);
+    private static final String ITEM = ReviewItem.SELECT + "WHERE number = ?";
+    /** Makes a reset wait. Comes first, because a reset locks the account before its sessions. */
+    private static final String LOCK_ACCOUNT = "SELECT FROM directory.account WHERE account = ? FOR SHARE";
+    private static final String LOCK = WAITING + "AND (? OR number = ANY (?)) ORDER BY number FOR UPDATE OF origin";
+    private static final String KEEP =
+            "UPDATE directory.origin SET needs_review = false, account = ? WHERE number = ANY (?)";
+    private static final String SHARES =
+            "SELECT share FROM directory.origin WHERE number = ANY (?) AND kind = 'share'";
+    private static final String DELETE = "DELETE FROM directory.origin WHERE number = ANY (?)";
+
+    private final Database database;
+    private final Shares shares;
+    private final Accounts accounts;
+
+    public Reviews(Database database, Shares shares) {
+        this.database = database;
+        this.shares = shares;
+        this.accounts = new Accounts(database);
+    }
+
+    public long count(UUID account) {
+        return database.first(COUNT, row -> row.getLong(1), account).orElseThrow();
+    }
+
+    /** Returns a page of the items with a number below {@code before}, the newest first. */
+    public List<ReviewItem> page(UUID account, long before) {
+        return database.rows(ITEMS, ReviewItem::of, account, before, PAGE);
+    }
+
+    /**
+     * Lets things work again. Throws NOT_FOUND, and changes nothing, unless all of them wait for this account.
+     *
+     * @param numbers      empty for all items
+     * @param keepsSecrets whether links keep their secrets, which an intruder could have listed
+     */
+    public void keep(Optional<Set<Long>> numbers, boolean keepsSecrets, Audit.Actor actor) {
+        database.run(connection -> {
+            List<Effects.Row> rows = lock(connection, numbers, actor);
+            Sql.run(connection, KEEP, actor.account().orElseThrow(), array(connection, rows));
+            Effects.KEEP.apply(connection, rows);
+            if (!keepsSecrets) {
+                shares.replaceSecrets(connection,
+                        Sql.rows(connection, SHARES, row -> row.getObject(1, UUID.class), array(connection, rows)));
+            }
+            audit(connection, actor, keepsSecrets ? "keep-with-same-links" : "keep", rows);
+        });
+    }
+
+    /**
+     * Deletes things; a store is drained first. Throws like {@link #keep}, and KEY_CONFLICT for the last key of an
+     * encrypted space.
+     *
+     * @param numbers empty for all suspended items. The others, such as accounts, are only removed by number
+     */
+    public void remove(Optional<Set<Long>> numbers, Audit.Actor actor) {
+        List<Effects.Row> chosen = database.inTransaction(connection -> {
+            List<Effects.Row> rows = lock(connection, numbers, actor);
+            if (numbers.isPresent() && rows.stream().anyMatch(row -> row.kind() == OriginKind.JOIN_TOKEN)) {
+                throw MALFORMED.because("a server has joined with this token; an operator must expel the server");
+            }
+            List<Effects.Row> suspended = rows.stream().filter(row -> row.kind().isSuspendable()).toList();
+            Effects.REMOVE.apply(connection, suspended);
+            Sql.run(connection, DELETE, array(connection, suspended));
+            audit(connection, actor, "remove", suspended);
+            return rows;
+        });
+        if (numbers.isPresent()) {
+            chosen.stream().filter(row -> !row.kind().isSuspendable())
+                    .forEach(row -> database.first(ITEM, ReviewItem::of, row.number())
+                            .ifPresent(item -> undo(item, actor)));
+        }
+    }
+
+    /** Undoes what was only shown. Each of these changes also deletes the origin. */
+    private void undo(ReviewItem item, Audit.Actor actor) {
+        String name = item.name().orElseThrow();
+        switch (item.kind()) {
+            case ENCRYPTION_KEY -> new AccountKeys(database).delete(item.target(), actor);
+            case MEMBER -> accounts.setMember(item.space().orElseThrow(), name, false, actor);
+            default -> accounts.distrust(name, item.kind() == OriginKind.ACCOUNT, actor);
+        }
+    }
+
+    private static List<Effects.Row> lock(Connection connection, Optional<Set<Long>> numbers, Audit.Actor actor)
+            throws SQLException {
+        UUID account = actor.account().orElseThrow();
+        Sql.first(connection, LOCK_ACCOUNT, row -> true, account);
+        Credentials.lockSession(connection, actor.session().orElseThrow());
+        List<Effects.Row> rows = Sql.rows(connection, LOCK, Effects.Row::of, account, numbers.isEmpty(),
+                connection.createArrayOf("bigint", numbers.orElse(Set.of()).toArray()));
+        if (numbers.isPresent() && rows.size() < numbers.get().size()) {
+            throw NOT_FOUND.because("an item no longer waits for your review; load the list again");
+        }
+        return rows;
+    }
+
+    private static void audit(Connection connection, Audit.Actor actor, String decision, List<Effects.Row> rows)
+            throws SQLException {
+        if (!rows.isEmpty()) {
+            Audit.recordSuccess(connection, actor, "review", decision + " " + rows.size() + ": "
+                    + String.join(", ", rows.stream().map(row -> row.kind().text()).distinct().toList()));
+        }
+    }
+
+    private static Array array(Connection connection, List<Effects.Row> rows) throws SQLException {
+        return connection.createArrayOf("bigint", rows.stream().map(Effects.Row::number).toArray());
+    }
+}

@@ -1,0 +1,72 @@
+package apidrive.directory.origin;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.UUID;
+
+import apidrive.common.sql.Sql;
+
+/**
+ * Suspends what an account has set up, and marks it for a review. The calling method owns the transaction, and has
+ * locked the row of the account, so that {@link Origins#record} cannot add anything unseen.
+ */
+public final class Suspension {
+    /** An intruder must not be able to make the reset fail by creating very many shares. */
+    private static final String NO_LIMIT = "SET LOCAL statement_timeout = 0";
+    private static final String MARK = """
+            UPDATE directory.origin SET needs_review = true FROM directory.account AS me
+             WHERE me.account = origin.account AND me.account = ? AND NOT needs_review AND %s
+               AND NOT (kind IN ('account', 'administrator') AND target = me.account)
+            RETURNING number, kind""";
+    private static final String MARK_ALL = MARK.formatted("NOT (? AND kind = 'email' AND target = me.account)");
+    /** Includes what was set up with the tokens that this credential created, and so on. */
+    private static final String MARK_OF_CREDENTIAL = MARK.formatted("""
+            credential IN (
+                WITH RECURSIVE used (id) AS (
+                    SELECT ?::uuid UNION SELECT token FROM directory.origin JOIN used ON credential = id)
+                SELECT id FROM used)""");
+    private static final String MARK_UNMANAGED =
+            MARK.formatted("kind IN ('store', 'storage-policy', 'settings') AND space IS NOT NULL AND NOT "
+                    + Origins.MANAGES);
+    /** A share stays with its creator, who could read the secret of its link again. */
+    private static final String HAND_OVER = """
+            UPDATE directory.origin SET account = NULL FROM directory.account AS me
+             WHERE me.account = origin.account AND me.account = ? AND needs_review AND kind <> 'share' AND NOT
+            """ + Origins.MANAGES;
+    private static final String END_SESSIONS = "DELETE FROM directory.session WHERE creator = ?";
+
+    private Suspension() {
+    }
+
+    /**
+     * Suspends everything that an account has set up, with any credential.
+     *
+     * @param isAddressProven whether the owner has just received a link at the account's e-mail address, which stays
+     */
+    public static void ofAccount(Connection connection, UUID account, boolean isAddressProven) throws SQLException {
+        suspend(connection, MARK_ALL, account, isAddressProven);
+        Sql.run(connection, END_SESSIONS, account);
+        Sql.run(connection, HAND_OVER, account);
+    }
+
+    /** Suspends what was set up with one credential of an account. */
+    public static void ofCredential(Connection connection, UUID account, UUID credential) throws SQLException {
+        suspend(connection, MARK_OF_CREDENTIAL, account, credential);
+        Sql.run(connection, END_SESSIONS, account);
+        Sql.run(connection, HAND_OVER, account);
+    }
+
+    /**
+     * Suspends the stores, storage policies and settings that an account chose in spaces which it no longer manages.
+     * The remaining members and the administrators review them.
+     */
+    public static void ofLostSpaces(Connection connection, UUID account) throws SQLException {
+        suspend(connection, MARK_UNMANAGED, account);
+        Sql.run(connection, HAND_OVER, account);
+    }
+
+    private static void suspend(Connection connection, String mark, Object... values) throws SQLException {
+        Sql.run(connection, NO_LIMIT);
+        Effects.SUSPEND.apply(connection, Sql.rows(connection, mark, Effects.Row::of, values));
+    }
+}

@@ -1,0 +1,442 @@
+package apidrive.api.accounts;
+
+import static apidrive.legacy.cloudstrype.CloudstrypeRequests.expect;
+import static apidrive.testing.TestAccounts.PASSWORD;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.appPassword;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestAccounts.tokenOf;
+import static apidrive.testing.TestFiles.FILES;
+import static apidrive.testing.TestFiles.createLink;
+import static apidrive.testing.TestFiles.share;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+import apidrive.app.TestNode;
+import apidrive.common.wire.Document;
+import apidrive.directory.origin.Reviews;
+import apidrive.piece.cloud.TestBucket;
+import apidrive.testing.TestClient;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What an intruder has set up must not work after a reset, until the owner keeps it. */
+class ResetTest {
+    private static final String REVIEW = "/api/drive/account/review";
+    private static final String STORAGE = "/api/drive/storage/spaces/";
+    private static final String NEW = "a new password";
+
+    private static TestNode node;
+    private static TestClient admin;
+    private static TestClient stranger;
+    private static TestClient mallory;
+    private static TestBucket bucket;
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start(Map.of("allow-private-clouds", "true", "trusted-proxies", "127.0.0.1",
+                "restore-window", "P2D", "network-key-file", TestNode.NETWORK_KEY_FILE.toString()));
+        admin = administrator(node);
+        stranger = TestClient.of(node);
+        mallory = invite(admin, "mallory");
+        bucket = new TestBucket(node);
+        admin.ok("PUT", "/api/admin/policy", "PeopleAddStores", true);
+    }
+
+    @AfterAll
+    static void stop() {
+        bucket.close();
+        node.close();
+    }
+
+    @BeforeEach
+    void endLockOuts() {
+        node.database().execute("DELETE FROM directory.sign_in_failure");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"link", "cloudstrype", "lock-out", "change"})
+    void every_kind_of_reset_suspends_every_kind_of_share(String way) {
+        String name = "by-" + way;
+        TestClient owner = invite(admin, name);
+        TestClient thief = stranger.basic(appPassword(owner));
+        String team = group(name + "-team", name);
+        List<String> files = List.of(name + "/account", name + "/address", name + "/everybody", team + "/account");
+        files.forEach(file -> owner.write(FILES + file, "secret"));
+        String link = createLink(thief, name + "/");
+        share(thief, name + "/account", "With", "mallory");
+        share(thief, name + "/address", "Kind", "address", "With", "127.0.0.1");
+        share(thief, name + "/everybody", "Kind", "everybody");
+        share(thief, team + "/account", "With", "mallory");
+        assertThat(files.stream().map(file -> mallory.read(FILES + file))).containsOnly("secret");
+
+        TestClient back = switch (way) {
+            case "link" -> reset(name);
+            case "lock-out" -> {
+                Document issued = admin.ok("POST", "/api/admin/accounts/" + name + "/password-link?lockOut=true");
+                assertThat(List.of(owner.status("GET", "/api/drive/account"), stranger.status("GET", link),
+                        stranger.json("POST", "/api/drive/session", "Name", name, "Password", PASSWORD).status()))
+                        .containsExactly(401, 404, 401);
+                yield use(tokenOf(issued));
+            }
+            case "cloudstrype" -> {
+                expect(stranger, 200, "POST /api/rest-auth/password/reset/confirm/", "token", resetLink(name),
+                        "new_password1", NEW, "new_password2", NEW);
+                yield stranger.session(stranger.json("POST", "/api/drive/session", "Name", name, "Password", NEW));
+            }
+            default -> {
+                owner.ok("PUT", "/api/drive/account/password", "OldPassword", PASSWORD, "Password", NEW,
+                        "EndsEverythingElse", true);
+                yield owner;
+            }
+        };
+
+        assertThat(thief.status("GET", FILES + name + "/")).isEqualTo(401);
+        assertThat(stranger.status("GET", link)).isEqualTo(404);
+        assertThat(files.stream().map(file -> mallory.status("GET", FILES + file))).containsOnly(404);
+        assertThat(mallory.read("/api/drive/shares/received")).doesNotContain(name);
+        assertThat(back.ok("GET", "/api/drive/session").number("ToReview")).hasValue(5);
+
+        back.ok("POST", REVIEW + "/keep", "IsAll", true, "KeepsUrls", true);
+        assertThat(files.stream().map(file -> mallory.read(FILES + file))).containsOnly("secret");
+        assertThat(stranger.read(link + "/account")).isEqualTo("secret");
+        assertThat(mallory.write(FILES + name + "/account", "changed")).isEqualTo(403);
+        assertThat(items(back)).isEmpty();
+    }
+
+    @Test
+    void the_review_names_a_credential_that_was_deleted_and_needs_a_session() {
+        TestClient thief = stranger.basic(appPassword(invite(admin, "ann"))).with("X-Forwarded-For", "203.0.113.7");
+        createLink(thief, "ann/", "Rights", List.of("add"));
+        thief.ok("DELETE", "/api/drive/session");
+
+        TestClient ann = reset("ann");
+
+        Document item = items(ann).get(0);
+        assertThat(item.members()).containsAllEntriesOf(Map.of("Kind", "share", "CredentialKind", "app-password",
+                "CredentialName", "dav", "Client", "203.0.113.7", "IsSuspended", true));
+        assertThat(item.get("Details", Document.class).orElseThrow().get("Rights")).contains(List.of("add"));
+        assertThat(stranger.basic(appPassword(ann)).json("POST", REVIEW + "/keep", "IsAll", true).status())
+                .isEqualTo(403);
+        assertThat(mallory.json("POST", REVIEW + "/keep", "Ids", ids(List.of(item))).status()).isEqualTo(404);
+        ann.ok("POST", REVIEW + "/remove", "Ids", ids(List.of(item)));
+        assertThat(entries(ann, "/api/drive/shares")).isEmpty();
+    }
+
+    @Test
+    void a_kept_link_gets_a_new_secret_and_the_next_reset_suspends_it_again() {
+        String listed = createLink(invite(admin, "bea"), "bea/");
+        TestClient bea = reset("bea");
+
+        bea.ok("POST", REVIEW + "/keep", "IsAll", true);
+
+        String renewed = entries(bea, "/api/drive/shares").get(0).text("Url").map(URI::create).orElseThrow().getPath();
+        assertThat(List.of(stranger.status("GET", listed), stranger.status("GET", renewed))).containsExactly(404, 200);
+        reset("bea");
+        assertThat(stranger.status("GET", renewed)).isEqualTo(404);
+    }
+
+    @Test
+    void the_review_has_pages_and_removes_all_at_once() {
+        TestClient thief = invite(admin, "cal");
+        IntStream.rangeClosed(0, Reviews.PAGE).forEach(number -> createLink(thief, "cal/"));
+        TestClient cal = reset("cal");
+
+        assertThat(entries(cal, REVIEW + "?after=" + cal.ok("GET", REVIEW).text("Next").orElseThrow())).hasSize(1);
+        cal.ok("POST", REVIEW + "/remove", "IsAll", true);
+
+        assertThat(entries(cal, "/api/drive/shares")).isEmpty();
+    }
+
+    @Test
+    void a_share_that_the_intruder_widened_is_suspended_and_those_of_other_members_stay() {
+        TestClient thief = invite(admin, "dee");
+        TestClient colleague = invite(admin, "dex");
+        String team = group("widened", "dee", "dex");
+        String link = createLink(colleague, team + "/");
+        share(colleague, team + "/", "With", "mallory", "Rights", List.of("see"));
+        share(thief, team + "/", "With", "mallory", "Rights", List.of("read", "delete"));
+
+        reset("dee");
+
+        assertThat(List.of(mallory.status("GET", FILES + team + "/"), stranger.status("GET", link)))
+                .containsExactly(404, 200);
+        assertThat(items(colleague)).isEmpty();
+    }
+
+    @Test
+    void files_come_back_from_a_store_that_withholds_them() {
+        TestClient thief = invite(admin, "eva");
+        thief.write(FILES + "eva/old", "old");
+        moveToBucket(thief, "eva");
+        await().atMost(Duration.ofMinutes(1)).until(() -> locations("eva").equals(List.of("clouds")));
+        bucket.setDisabled(true);
+        try {
+            TestClient eva = reset("eva");
+            eva.write(FILES + "eva/new", "new");
+
+            await().atMost(Duration.ofMinutes(1)).until(() -> locations("eva").equals(List.of("servers")));
+            assertThat(eva.read(FILES + "eva/old") + eva.read(FILES + "eva/new")).isEqualTo("oldnew");
+            assertThat(storage("eva")).containsExactly("servers", "suspended");
+            assertThat(kinds(eva)).containsExactly("storage-policy", "store");
+            assertThat(eva.json("PUT", STORAGE + "eva/policy", "Location", "clouds", "Copies", 1).status())
+                    .isEqualTo(409);
+
+            eva.ok("POST", REVIEW + "/remove", "IsAll", true);
+            assertThat(storage("eva")).containsExactly("servers", "removing");
+        } finally {
+            bucket.setDisabled(false);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"removed", "disabled", "deleted"})
+    void a_former_member_leaves_no_working_store_or_policy(String name) {
+        TestClient leaving = invite(admin, name);
+        TestClient colleague = invite(admin, name + "-colleague");
+        String team = group(name + "-team", name, name + "-colleague");
+        moveToBucket(leaving, team);
+
+        switch (name) {
+            case "removed" -> admin.ok("DELETE", "/api/admin/accounts/" + team + "/members/" + name);
+            case "disabled" -> admin.ok("PUT", "/api/admin/accounts/" + name, "IsDisabled", true);
+            default -> admin.ok("DELETE", "/api/admin/accounts/" + name);
+        }
+
+        assertThat(storage(team)).containsExactly("servers", "suspended");
+        assertThat(items(mallory)).isEmpty();
+        assertThat(items(colleague)).hasSize(2).allMatch(item -> item.text("CreatedBy").orElseThrow().equals(name));
+        colleague.ok("POST", REVIEW + "/keep", "IsAll", true);
+        assertThat(storage(team)).containsExactly("clouds", "working");
+    }
+
+    @Test
+    void settings_address_application_lock_and_upload_of_an_intruder_stop_working() {
+        TestClient thief = invite(admin, "fay");
+        TestClient program = stranger.basic(appPassword(thief));
+        thief.ok("PUT", "/api/drive/account/spaces/fay", "MaxVersions", 1, "Copies", 1);
+        expect(thief, 200, "PATCH /api/auth/user/me", "email", "thief@example.org", "current_password", PASSWORD);
+        String app = expect(thief, 201, "POST /oauth2/applications/", "name", "Backup", "redirect_uris",
+                "https://app.example/").get("client_id");
+        program.write("/dav/fay/locked", "old");
+        program.call("LOCK", "/dav/fay/locked", ("<lockinfo xmlns='DAV:'><lockscope><exclusive/></lockscope>"
+                + "<locktype><write/></locktype></lockinfo>").getBytes(StandardCharsets.UTF_8)).is(200);
+        String upload = program.with("Tus-Resumable", "1.0.0", "Upload-Length", "9").post("/api/drive/upload").is(201)
+                .header("Location");
+
+        TestClient fay = reset("fay");
+
+        assertThat(fay.read("/api/drive/account/spaces/fay")).contains("\"MaxVersions\":10", "\"Copies\":3");
+        assertThat(expect(fay, 200, "GET /api/auth/me")).containsEntry("email", "");
+        expect(fay, 404, "GET /oauth2/applications/" + app + "/");
+        assertThat(fay.write(FILES + "fay/locked", "new")).isEqualTo(200);
+        assertThat(stranger.head(upload, "Tus-Resumable", "1.0.0").status()).isEqualTo(404);
+        assertThat(kinds(fay)).containsExactly("application", "email", "settings");
+
+        fay.ok("POST", REVIEW + "/keep", "IsAll", true);
+        assertThat(fay.read("/api/drive/account/spaces/fay")).contains("\"MaxVersions\":1,", "\"Copies\":1");
+        assertThat(expect(fay, 200, "GET /api/auth/me")).containsEntry("email", "thief@example.org");
+        expect(fay, 200, "GET /oauth2/applications/" + app + "/");
+    }
+
+    @Test
+    void an_encryption_key_is_shown_and_is_removed_only_by_its_id() {
+        invite(admin, "gil").ok("POST", "/api/drive/encryption/key", "PublicKey", new byte[65], "ByPassword",
+                new byte[1], "ByRecoveryKey", new byte[1]);
+        TestClient gil = reset("gil");
+
+        gil.ok("POST", REVIEW + "/remove", "IsAll", true);
+        assertThat(kinds(gil)).containsExactly("encryption-key");
+        gil.ok("POST", REVIEW + "/remove", "Ids", ids(items(gil)));
+
+        assertThat(gil.ok("GET", "/api/drive/encryption").get("Key")).isEmpty();
+        assertThat(items(gil)).isEmpty();
+    }
+
+    @Test
+    void an_administrators_reset_suspends_tokens_and_links_also_those_made_with_them() {
+        TestClient thief = inviteAdministrator("hal");
+        TestClient first = newToken(thief);
+        TestClient second = newToken(first);
+        TestClient browser = stranger.session(stranger.json("POST", "/api/admin/session", "Token",
+                tokenOf(second.ok("POST", "/api/admin/links", "Name", "command line"))));
+        TestClient third = newToken(browser);
+        String link = createLink(third, "mallory/");
+        String password = tokenOf(third.ok("POST", "/api/admin/accounts/mallory/password-link"));
+        thief.ok("POST", "/api/admin/join-tokens", "Role", "full");
+
+        TestClient hal = reset("hal");
+
+        assertThat(List.of(first, second, browser, third).stream()
+                .map(client -> client.status("GET", "/api/admin/accounts"))).containsOnly(401);
+        assertThat(stranger.status("GET", link)).isEqualTo(404);
+        assertThat(stranger.json("POST", "/api/drive/password-link/check", "Token", password).status()).isEqualTo(401);
+        assertThat(node.database().number("SELECT count(*) FROM directory.join_token")).isZero();
+        assertThat(kinds(hal)).containsExactly("token", "account", "share", "token", "token", "token");
+
+        hal.ok("POST", REVIEW + "/keep", "Ids", ids(items(hal).subList(5, 6)));
+        assertThat(List.of(first.status("GET", "/api/admin/accounts"), second.status("GET", "/api/admin/accounts")))
+                .containsExactly(200, 401);
+        hal.ok("POST", REVIEW + "/remove", "IsAll", true);
+        hal.ok("POST", REVIEW + "/keep", "IsAll", true);
+    }
+
+    @Test
+    void removing_an_intruders_administrator_also_suspends_its_tokens() {
+        TestClient thief = inviteAdministrator("ida");
+        TestClient accomplice = use(tokenOf(thief.ok("POST", "/api/admin/accounts", "Name", "accomplice",
+                "IsAdministrator", true)));
+        TestClient token = newToken(accomplice);
+        thief.ok("PUT", "/api/admin/accounts/" + group("board") + "/members/accomplice");
+        TestClient ida = reset("ida");
+        assertThat(kinds(ida)).containsExactly("member", "account", "administrator");
+
+        ida.ok("POST", REVIEW + "/remove", "Ids", ids(items(ida)));
+
+        assertThat(List.of(accomplice.status("GET", "/api/drive/account"), token.status("GET", "/api/admin/accounts")))
+                .containsOnly(401);
+        assertThat(kinds(ida)).containsExactly("token");
+        ida.ok("POST", REVIEW + "/remove", "IsAll", true);
+    }
+
+    @Test
+    void requests_that_began_before_the_reset_set_nothing_up_after_it() throws IOException {
+        TestClient thief = inviteAdministrator("jan");
+        String token = thief.ok("POST", "/api/drive/account/credentials", "Kind", "token", "Name", "a").text("Secret")
+                .orElseThrow();
+        String password = appPassword(thief);
+        String body = "{\"Name\":\"late\"}";
+
+        try (Socket admins = begin("POST /api/admin/tokens", token, body);
+                Socket upload = begin("PUT " + FILES + "jan/late", password, body)) {
+            TestClient jan = reset("jan");
+
+            assertThat(finish(admins, body)).contains(" 401");
+            assertThat(finish(upload, body)).containsPattern(" 40[134]");
+            assertThat(jan.status("GET", FILES + "jan/late")).isEqualTo(404);
+        }
+    }
+
+    @Test
+    void revoking_a_credential_can_suspend_what_it_has_set_up() {
+        TestClient kim = invite(admin, "kim");
+        String own = createLink(kim, "kim/");
+        String stolen = createLink(stranger.basic(appPassword(kim)), "kim/");
+        Document credential = kim.documented().get("/api/drive/account/credentials").documents().get(0);
+        assertThat(credential.number("SetUp")).hasValue(1);
+
+        kim.ok("DELETE", "/api/drive/account/credentials/" + credential.text("Id").orElseThrow() + "?suspend=true");
+
+        assertThat(List.of(stranger.status("GET", own), stranger.status("GET", stolen))).containsExactly(200, 404);
+        assertThat(kinds(kim)).containsExactly("share");
+    }
+
+    @Test
+    void a_plain_change_of_the_password_suspends_nothing() {
+        TestClient lou = invite(admin, "lou");
+        String link = createLink(lou, "lou/");
+
+        lou.ok("PUT", "/api/drive/account/password", "OldPassword", PASSWORD, "Password", NEW);
+
+        assertThat(stranger.status("GET", link)).isEqualTo(200);
+    }
+
+    /** Sends the head of a request, and waits until the node has authenticated it and asks for the body. */
+    private static Socket begin(String request, String token, String body) throws IOException {
+        Socket socket = new Socket(node.uri("").getHost(), node.uri("").getPort());
+        socket.getOutputStream().write((request + " HTTP/1.1\r\nHost: " + node.uri("").getAuthority()
+                + "\r\nAuthorization: Bearer " + token + "\r\nContent-Type: application/json\r\nConnection: close\r\n"
+                + "Expect: 100-continue\r\nContent-Length: " + body.length() + "\r\n\r\n")
+                .getBytes(StandardCharsets.UTF_8));
+        StringBuilder head = new StringBuilder();
+        while (head.indexOf("\r\n\r\n") < 0) {
+            head.append((char) socket.getInputStream().readNBytes(1)[0]);
+        }
+        assertThat(head).contains(" 100");
+        return socket;
+    }
+
+    /** Sends the body; returns the status line. */
+    private static String finish(Socket socket, String body) throws IOException {
+        socket.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
+        return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8).split("\r\n")[0];
+    }
+
+    private static TestClient inviteAdministrator(String name) {
+        return use(tokenOf(admin.ok("POST", "/api/admin/accounts", "Name", name, "IsAdministrator", true)));
+    }
+
+    private static TestClient newToken(TestClient creator) {
+        return stranger.bearer(creator.ok("POST", "/api/admin/tokens", "Name", "backup").text("Token").orElseThrow());
+    }
+
+    private static String group(String name, String... members) {
+        admin.ok("POST", "/api/admin/accounts", "Name", name, "IsGroup", true);
+        List.of(members).forEach(member -> admin.ok("PUT", "/api/admin/accounts/" + name + "/members/" + member));
+        return name;
+    }
+
+    private static void moveToBucket(TestClient client, String space) {
+        bucket.addTo(client, space, "bucket");
+        client.ok("PUT", STORAGE + space + "/policy", "Location", "clouds", "Copies", 1);
+    }
+
+    /** Returns the location of the space's policy, and the state of its bucket. */
+    private static List<String> storage(String space) {
+        Document status = admin.ok("GET", STORAGE + space);
+        Document store = documents(status, "Stores").stream()
+                .filter(one -> one.text("Name").orElseThrow().equals("bucket")).findFirst().orElseThrow();
+        return List.of(status.get("Policy", Document.class).orElseThrow().text("Location").orElseThrow(),
+                store.text("State").orElseThrow());
+    }
+
+    private static List<String> locations(String space) {
+        return node.database().texts("SELECT location FROM directory.piece_set JOIN directory.space USING (space) "
+                + "WHERE state = 'active' AND name = '" + space + "'");
+    }
+
+    private static String resetLink(String name) {
+        return tokenOf(admin.ok("POST", "/api/admin/accounts/" + name + "/password-link"));
+    }
+
+    private static TestClient reset(String name) {
+        return use(resetLink(name));
+    }
+
+    private static TestClient use(String token) {
+        return stranger.session(stranger.json("POST", "/api/drive/password-link", "Token", token, "Password", NEW));
+    }
+
+    private static List<Document> items(TestClient person) {
+        return entries(person, REVIEW);
+    }
+
+    private static List<String> kinds(TestClient person) {
+        return items(person).stream().map(item -> item.text("Kind").orElseThrow()).toList();
+    }
+
+    private static List<String> ids(List<Document> items) {
+        return items.stream().map(item -> item.text("Id").orElseThrow()).toList();
+    }
+
+    private static List<Document> entries(TestClient person, String path) {
+        return documents(person.ok("GET", path), "Entries");
+    }
+
+    private static List<Document> documents(Document parent, String name) {
+        return ((List<?>) parent.get(name).orElseThrow()).stream().map(Document.class::cast).toList();
+    }
+}
