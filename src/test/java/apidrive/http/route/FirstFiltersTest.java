@@ -59,7 +59,8 @@ class FirstFiltersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"...", "..a", "a..", ".a", "..%3Ba", "a;..", "%252e%252e", ".%20"})
+    @ValueSource(strings = {"...", "..a", "a..", ".a", "..%3Ba", "a;..", "%252e%252e", ".%20", "b;c/.d",
+        "b;/..e", "b;c/..."})
     void a_name_with_dots_is_no_dot_segment(String name) {
         assertThat(ada.write(FILES + "ada/" + name, name)).isEqualTo(201);
         assertThat(ada.read("/dav/ada/" + name)).isEqualTo(name);
