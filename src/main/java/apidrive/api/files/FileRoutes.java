@@ -99,6 +99,9 @@ public abstract class FileRoutes implements Handler {
         parts.authenticator().requireSignInUnlessPublic(http);  // a share gives no right to read objects
         ChunkId root = ChunkId.parse(request.text("root")).orElseThrow(() -> MALFORMED.because("root is not a GUID"));
         Optional<ContentKey> key = Optional.ofNullable(http.getHeader(UploadResource.KEY)).map(ContentKey::parse);
+        if (key.isEmpty() && !drive.caller().limit().includesPublic()) {  // it could then read any public object
+            throw drive.caller().limit().refusal();
+        }
         return withCopies(drive, request).writeFromObject(request.path(), root, key, upload, request.condition());
     }
 

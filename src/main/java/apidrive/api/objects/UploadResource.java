@@ -11,7 +11,6 @@ import java.util.OptionalLong;
 
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.common.tree.Label;
-import apidrive.directory.FilePath;
 import apidrive.directory.right.CredentialLimit;
 import apidrive.http.HttpDate;
 import apidrive.http.UploadRequest;
@@ -153,12 +152,11 @@ public final class UploadResource {
 
     /** A limited credential may upload only what it could then save as a file. */
     private static void requireAllowed(CredentialLimit limit, String metadata) {
-        boolean mayBePublic = limit.path().stream().allMatch(FilePath::isPublic);
         if (limit.access() == CredentialLimit.Access.READ) {
             throw limit.refusal();
         }
-        if (limit.isLimited()
-                && !(UploadMetadata.isTemporary(metadata) && (mayBePublic || UploadMetadata.isPrivate(metadata)))) {
+        if (limit.isLimited() && !(UploadMetadata.isTemporary(metadata)
+                && (limit.includesPublic() || UploadMetadata.isPrivate(metadata)))) {
             throw FORBIDDEN.because("the upload of a limited credential lives at most a day, and is public only if "
                     + "its folder is; send the key private in " + METADATA);
         }

@@ -70,6 +70,11 @@ public record CredentialLimit(Optional<Folder> folder, Access access) {
         return folder.map(Folder::path);
     }
 
+    /** Whether the limit leaves the credential any public files. */
+    public boolean includesPublic() {
+        return path().stream().allMatch(FilePath::isPublic);
+    }
+
     /** Returns the rights that remain to everything in the last of the {@code entries} along a path. */
     public Rights within(FilePath path, List<Long> entries, Rights rights) {
         return folder.isEmpty() || folder.get().contains(path, entries) ? rights.and(access.rights) : Rights.NONE;

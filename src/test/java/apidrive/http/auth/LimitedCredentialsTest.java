@@ -7,6 +7,7 @@ import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.random;
 import static apidrive.testing.TestFiles.share;
+import static apidrive.testing.TestFiles.storeObject;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -182,6 +183,14 @@ class LimitedCredentialsTest {
                 beginUpload(limited("Access", "read"), "private"))).containsOnly(403);  // P1D and P9D in base64
         assertThat(List.of(adder.write("/api/drive/object", "a"), adder.status("DELETE", "/api/drive/object/a")))
                 .containsOnly(403);
+    }
+
+    @Test
+    void an_object_cannot_be_read_by_saving_it_in_the_folder() {
+        String url = HOME + folder + "object?root=" + storeObject(owner, random(100));
+
+        assertThat(limited("Path", folder).status("PUT", url)).isEqualTo(403);
+        assertThat(owner.status("PUT", url)).isEqualTo(201);
     }
 
     @Test
