@@ -56,7 +56,7 @@ public record Computer(Path home) {
         }
     }
 
-    private Cli.Run run(Object... arguments) {
+    Cli.Run run(Object... arguments) {
         System.setProperty(CONFIG, home.toString());
         try {
             return Cli.run(arguments);

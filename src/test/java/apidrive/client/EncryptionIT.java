@@ -335,6 +335,19 @@ class EncryptionIT {
     }
 
     @Test
+    void a_limited_login_uses_the_keys_on_its_computer_but_gets_none() throws IOException {
+        Computer backup = Computer.login(homes, proxy.url(), "ada");
+        backup.run(backup.encryption(PASSWORD, "unlock"));  // may fail for the spaces of other tests
+        backup.ok("login", proxy.url(), "--user", "ada", "--password-file", backup.file(TestAccounts.PASSWORD),
+                "--folder", SHARED, "--access", "add");
+
+        backup.ok("cp", backup.file("saved"), SHARED + "limited.txt");
+
+        assertThat(ada.ok("ls", SHARED)).contains("limited.txt");
+        assertThat(backup.fails(backup.encryption(PASSWORD, "unlock"))).contains("a limited login gets no keys");
+    }
+
+    @Test
     void only_members_start_and_stop_encryption_and_only_in_an_empty_space() {
         String space = group("used");
         TestClient stranger = invite(administrator, "eve");

@@ -46,11 +46,12 @@ public final class EncryptionResource {
         Identity identity = authenticator.require(request);
         UUID account = identity.requireAccount();
         if (identity.limit().isLimited()) {
-            return new Document().with("Account", identity.name()).with("Key", null).with("Spaces", spaces.of(account)
-                    .stream().filter(space -> identity.limit().path().stream()
-                            .allMatch(folder -> folder.space().equals(space.name())))
+            List<Document> reached = spaces.of(account).stream()
+                    .filter(space -> identity.limit().path().stream().allMatch(in -> in.space().equals(space.name())))
                     .map(space -> new Document().with("Name", space.name()).with("KeyId", space.keyId())
-                            .with("Sender", null).with("Envelope", null)).toList());
+                            .with("Sender", null).with("Envelope", null)).toList();
+            return new Document().with("Account", identity.name()).with("IsLimited", true).with("Key", null)
+                    .with("Spaces", reached);
         }
         Document key = keys.find(account).map(found -> new Document().with("PublicKey", found.publicKey())
                 .with("ByPassword", found.byPassword()).with("ByRecoveryKey", found.byRecoveryKey())).orElse(null);

@@ -47,7 +47,7 @@ final class KeyOptions extends ServerOptions {
 
     ServerKeys keys() throws InterruptedException {
         if (keys == null) {
-            keys = routes().keys();
+            keys = routes().keys().requireUnlimited();
         }
         return keys;
     }

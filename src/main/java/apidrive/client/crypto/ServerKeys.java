@@ -45,6 +45,15 @@ public record ServerKeys(Document document) {
                 new CommandFailure(ExitCode.FAILED, "that is not your recovery key, which begins with RK-"));
     }
 
+    /** Returns this. Throws a {@link CommandFailure} if the server has left out the keys. */
+    ServerKeys requireUnlimited() {
+        if (document.get("IsLimited", Boolean.class).orElse(false)) {
+            throw new CommandFailure(ExitCode.FAILED, "a limited login gets no keys; log in without --folder and "
+                    + "--access, repeat this command, and then limit the login again");
+        }
+        return this;
+    }
+
     /** Returns this. Throws a {@link CommandFailure} if the account has no key pair. */
     ServerKeys requireKeyPair() {
         if (!hasKeyPair()) {
