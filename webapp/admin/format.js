@@ -53,3 +53,5 @@ export function span(seconds) {
   }
   return amounts[unit].format(Math.floor(rest));
 }
+
+export const GB = 1e9; // bytes

@@ -9,6 +9,7 @@ import { icon } from './icons.js';
 import { overview } from './views/overview.js';
 import { network } from './views/network.js';
 import { partitions } from './views/partitions.js';
+import { rules } from './views/rules.js';
 import { shares } from './views/shares.js';
 import { slots } from './views/slots.js';
 import { activity } from './views/activity.js';
@@ -24,7 +25,7 @@ import { settings } from './views/settings.js';
 import { audit } from './views/audit.js';
 import { access } from './views/access.js';
 
-const MAIN_VIEWS = { overview, files, people, shares, network, activity };
+const MAIN_VIEWS = { overview, files, people, shares, rules, network, activity };
 const INTERNALS = { slots, chunks, objects, partitions, clients, jobs, database, settings, access, audit };
 const VIEWS = { ...MAIN_VIEWS, ...INTERNALS };
 const TOKEN = /^#(apidrive_[0-9a-f]{32}_[A-Za-z0-9_-]{43})$/;
@@ -53,7 +54,7 @@ byId('password-form').addEventListener('submit', async (event) => {
   await openSession(() => signIn(byId('account').value, byId('password').value));
   byId('password').value = '';
 });
-byId('create-account').addEventListener('click', createOwnAccount);
+byId('create-account').addEventListener('click', () => attempt(createOwnAccount));
 byId('sign-out').addEventListener('click', async () => {
   closeView();
   await api.signOut().catch(() => {});
@@ -84,7 +85,8 @@ async function openSession(authenticate, quietly = false) {
         Object.assign(byId('name'), { textContent: session.Name, href: '../account/' });
       }
       suggestAccount();
-    }, () => {}); // while the directory is unavailable, no account can be created
+      return lacksAccount && api.get('policy').then(urgeFirstAccount);
+    }).catch(() => {}); // while the directory is unavailable, no account can be created
     byId('name').textContent = 'Admin';
     byId('sign-in').hidden = true;
     byId('who').hidden = false;
@@ -99,6 +101,15 @@ async function openSession(authenticate, quietly = false) {
 
 function suggestAccount() {
   byId('no-account').hidden = !lacksAccount || !['', '#overview', '#people'].includes(location.hash);
+}
+
+/** On a new drive the account is the first thing to do, so its offer comes before the view. */
+function urgeFirstAccount({ IsClaimed, PublicAccess }) {
+  if (!IsClaimed && PublicAccess === 'write') {
+    byId('no-account').firstElementChild.textContent =
+      'Anyone who reaches this server can store files. Create the first account to make the drive private.';
+    byId('view').before(byId('no-account'));
+  }
 }
 
 /** Without the directory no form can work: says why instead, and starts again when the directory is back. */

@@ -8,7 +8,7 @@ import { isEncrypted, loadKeys } from './crypto/keyring.js';
 export const PUBLIC = 'public';
 
 /** `shares` are in the spaces of the account, `received` in those of others. */
-export const account = { name: null, spaces: [], shares: [], received: [] };
+export const account = { name: null, isDrivePrivate: false, spaces: [], shares: [], received: [] };
 
 export async function loadAccount() {
   const [{ Spaces }, shares, received] = await Promise.all([send('GET', drive('account')), allShares('shares'),
@@ -35,9 +35,9 @@ export const contains = (outer, item) => outer.Space === item.Space
 export const may = (right, item) => !isReceived(item) || item.Rights?.includes(right)
   || account.received.some((share) => contains(share, item) && share.Rights.includes(right));
 
-/** The top folders of the account, of its groups and of the public space, in this order. */
+/** The top folders of the account, of its groups and, unless the drive is private, of the public space. */
 export const topFolders = () => [account.name, ...account.spaces.filter((space) => space.IsGroup)
-  .map((space) => space.Name), PUBLIC].map((Space) => ({ Space, Path: '' }));
+  .map((space) => space.Name), ...account.isDrivePrivate ? [] : [PUBLIC]].map((Space) => ({ Space, Path: '' }));
 
 export function titleOf(item) {
   if (item.Path === '' && item.Space === account.name) {

@@ -69,10 +69,11 @@ function places({ lockedSpace, folder = lockedSpace && { Space: lockedSpace }, h
   const link = (href, picture, text) => el('a', { href, 'aria-current': href === current && 'page' },
     icon(picture), text);
   const [own, ...groups] = topFolders();
-  const publicFiles = groups.pop();
+  const publicFiles = !account.isDrivePrivate && groups.pop();
   return [link(folderHash(own), isEncrypted(own) ? 'lock' : 'folder', titleOf(own)),
     link('#received', 'people', 'Shared with me'),
-    link('#shared', 'link', 'Shared by me'), link(folderHash(publicFiles), 'globe', titleOf(publicFiles)),
+    link('#shared', 'link', 'Shared by me'),
+    publicFiles && link(folderHash(publicFiles), 'globe', titleOf(publicFiles)),
     link('#trash', 'delete', 'Trash'), groups.length > 0 && el('p', {}, 'Groups'),
     ...groups.map((group) => link(folderHash(group), isEncrypted(group) ? 'lock' : 'people', titleOf(group)))];
 }

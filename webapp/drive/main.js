@@ -155,6 +155,7 @@ function handleKey(event) {
 
 function start(session) {
   account.name = session.Account;
+  account.isDrivePrivate = session.PublicAccess === 'none';
   history.scrollRestoration = 'manual';
   setUpFrame(session);
   main.prepend(reviewNotice(session) || '');

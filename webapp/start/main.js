@@ -15,25 +15,23 @@ const advanced = document.getElementById('advanced');
 const rows = document.getElementById('chunk-rows');
 const putQueue = new PutQueue(rows);
 const getList = new GetList(rows);
-const mayRead = showAccess();
+const sessionLoaded = showAccess();
 
-/** Offers to upload, or to sign in if the server demands it. Returns whether this browser may read from the server. */
+/** Offers to upload, or to sign in if the server demands it. */
 async function showAccess() {
   const session = await showSession();
-  const { Name: name, Account: account, PublicAccess: access } = session;
+  const { Name: name, Account: account } = session;
   const show = (selector, isShown) =>
     document.querySelectorAll(selector).forEach((part) => part.toggleAttribute('hidden', !isShown));
   show('#offer, #choices', mayUpload(session));
   show('#private', Boolean(account));
   show('[data-signed-out]', !mayUpload(session));
   show('#no-account', name === null);
-  show('#closed', access === 'none');
-  return name !== null || access !== 'none';
 }
 
 /** Starts to transfer the files. `mode` is share, put or get. */
 async function transfer(files, mode) {
-  await mayRead; // requests need the CSRF token of the session
+  await sessionLoaded; // requests need the CSRF token of the session
   if (mode === 'share') {
     upload(files, Number(document.getElementById('days').value));
     return;
@@ -79,11 +77,10 @@ document.querySelectorAll('[data-server]').forEach((place) => {
 });
 addEventListener('focus', showAccess); // another tab may have signed in or out
 
-if (await mayRead) {
-  send('GET', drive('slots')).then((slots) => {
-    document.getElementById('lifetime').textContent = lifetime(slots.Lifetime);
-  }).catch(() => {}); // the page's text also makes sense without the lifetime
-}
+await sessionLoaded;
+send('GET', drive('slots')).then((slots) => {
+  document.getElementById('lifetime').textContent = lifetime(slots.Lifetime);
+}).catch(() => {}); // the page's text also makes sense without the lifetime
 showEarlier();
 cleanUpUploads();
 cleanUpSinks().catch(() => {}); // the next visit tries again

@@ -11,7 +11,7 @@ import { showHifadhi } from './hifadhi.js';
 const ROWS = 50;
 const UNNAMED = /^(sos|dtfc)\//; // the files of these spaces are read by their root, not by their path
 const PURPOSES = {
-  public: 'Anyone can add files', sos: 'Files of SOS clients', dtfc: 'Files of dtfc clients',
+  public: 'Files outside accounts', sos: 'Files of SOS clients', dtfc: 'Files of dtfc clients',
   hifadhi: 'Files of Hifadhi clients',
 };
 
@@ -22,7 +22,8 @@ export const files = {
     if (place) {
       await showFolder(view, decodeURIComponent(place), attempt, notify);
     } else {
-      showSpaces(view, (await api.get('files')).Spaces, attempt, notify);
+      const [{ Spaces }, policy] = await Promise.all([api.get('files'), api.get('policy')]);
+      showSpaces(view, Spaces, policy.PublicAccess === 'none', { attempt, notify });
     }
   },
 };
@@ -39,21 +40,23 @@ export async function freeDeleted({ notify }) {
   }
 }
 
-/** Lists all spaces, and adds their sizes once they are counted. */
-function showSpaces(view, spaces, attempt, notify) {
+/** Lists all spaces, and adds their sizes once they are counted. A private drive hides unused ones without owner. */
+function showSpaces(view, spaces, isDrivePrivate, { attempt, notify }) {
   const sum = el('p', { role: 'status' });
   const box = card('');
   const figures = (usage, member, format) => ({
     has: (name) => !usage || usage.get(name)?.[member],
     cell: (name) => (usage ? format(usage.get(name)[member]) : '…'),
   });
+  const isShown = (name, space) => !isDrivePrivate || !Object.hasOwn(PURPOSES, name)
+    || space?.Files > 0 || space?.InTrash > 0;
   const draw = (usage) => box.replaceChildren(table('Spaces', [
     { title: 'Space',
       cell: (name) => nameCell(folderTile(), el('a', { href: link(`${name}/`) }, name), PURPOSES[name]) },
     { title: 'Files', kind: 'number', ...figures(usage, 'Files', count) },
     { title: 'Size', kind: 'number', ...figures(usage, 'Bytes', bytes) },
     { title: 'In the trash', kind: 'number spread', ...figures(usage, 'InTrash', count) },
-  ], spaces, 'There are no spaces.'));
+  ], spaces.filter((name) => isShown(name, usage?.get(name))), 'There are no spaces.'));
   draw(null);
   view.replaceChildren(el('div', { class: 'head' }, el('h1', {}, 'Files'), sum), box,
     card('Deleted files', el('div', { class: 'aside' },

@@ -45,7 +45,7 @@ export const people = {
     view.replaceChildren(
       el('div', { class: 'head' }, el('h1', {}, 'People'), el('div', { class: 'row' },
         el('button', { class: 'quiet', type: 'button', click: () => createGroup(accounts, tools) }, 'New group'),
-        el('button', { type: 'button', click: () => invite(tools) }, 'Invite a person'))),
+        el('button', { type: 'button', click: () => tools.attempt(() => invite(tools)) }, 'Invite a person'))),
       all.length < FILTER_THRESHOLD ? '' : card('', el('input', {
         type: 'search', placeholder: 'Search by name', 'aria-label': 'Search by name',
         input: ({ target }) => draw(target.value.trim().toLowerCase()),

@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
+import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -30,15 +31,26 @@ class DocumentedCommandsIT {
     private Path folder;
 
     @Test
-    void the_readme_example_round_trips_with_curl_and_the_client() throws Exception {
-        try (TestNode node = TestNode.start()) {
-            String lines = DocumentedCommands.blocks(DocumentedCommands.README).get(1)
-                    .replace("http://localhost:8080", node.uri("").toString())
-                    .replace("target/apidrive.war", System.getProperty("apidrive-test.war"));
-            String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, lines);
+    void the_readme_examples_work_before_and_after_the_first_account() throws Exception {
+        try (TestNode node = TestNode.start(TestNetwork.closed(TestNode.NETWORK_KEY_FILE))) {
+            String war = System.getProperty("apidrive-test.war");
+            String open = DocumentedCommands.blocks(DocumentedCommands.README).get(1)
+                    .replace("http://localhost:8080", node.uri("").toString()).replace("target/apidrive.war", war);
+            String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, open);
 
             assertThat(out).contains("My first file");
             assertThat(folder.resolve("second.txt")).hasSameTextualContentAs(folder.resolve("first.txt"));
+
+            TestClient admin = TestAccounts.administrator(node);
+            TestAccounts.invite(admin, "ada");
+            admin.ok("PUT", "/api/admin/policy", "PublicAccess", "none", "OlderProtocols", List.of());
+            String login = node.uri("") + " --user ada --password-file - <<<'" + TestAccounts.PASSWORD + "'";
+            String link = DocumentedCommands.run(folder, "export XDG_CONFIG_HOME=$PWD",
+                    DocumentedCommands.blocks(DocumentedCommands.README).get(2).replace("$server", login)
+                            .replace("target/apidrive.war", war));
+
+            assertThat(TestClient.of(node).read(link.substring(link.indexOf("/s/")).lines().findFirst().orElseThrow()))
+                    .isEqualTo("My first file\n");
         }
     }
 

@@ -7,26 +7,30 @@ import { until } from '../../../shared/format.js';
 import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
 import { el } from '../../dom.js';
-
-const GB = 1e9; // bytes
+import { GB } from '../../format.js';
+import { claimQuestion } from './claim.js';
 
 export const titleOf = (account) => account.DisplayName || account.Name;
 
-export function invite({ reload }) {
+export async function invite({ reload }) {
+  const claim = await claimQuestion(false);
   const dialog = openDialog('Invite a person');
-  dialog.show(form([displayNameField(), nameField('Name for signing in'), administratorOption({})],
+  const createPerson = creator(claim);
+  dialog.show(form([displayNameField(), nameField('Name for signing in'), administratorOption({}), ...claim.fields],
     [button('Cancel', dialog.close), submit('Create invitation')], async (values) => {
-      showLink(dialog, await create(values, { IsAdministrator: 'administrator' in values }));
+      showLink(dialog, await createPerson(values, 'administrator' in values));
       await reload();
     }));
 }
 
 /** Creates an administrator's account, and goes to the page that sets its password. */
-export function createOwnAccount() {
+export async function createOwnAccount() {
+  const claim = await claimQuestion(true);
   const dialog = openDialog('Create your account');
-  dialog.show(form([displayNameField(), nameField('Name for signing in')],
+  const createPerson = creator(claim);
+  dialog.show(form([displayNameField(), nameField('Name for signing in'), ...claim.fields],
     [button('Cancel', dialog.close), submit('Next: choose a password')], async (values) => {
-      const { Url } = await create(values, { IsAdministrator: true });
+      const { Url } = await createPerson(values, true);
       location.assign(`../account/${new URL(Url).hash}`);
     }));
 }
@@ -82,6 +86,16 @@ export async function edit(account, accounts, tools) {
     await tools.reload();
     tools.notify(`The changes to ${account.Name} are saved.`);
   }));
+}
+
+/** Returns a function that creates one person and returns the invitation. After a failure, it goes on from there. */
+function creator(claim) {
+  let invitation;
+  return async (values, IsAdministrator) => {
+    invitation ??= await create(values, { IsAdministrator, Policy: claim.policy(values) });
+    await claim.finish(values);
+    return invitation;
+  };
 }
 
 function create({ name, displayName }, more) {

@@ -135,7 +135,7 @@ final class AccessModule implements AutoCloseable {
                 new UnfinishedUploadResource(authenticator, new Multiparts(directory, database)),
                 new EncryptionResource(authenticator, new AccountKeys(database), new EncryptedSpaces(database)),
                 new ShareResource(authenticator, shares, accounts, config.url(), clock),
-                new SearchResource(authenticator, new Search(database)),
+                new SearchResource(authenticator, new Search(database, policies())),
                 policy.resource(),
                 new AccountAdminResource(accounts, passwords, spaces, policy.stored(), config.url()));
     }

@@ -158,7 +158,8 @@ final class DriveModule implements AutoCloseable {
     }
 
     private Protocol dav(Database database, Shares shares) {
-        DavQueries queries = new DavQueries(directory, new Resources(database), context.spaces(), shares);
+        DavQueries queries =
+                new DavQueries(directory, new Resources(database), context.spaces(), shares, access.policies());
         return new DavProtocol(drives, queries, responder, access.authenticator());
     }
 }

@@ -317,7 +317,7 @@ public final class Node implements AutoCloseable {
         }
         all.add(new ConfirmationFilter(context.directoryDatabase(), protocols));
         all.add(protocols);
-        all.add(new PageFilter());
+        all.add(new PageFilter(policy.policies()));
         all.add(new AccessFilter(access.authenticator(), context.directory().connection(), traffic.metrics()));
         all.add(new Dispatcher(handlers, traffic.metrics()));
         return all;

@@ -22,13 +22,14 @@ import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
+import apidrive.directory.policy.Policies;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.share.Share;
 
 /**
  * Finds files and folders by a part of their name: in the caller's own and group spaces, in the shares that the caller
- * has received, and in {@code public}. It leaves out encrypted spaces. Thread-safe.
+ * has received, and in {@code public} unless the drive is private. It leaves out encrypted spaces. Thread-safe.
  *
  * <p>It scans the names, in parallel if there are many. A trigram index would be faster, but every installation and
  * backup would need the extension pg_trgm, and inserting an entry would take over four times as long.
@@ -84,8 +85,10 @@ public final class Search {
     }
 
     private final Database database;
+    private final Policies policies;
 
-    public Search(Database database) {
+    public Search(Database database, Policies policies) {
+        this.policies = policies;
         this.database = database;
     }
 
@@ -117,7 +120,7 @@ public final class Search {
     }
 
     /** Returns where to search, the caller's own space first. Does not check rights. */
-    private static Stream<FilePath> places(Connection connection, Caller caller) throws SQLException {
+    private Stream<FilePath> places(Connection connection, Caller caller) throws SQLException {
         if (caller.limit().path().isPresent()) {
             return Stream.of(caller.limit().path().get());
         }
@@ -132,7 +135,9 @@ public final class Search {
                 throw new SqlFailure(e);
             }
         }).map(Share::path);
-        return Stream.concat(Stream.concat(spaces.stream(), shared), Stream.of(FilePath.parse("public", "")));
+        Stream<FilePath> open =
+                policies.current().isPrivate() ? Stream.empty() : Stream.of(FilePath.parse("public", ""));
+        return Stream.concat(Stream.concat(spaces.stream(), shared), open);
     }
 
     /** Reads all rows at once, at most 5 MB, because PostgreSQL never runs the query of a cursor in parallel. */

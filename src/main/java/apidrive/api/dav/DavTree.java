@@ -88,7 +88,9 @@ record DavTree(DavQueries queries, Caller caller) {
         if (folder.equals(ROOT)) {
             Set<String> spaces = new LinkedHashSet<>(caller.account().map(queries.spaces()::of).orElse(List.of()));
             ways().map(FilePath::space).forEach(spaces::add);
-            spaces.add("public");
+            if (!queries.policies().current().isPrivate()) {
+                spaces.add("public");
+            }
             return spaces.stream().map(space -> FilePath.parse(space, ""));
         }
         return ways().filter(path -> folder.contains(path) && !folder.equals(path))

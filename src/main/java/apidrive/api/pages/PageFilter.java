@@ -11,6 +11,7 @@ import java.util.Properties;
 import java.util.regex.Pattern;
 
 import apidrive.common.wire.Digest;
+import apidrive.directory.policy.Policies;
 import apidrive.http.RequestPath;
 import apidrive.http.route.Route;
 import apidrive.http.route.RouteTable;
@@ -41,6 +42,9 @@ public final class PageFilter extends HttpFilter {
     private static final String LINK_PAGE = "/link/";
     /** The other paths of the original API Drive's home page. */
     private static final Pattern HOME = Pattern.compile("(?i)/home(/index)?/?");
+    /** All paths of the start page. It offers public uploads, so a private drive shows the Files page instead. */
+    private static final Pattern START = Pattern.compile("/|/index\\.html|" + HOME.pattern());
+    private static final String FILES_PAGE = "drive/";
     private static final String POLICY = "Content-Security-Policy";
     private static final String NOT_FOUND = "/WEB-INF/not-found.html";
     private static final Map<String, String> TYPES = Map.of("html", "text/html; charset=utf-8",
@@ -59,6 +63,12 @@ public final class PageFilter extends HttpFilter {
             "Cross-Origin-Resource-Policy", "same-origin",
             "Permissions-Policy", "camera=(), display-capture=(), geolocation=(), microphone=(), payment=(), usb=()");
 
+    private final transient Policies policies;
+
+    public PageFilter(Policies policies) {
+        this.policies = policies;
+    }
+
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
@@ -70,6 +80,10 @@ public final class PageFilter extends HttpFilter {
             return;
         }
         SECURITY_HEADERS.forEach(response::setHeader);
+        if (isRead(request) && START.matcher(path).matches() && policies.current().isPrivate()) {
+            redirect(root(path) + FILES_PAGE, response);
+            return;
+        }
         if (isHome(request)) {
             sendHome(path, request, response);
             return;
@@ -77,9 +91,7 @@ public final class PageFilter extends HttpFilter {
         boolean isFile = isRead(request) && isPage;
         byte[] file = isFile ? read(path.endsWith("/") ? path + "index.html" : path) : null;
         if (file == null && isFile && read(path + "/index.html") != null) {
-            response.setStatus(HttpServletResponse.SC_FOUND);
-            // relative, as a proxy may have changed host and path
-            response.setHeader("Location", path.substring(path.lastIndexOf('/') + 1) + '/');
+            redirect(path.substring(path.lastIndexOf('/') + 1) + '/', response);
         } else if (file == null && wantsPage(request)) {
             sendNotFound(path, response);
         } else if (file == null && isPage) {
@@ -89,6 +101,12 @@ public final class PageFilter extends HttpFilter {
         } else {
             send(file, type(path.endsWith("/") ? "html" : suffix(path)), request, response);
         }
+    }
+
+    /** The location is relative, because a proxy may have changed host and path. */
+    private static void redirect(String location, HttpServletResponse response) {
+        response.setStatus(HttpServletResponse.SC_FOUND);
+        response.setHeader("Location", location);
     }
 
     /** Whether a browser is navigating to a shared link, and so gets the link page. Other clients get the file. */

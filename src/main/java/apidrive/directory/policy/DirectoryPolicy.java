@@ -4,7 +4,6 @@ import static apidrive.common.problem.Problem.FIXED_BY_SETTING;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import apidrive.cluster.replication.replica.ClusterView;
-import apidrive.common.config.PublicAccess;
 import apidrive.common.config.Setting;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
@@ -73,8 +72,7 @@ public final class DirectoryPolicy {
     private void change(Connection connection, Document changes, Audit.Actor actor) throws SQLException {
         Stored stored = PolicyRows.lock(connection);
         DrivePolicy chosen = stored.chosen().with(changes);
-        if (chosen.publicAccess() == PublicAccess.NONE && changes.get(DrivePolicy.PUBLIC_ACCESS).isPresent()
-                && !network.isClosed()) {
+        if (chosen.isPrivate() && changes.get(DrivePolicy.PUBLIC_ACCESS).isPresent() && !network.isClosed()) {
             throw FIXED_BY_SETTING.because("an open network lets any node read all chunks, so reading cannot be "
                     + "forbidden; remove " + Setting.OPEN_NETWORK.environmentKey() + ", or choose read");
         }

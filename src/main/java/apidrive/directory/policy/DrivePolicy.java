@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * Who may use a drive, and how.
  *
- * @param isClaimed          whether the drive has an account
+ * @param isClaimed          whether the drive has an account; groups do not count
  * @param publicAccess       what clients may do without signing in
  * @param olderProtocols     those of {@link ProtocolName#OLDER_SYSTEMS} that are on, in that order
  * @param isRegistrationOpen whether people can create their own accounts
@@ -41,6 +41,11 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
     /** Reads {@link #toDocument}. Throws MALFORMED. */
     static DrivePolicy of(Document document) {
         return PRIVATE.with(document);
+    }
+
+    /** Whether reading needs a sign-in or a link. A private drive does not offer the space {@code public}. */
+    public boolean isPrivate() {
+        return publicAccess == PublicAccess.NONE;
     }
 
     /** Whether the protocol is on. WebDAV and S3 always are, unless the settings of a node turn them off there. */

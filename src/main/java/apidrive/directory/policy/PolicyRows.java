@@ -17,8 +17,8 @@ import java.util.UUID;
 /** The tables {@code policy} and {@code policy_setting}. All methods run in the caller's transaction. */
 final class PolicyRows {
     private static final String SELECT = """
-            SELECT EXISTS (SELECT FROM directory.account) AS is_claimed, public_access, older_protocols,
-                   is_registration_open, default_quota, may_people_add_stores,
+            SELECT EXISTS (SELECT FROM directory.account WHERE NOT is_group) AS is_claimed, public_access,
+                   older_protocols, is_registration_open, default_quota, may_people_add_stores,
                    ARRAY(SELECT node FROM directory.policy_setting ORDER BY member, node) AS nodes,
                    ARRAY(SELECT override::text FROM directory.policy_setting ORDER BY member, node) AS overrides
               FROM directory.policy""";

@@ -15,7 +15,6 @@ import java.util.stream.Collectors;
 
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.ProtocolName;
-import apidrive.common.config.PublicAccess;
 import apidrive.directory.policy.DrivePolicy;
 import apidrive.http.Answer;
 import apidrive.http.ProblemAnswers;
@@ -69,7 +68,7 @@ public final class ProtocolFilter extends HttpFilter {
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        if (authenticator.publicAccess() == PublicAccess.NONE) {
+        if (authenticator.policy().isPrivate()) {
             response.setHeader("Vary", "Origin, Authorization, Cookie");  // no cached answers for other clients
         }
         Optional<Match> match = match(request);

@@ -25,7 +25,8 @@ import org.openqa.selenium.WebElement;
 /** The admin page in a real browser, on a real node. */
 class AdminPageIT {
     private static final List<String> VIEWS = List.of("overview", "files", "network", "activity", "objects", "chunks",
-            "clients", "jobs", "database", "settings", "access", "audit", "people", "shares", "slots", "partitions");
+            "clients", "jobs", "database", "settings", "access", "audit", "people", "shares", "slots", "partitions",
+            "rules");
     private static final int CHUNKS = 70;
 
     @TempDir

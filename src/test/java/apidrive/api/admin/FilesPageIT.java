@@ -74,7 +74,7 @@ class FilesPageIT {
     @Test
     void shows_the_size_of_each_space_and_its_folders_page_by_page() {
         browser.await("the number of files", () -> browser.text()
-                .contains("public\nAnyone can add files\n" + (MANY + 4)));
+                .contains("public\nFiles outside accounts\n" + (MANY + 4)));
         browser.follow("public");
         browser.awaitView("files");
         browser.follow("many");

@@ -320,18 +320,16 @@ class AccountPagesIT {
     }
 
     @Test
-    void a_closed_node_uploads_and_shows_files_after_a_sign_in() throws IOException {
-        Path file = Files.writeString(folder.resolve("closed.txt"), "for members");
+    void a_private_drive_shows_files_only_after_a_sign_in() {
+        String root = call(mara, "PUT", "object?name=closed.txt&type=text/plain", "for members").document()
+                .text("Root").orElseThrow();
         open("/");
-        browser.click("Sign in to upload");
         signIn("mara");
-        browser.awaitText("Any size.");
-        assertThat(browser.get(browser.put(file), "closed.txt")).hasContent("for members");
-        browser.choose("#share-input", file);
-        browser.awaitState("done");
+        browser.awaitText("My files");
+        assertThat(browser.text()).doesNotContainIgnoringCase("public");
 
         forgetSession();
-        browser.clearLogsAndOpen(URI.create(browser.link("closed.txt")));
+        open("/view/#" + root);
         browser.awaitText("Sign in to open this file");
         browser.clickOn("#sign-in");
         signIn("mara");

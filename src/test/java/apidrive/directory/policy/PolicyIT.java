@@ -52,7 +52,10 @@ class PolicyIT {
                     stranger.get("/blobs").status())).containsOnly(401);
             assertThat(List.of(ada.get("/blobs").status(), ada.get("/" + hash).status(),
                     ada.get("/api/v1/status").status(), ada.get("/api/filesystem/").status())).containsOnly(404);
-            ada.put("/dav/ada/diary", "private").is(201);
+            ada.put("/dav/ada/notes", "private").is(201);
+            assertThat(List.of(ada.call("PROPFIND", "/dav/", null, "Depth", "1").text(),
+                    ada.read("/api/drive/search?q=note"))).allMatch(text -> text.contains("ada"))
+                    .noneMatch(text -> text.contains("public"));
 
             admin.ok("PUT", POLICY, "OlderProtocols", List.of("sos"));
 

@@ -1,0 +1,47 @@
+// The question that comes with the first account: whether the drive stays open to all.
+
+import { option } from '../../../shared/forms.js';
+import * as api from '../../api.js';
+import { el } from '../../dom.js';
+import { bytes, plural } from '../../format.js';
+import { changes, settingNote } from '../rules.js';
+
+const NO_QUESTION = { fields: [], policy: () => undefined, finish: async () => {} };
+
+/**
+ * Returns {fields, policy(values), finish(values)} for the form that creates an account: its further fields, the
+ * policy to send with the account, and what to do once the account exists. People who register do not answer the
+ * question, so it also comes with the first administrator.
+ */
+export async function claimQuestion(isForAdministrator) {
+  const policy = await api.get('policy');
+  if (policy.IsClaimed && (!isForAdministrator || (await api.get('accounts')).some((one) => one.IsAdministrator))) {
+    return NO_QUESTION;
+  }
+  const stored = await api.get('strangers');
+  const closed = { PublicAccess: policy.IsOpenNetwork ? 'read' : 'none', OlderProtocols: [] };
+  return {
+    fields: [
+      el('fieldset', {}, el('legend', {}, 'Who may store files without signing in?'),
+        settingNote(policy, 'PublicAccess') ?? answers(policy)),
+      stored.Addresses > 0 && option('Delete what was stored without signing in',
+        { type: 'checkbox', name: 'deleteStored' }, `So far: ${describe(stored)}. You cannot undo this.`),
+    ],
+    policy: ({ strangers }) =>
+      strangers && changes(policy, strangers === 'nobody' ? closed : { PublicAccess: 'write' }),
+    finish: async (values) => 'deleteStored' in values && api.remove('strangers'),
+  };
+}
+
+const answers = ({ IsOpenNetwork }) => [
+  option('Nobody', { type: 'radio', name: 'strangers', value: 'nobody', checked: true },
+    `${IsOpenNetwork ? '' : 'Reading also needs an account or a link. '}`
+      + 'Turns off the protocols of SOS, dtfc, Hifadhi and Cloudstrype. You can change this later, under Rules.'),
+  option('Anyone', { type: 'radio', name: 'strangers', value: 'anyone' },
+    'Anyone who reaches this server can add and read public files, in a limited share of the space.'),
+];
+
+function describe({ Files, Chunks, Bytes, Addresses }) {
+  const kinds = [Files > 0 && plural(Files, 'file', 'files'), Chunks > 0 && plural(Chunks, 'chunk', 'chunks')];
+  return [...kinds.filter(Boolean), `${bytes(Bytes)} from ${plural(Addresses, 'address', 'addresses')}`].join(', ');
+}

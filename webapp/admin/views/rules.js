@@ -1,0 +1,67 @@
+// Who may use the drive. The choices are in the directory, so they apply to all servers.
+
+import { field, form, option, submit } from '../../shared/forms.js';
+import * as api from '../api.js';
+import { el, head } from '../dom.js';
+import { GB } from '../format.js';
+
+const OLDER_PROTOCOLS = [
+  ['sos', 'SOS', 'Any client that may store can also replace blobs.'],
+  ['dtfc', 'dtfc', 'Any client that may store can also delete files by their hash.'],
+  ['hifadhi', 'Hifadhi'],
+  ['cloudstrype', 'Cloudstrype', 'Includes password resets by e-mail, and OAuth for applications.'],
+];
+
+export const rules = {
+  title: 'Rules',
+  icon: 'lock',
+  async show(view, { notify, reload }) {
+    const policy = await api.get('policy');
+    const group = (member, legend, ...fields) => el('fieldset', { disabled: Boolean(settingFor(policy, member)) },
+      el('legend', {}, legend), fields, settingNote(policy, member));
+    const access = (value, label, hint) =>
+      option(label, { type: 'radio', name: 'access', value, checked: policy.PublicAccess === value }, hint);
+    const checkbox = (name, checked, label, hint) => option(label, { type: 'checkbox', name, checked }, hint);
+    const choices = form([
+      group('PublicAccess', 'Without signing in, people and programs may',
+        !policy.IsOpenNetwork && access('none', 'Only open the links that they get', 'The drive is private.'),
+        access('read', 'Also read public files'),
+        access('write', 'Also read and add public files', 'Together they get a limited share of the space.')),
+      group('Registration', 'New accounts', checkbox('registration', policy.Registration,
+        'People can create their own accounts', 'Otherwise they need an invitation.')),
+      field('Storage limit of new accounts in GB', {
+        name: 'quota', type: 'number', min: 0, max: 1e6, step: 'any', placeholder: 'No limit',
+        value: policy.DefaultQuota === null ? null : policy.DefaultQuota / GB,
+      }),
+      group('PeopleAddStores', 'Clouds and computers', checkbox('stores', policy.PeopleAddStores,
+        'People can keep their files in their own clouds and computers', 'Otherwise only administrators add these.')),
+      group('OlderProtocols', 'Clients of older systems', ...OLDER_PROTOCOLS.map(([name, label, hint]) =>
+        checkbox(name, policy.OlderProtocols.includes(name), label, hint))),
+    ], [submit('Save')], async (values) => {
+      await api.put('policy', changes(policy, {
+        PublicAccess: values.access,
+        Registration: 'registration' in values,
+        DefaultQuota: values.quota === '' ? null : Math.round(values.quota * GB),
+        PeopleAddStores: 'stores' in values,
+        OlderProtocols: OLDER_PROTOCOLS.map(([name]) => name).filter((name) => name in values),
+      }));
+      await reload();
+      notify('The rules are saved.');
+    });
+    view.replaceChildren(head('Rules', 'They apply to all servers at once'),
+      el('section', { class: 'card rules' }, choices));
+  },
+};
+
+/** The members of `wanted` that differ from the policy, without those that a setting of a server decides. */
+export const changes = (policy, wanted) => Object.fromEntries(Object.entries(wanted)
+  .filter(([member, value]) => !settingFor(policy, member) && String(value) !== String(policy[member])));
+
+/** Says which setting decides a member of the policy; undefined if none does. */
+export function settingNote(policy, member) {
+  const fixed = settingFor(policy, member);
+  return fixed && el('p', { class: 'hint' }, 'The setting ', el('code', {}, fixed.Setting),
+    ` of ${fixed.Server} decides this.`);
+}
+
+const settingFor = (policy, member) => policy.Settings.find(({ Member }) => Member === member);
