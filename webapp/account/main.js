@@ -44,7 +44,7 @@ const show = router(async () => {
   }
   showSide(session, wanted);
   const view = await VIEWS.get(wanted).build({ session, reload: show });
-  return [wanted !== 'review' && reviewNotice(session), view];
+  return [wanted !== 'review' && reviewNotice(session), view].flat();
 });
 
 function showSide(session, current) {
