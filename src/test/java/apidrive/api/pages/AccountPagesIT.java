@@ -221,7 +221,7 @@ class AccountPagesIT {
         browser.awaitText("with the app password “dav”, from 127.0.0.1");
         browser.assertFitsAndIsAccessible("account-review");
         browser.click("Back to files");
-        browser.awaitText("5 things need your review");
+        browser.awaitText("6 things need your review");
         browser.assertFitsAndIsAccessible("drive-review-notice");
         browser.click("Review now");
         browser.click("Keep: “March.pdf”, shared");

@@ -242,15 +242,15 @@ class CloudstrypeAccountsTest {
 
     @Test
     void a_reset_by_e_mail_suspends_shares_and_keeps_the_address_that_got_the_link() throws Exception {
-        TestClient gus = createUser(admin, "gus");
-        expect(gus, 200, "PATCH /api/auth/user/me", "email", "gustav@example.org", "current_password", PASSWORD);
-        String link = createLink(gus, "gus/");
-        expect(stranger, 200, RESET, "email", "gustav@example.org");
+        TestClient quin = createUser(admin, "quin");
+        expect(quin, 200, "PATCH /api/auth/user/me", "email", "quincy@example.org", "current_password", PASSWORD);
+        String link = createLink(quin, "quin/");
+        expect(stranger, 200, RESET, "email", "quincy@example.org");
 
-        expect(stranger, 200, RESET + "confirm/", confirmation(mail("gustav", 0)));
+        expect(stranger, 200, RESET + "confirm/", confirmation(mail("quincy", 0)));
 
         assertThat(stranger.status("GET", link)).isEqualTo(404);
-        expect(stranger, 200, LOGIN, "email", "gustav@example.org", "password", NEW);
+        expect(stranger, 200, LOGIN, "email", "quincy@example.org", "password", NEW);
     }
 
     @Test
