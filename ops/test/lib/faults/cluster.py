@@ -25,7 +25,8 @@ class Cluster:
         self.logs = logs
         self.folder = pathlib.Path(tempfile.mkdtemp()).resolve()
         self.machines = [Machine(number, wires, war, self.folder, logs) for number in range(count)]
-        self.options = ["--registration", "true", "--cache-bytes", "0", "--rate-chunks", "0"]
+        self.options = ["--registration", "true", "--cache-bytes", "0", "--rate-chunks", "0",
+                        "--anonymous-share", "unlimited"]
         if count > VOTERS:
             self.options += ["--heal-delay", SHORT_HEAL_DELAY]
         self.token = None
