@@ -92,7 +92,7 @@ class Put {
     }
     const results = await this.store.post(chunks.map((chunk) => storeRequest(chunk.data)));
     results.forEach((result, i) => {
-      if (result.status === NO_FREE_SLOT) {
+      if (result.status === NO_FREE_SLOT && !result.type?.endsWith(':quota-exceeded')) {
         throw new Failure('This server is full. Store the file on another server, or try again later.');
       }
       if (result.status !== undefined) {

@@ -28,9 +28,11 @@ export const clients = {
       }
     };
     view.replaceChildren(
-      head('Clients', `The period of ${formatPeriod(found.PeriodSeconds)} that began ${at(found.PeriodStart)}`),
+      head('Clients'),
       strangers,
       card('Top clients',
+        el('p', { class: 'hint' },
+          `In the period of ${formatPeriod(found.PeriodSeconds)} that began ${at(found.PeriodStart)}.`),
         el('p', { class: 'hint' }, found.DefaultLimit === null ? 'Addresses are not limited, except for those below.'
         : `An address may store ${count(found.DefaultLimit)} chunks per period, unless it has a limit of its own. `
           + `An IPv6 /64 network counts as one address.`),

@@ -307,6 +307,23 @@ class AccountPagesIT {
     }
 
     @Test
+    void a_link_takes_a_large_file_above_the_uploaders_own_quota() throws IOException {
+        TestAccounts.invite(administrator(node), "tim");
+        administrator(node).ok("PUT", "/api/admin/spaces/tim", "Quota", 1_000);
+        call(mara, "PUT", "files/mara/Large/", null);
+        URI link = link("'Path': 'Large/', 'Rights': ['see', 'add']");
+        open("/account/");
+        browser.type("name", "tim", Keys.TAB, TestAccounts.PASSWORD, Keys.ENTER);
+        browser.awaitText("My files");
+        browser.clearLogsAndOpen(link);
+
+        browser.choose("#share-input", Files.write(folder.resolve("large.bin"), new byte[4_500_000]));
+
+        browser.awaitState("done");
+        assertThat(browser.consoleWarnings()).anyMatch(complaint -> complaint.contains("status of 507"));
+    }
+
+    @Test
     void a_link_on_a_closed_node_takes_large_files_but_no_objects() throws IOException {
         call(mara, "PUT", "files/mara/Films/film.bin", "by Mara");
         URI link = link("'Path': 'Films/', 'Rights': ['see', 'add']");

@@ -58,6 +58,20 @@ class DumpTest {
     }
 
     @Test
+    void loading_counts_again_what_each_owner_has_stored() {
+        String object = """
+                INSERT INTO directory.object_pin (pin, root, size, uploader, owner, stored_at)
+                VALUES (gen_random_uuid(), gen_random_uuid(), 7, '', 'operator', now())""";
+        database.execute(object);
+        write(database);
+        database.execute(object);
+
+        new Database(database.owner()).run(dump::load);
+
+        assertThat(database.number("SELECT sum(bytes) FROM directory.owner_usage")).isEqualTo(7);
+    }
+
+    @Test
     void includes_a_new_table_after_the_one_it_refers_to() {
         database.execute("SET ROLE " + TestDatabase.OWNER + "; CREATE TABLE directory.aa (space integer REFERENCES "
                 + "directory.space); INSERT INTO directory.aa VALUES (1)");
