@@ -9,7 +9,7 @@ import { plainSize } from './crypto/content.js';
 import { isEncrypted } from './crypto/keyring.js';
 import { decryptEntries, stored } from './encrypted.js';
 
-const FOLDER_PAGE = 10_000; // entries; the most that the server sends at once
+const FOLDER_PAGE = 10_000; // entries; the most that may be asked for. A page also ends by its size
 const TRASH_PAGE = 1_000;
 const THUMBNAIL_TYPES = /^image\/(jpeg|png|gif)\b/;
 

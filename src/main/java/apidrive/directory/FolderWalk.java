@@ -32,14 +32,12 @@ final class FolderWalk {
     private final Connection connection;
     private final int space;
     private final boolean isRecursive;
-    private final int readAheadBytes;
     private final PageBuilder<Entry> entries;
 
     FolderWalk(Connection connection, int space, PageLimit limit, boolean isRecursive) {
         this.connection = connection;
         this.space = space;
         this.isRecursive = isRecursive;
-        this.readAheadBytes = isRecursive ? READ_AHEAD_BYTES : limit.bytes();
         this.entries = new PageBuilder<>(limit, Entry::textBytes);
     }
 
@@ -78,7 +76,8 @@ final class FolderWalk {
     }
 
     private Page<Child> children(long folder, String above, String prefix, String after) throws SQLException {
-        PageBuilder<Child> children = new PageBuilder<>(new PageLimit(entries.wanted(), readAheadBytes),
+        int bytes = isRecursive ? Math.min(READ_AHEAD_BYTES, entries.bytesLeft()) : entries.bytesLeft();
+        PageBuilder<Child> children = new PageBuilder<>(new PageLimit(entries.wanted(), bytes),
                 child -> child.listed().textBytes());
         return children.read(connection, CHILDREN, row -> {
             String key = row.getString(2);

@@ -274,6 +274,27 @@ class DirectoryTest {
     }
 
     @Test
+    void a_page_that_ends_by_bytes_does_not_read_the_next_one() {
+        put("a/file", "x");
+        database.execute("""
+                INSERT INTO directory.entry (space, parent, key, modified_at)
+                SELECT space, parent, generate_series(1, 8000) || '/', now() FROM directory.entry WHERE key = 'file';
+                ANALYZE directory.entry""");
+        String fetched = "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_all_tables WHERE relname = 'entry'";
+
+        runner.inSnapshot(connection -> {
+            PathLookup.Found folder = PathLookup.require(connection, file("a/"), CALLER);
+            FolderWalk walk = new FolderWalk(connection, folder.space(), PageLimit.ofAnswer(10_000), false);
+            long before = Sql.first(connection, fetched, row -> row.getLong(1)).orElseThrow();
+            walk.read(folder.last(), "", "", List.of());
+            long rows = Sql.first(connection, fetched, row -> row.getLong(1)).orElseThrow() - before;
+
+            assertThat(walk.page().hasMore()).isTrue();
+            return assertThat(rows).isLessThan(walk.page().items().size() + 500L);
+        });
+    }
+
+    @Test
     void a_copy_refuses_a_long_path_that_arrives_after_its_check() throws Exception {
         put("a/" + LONG, "x");
         try (Connection writer = database.owner().getConnection()) {

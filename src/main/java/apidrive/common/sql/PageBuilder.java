@@ -30,6 +30,11 @@ public final class PageBuilder<T> {
         return limit.items() - items.size() + 1;
     }
 
+    /** The bytes that are left; at least one, so that a page with this limit has an item. */
+    public int bytesLeft() {
+        return (int) Math.max(1, limit.bytes() - bytes);
+    }
+
     /** Whether an item did not fit. */
     public boolean isComplete() {
         return hasMore;
