@@ -253,7 +253,8 @@ public final class Node implements AutoCloseable {
         checks.put("Partitions", chunks::isReady);
         checks.put("Identity", () -> network.hasUniqueIdentity() && !wipedDisk.isRefusing());
         if (context.directory().isFullNode()) {
-            checks.put("Directory", () -> context.directory().connection().state() == DirectoryState.UP);
+            checks.put("Directory", () -> context.directory().connection().state() == DirectoryState.UP
+                    && policy.policies().isKnown());
         }
         return new Readiness(checks);
     }

@@ -42,6 +42,11 @@ public final class Policies {
         return current;
     }
 
+    /** Whether the node has ever learned the policy. Until then, a node that joins refuses anonymous clients. */
+    public boolean isKnown() {
+        return saved.isPresent();
+    }
+
     /** The policy of the drive without this node's own settings; empty if the node has never learned it. */
     Optional<DrivePolicy> known() {
         return saved;

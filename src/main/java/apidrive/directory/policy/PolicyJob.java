@@ -49,7 +49,7 @@ public record PolicyJob(Policies policies, DirectoryPolicy stored, DirectoryConn
             LOG.debug("the last known policy stays in force cause={}", e.getMessage());
             return INTERVAL;
         }
-        return policies.known().isPresent() ? INTERVAL : UNTIL_KNOWN;
+        return policies.isKnown() ? INTERVAL : UNTIL_KNOWN;
     }
 
     private void askPeer() {

@@ -138,6 +138,20 @@ class PolicyIT {
     }
 
     @Test
+    void a_full_node_is_not_ready_until_it_knows_the_policy() {
+        try (TestDatabase disk = TestDatabase.withPartitions()) {
+            disk.execute("REVOKE SELECT ON directory.policy FROM " + TestDatabase.RUNNER);
+            try (TestNode node = TestNode.start(disk, Map.of())) {
+                TestClient.of(node).get("/health/ready").is(503);
+
+                disk.execute("GRANT SELECT ON directory.policy TO " + TestDatabase.RUNNER);
+
+                await().until(() -> TestClient.of(node).get("/health/ready").status() == 200);
+            }
+        }
+    }
+
+    @Test
     void a_setting_wins_on_all_nodes_until_it_is_removed() {
         try (TestNode first = TestNode.start(CLOSED);
                 TestDatabase disk = TestDatabase.withPartitions().withoutDirectory()) {
