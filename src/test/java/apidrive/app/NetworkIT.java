@@ -83,8 +83,8 @@ class NetworkIT {
         TestNode friend =
                 node(Map.of("zone", "b", "network-key-file", key.toString(), "join", one.uri("").toString()));
         TestNode foreign = node(Map.of("zone", "x", "network", "elsewhere", "join", one.uri("").toString()));
-        TestNode wrong =
-                node(Map.of("zone", "y", "network-key-file", other.toString(), "join", one.uri("").toString()));
+        TestNode wrong = node(Map.of("zone", "y", "network-key-file", other.toString(), "join", one.uri("").toString(),
+                "public-access", "read"));  // it never learns the policy
         TestNode none = node(Map.of("zone", "z", "join", one.uri("").toString()));
 
         soon().untilAsserted(() -> assertThat(states(friend)).containsOnlyKeys("a", "b"));

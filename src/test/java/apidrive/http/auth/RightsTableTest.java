@@ -199,7 +199,7 @@ class RightsTableTest {
 
     @BeforeAll
     static void start() {
-        node = TestNode.start();
+        node = TestNode.start(Map.of("public-access", "write"));  // or it follows the nodes that tests start
         owner = invite(administrator(node), "owner");
         guest = invite(administrator(node), "guest");
         guestsProgram = guest.signedOut().basic(guest.ok("POST", "/api/drive/account/credentials",

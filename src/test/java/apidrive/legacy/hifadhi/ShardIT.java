@@ -266,7 +266,7 @@ class ShardIT {
         Path key = Files.writeString(folder.resolve("key"), "a key that the nodes of this test share");
         kalahari.store("far", "filename=far");
         try (TestInstance first = TestInstance.start("First", "network-key-file", key.toString(),
-                "allow-private-peers", "true", "GOSSIP_INSTANCE", kalahari.address());
+                "public-access", "write", "allow-private-peers", "true", "GOSSIP_INSTANCE", kalahari.address());
                 TestInstance second = TestInstance.start("Second", "network-key-file", key.toString(),
                         "directory-jdbc-url", first.node().database().jdbcUrl(), "directory-jdbc-user",
                         TestDatabase.RUNNER, "public-access", "none", "allow-private-peers", "true",
