@@ -58,7 +58,10 @@ public final class AccessKeys {
 
     /** Records that the key of this client signed a request. */
     public void recordUse(Identity identity) {
-        used.get(identity.token().orElseThrow(), id -> database.update(Credentials.USE, id));
+        UUID id = identity.token().orElseThrow();
+        if (used.getIfPresent(id) == null) {  // waits outside the cache, whose lock also covers other keys
+            used.put(id, database.update(Credentials.USE, id));
+        }
     }
 
     private Optional<Key> key(ResultSet row) throws SQLException {
