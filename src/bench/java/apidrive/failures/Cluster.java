@@ -60,7 +60,8 @@ final class Cluster implements AutoCloseable {
                 "--ack", "2", "--slots", "1000000", "--weight", "1000", "--cache-bytes", "0", "--rate-chunks", "0"));
         if (isClosed) {
             common.put("--network-key-file", Files.writeString(folder.resolve("key"), Secret.random()).toString());
-            common.put("--public-access", "write");  // only storage nodes, so no directory has a policy for them
+            // No full node tells these nodes a policy, so they assume a private drive with accounts.
+            common.putAll(Map.of("--public-access", "write", "--anonymous-share", "unlimited"));
         } else {
             common.put("--open-network", "true");
         }

@@ -135,6 +135,11 @@ class PolicyIT {
                 TestNode storage = TestNode.start(disk, settings)) {
             assertThat(canRead(storage)).isFalse();
         }
+        settings.put("public-access", "write");
+        try (TestDatabase disk = TestDatabase.withPartitions().withoutDirectory();
+                TestNode storage = TestNode.start(disk, settings)) {
+            TestClient.of(storage).put(CHUNK, "a network of storage nodes needs no policy").is(200);
+        }
     }
 
     @Test
