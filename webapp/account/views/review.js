@@ -21,8 +21,10 @@ const copies = (number) => (number === 1 ? '1 copy' : `${number} copies`);
 
 /** For each kind: its icon, its name, what it does, and what removing it means. */
 const KINDS = {
-  share: ({ Details }) => [Details.Kind === 'link' ? 'link' : 'people', `“${nameOf(Details)}”, shared`,
-    `${subjectOf(Details)} ${termsOf({ ...Details, IsSuspended: false })} · in ${Details.Space}`,
+  share: ({ Details }) => [Details.Kind === 'link' ? 'link' : 'people',
+    Details.Path === '' ? `All files of ${Details.Space}, shared` : `“${nameOf(Details)}”, shared`,
+    [`${subjectOf(Details)} ${termsOf({ ...Details, IsSuspended: false })}`,
+      Details.Path && `${Details.Space}/${Details.Path}`].filter(Boolean).join(' · '),
     `The share ends. No file is deleted. ${GONE}`],
   store: ({ Name, Space, Details }) => [Details.Kind === 'member' ? 'screen' : 'cloud', `Storage “${Name}”`,
     [Details.Url, Details.Bucket, `for ${Space ?? 'all accounts'}`].filter(Boolean).join(' · '),
@@ -67,7 +69,7 @@ export const review = {
       part.hidden = false;
       part.querySelector('ul').append(itemRow(item, session, reload));
     }));
-    return [head('Review', 'Somebody who should no longer have access may have set these up. Keep what you recognize.',
+    return [head('Review', 'An intruder or a former member may have set these up. Keep what you recognize.',
       button('Keep all', () => keepLinks('Keep everything?', { IsAll: true }, reload))), suspended, working, more];
   },
 };
