@@ -245,6 +245,7 @@ class AccountPagesIT {
         browser.click("Done");
         browser.awaitText("need your review");
         assertThat(stranger.status("GET", offer)).isEqualTo(404);
+        admin.ok("PUT", "/api/admin/accounts/rita", "IsAdministrator", false);  // another test creates the first one
     }
 
     @Test
