@@ -245,7 +245,7 @@ class AccountPagesIT {
         browser.click("Done");
         browser.awaitText("need your review");
         assertThat(stranger.status("GET", offer)).isEqualTo(404);
-        admin.ok("PUT", "/api/admin/accounts/rita", "IsAdministrator", false);  // another test creates the first one
+        admin.ok("DELETE", "/api/admin/accounts/jonas");  // another test waits for the only invited person
     }
 
     @Test
