@@ -22,7 +22,7 @@ COMMENT ON COLUMN directory.account.is_group IS 'Whether this is a group, which 
 COMMENT ON COLUMN directory.account.is_administrator IS 'Whether the account may do everything';
 COMMENT ON COLUMN directory.account.is_disabled IS 'Whether its credentials and the links that it created are refused';
 COMMENT ON COLUMN directory.account.created_at IS 'When the account was created';
-COMMENT ON COLUMN directory.account.reset_at IS 'When all its credentials were last ended; null: never';
+COMMENT ON COLUMN directory.account.reset_at IS 'Last reset, or suspension of one credential; null: never';
 
 CREATE TABLE directory.membership (
     member   uuid NOT NULL REFERENCES directory.account ON DELETE CASCADE,

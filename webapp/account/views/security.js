@@ -7,7 +7,7 @@ import {
 import { drive, withMessages, send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
 import { head, row } from '../../shared/parts.js';
-import { LOCKED_OUT } from '../../shared/session.js';
+import { LOCKED_OUT, signIn } from '../../shared/session.js';
 import { date } from '../../shared/format.js';
 
 const SESSIONS = drive('account/sessions');
@@ -45,6 +45,9 @@ function changePassword(session, reload) {
   ], [button('Cancel', dialog.close), submit('Save password')], async ({ old, password, ends }) => {
     await send('PUT', drive('account/password'), { OldPassword: old, Password: password, EndsEverythingElse: !!ends })
       .catch(withMessages({ 403: 'That is not your current password. Try again.', 429: LOCKED_OUT }));
+    if (ends) { // this session has ended too; if the sign-in fails, the page shows its form
+      await signIn(session.Account, password).catch(() => {});
+    }
     await reload();
     dialog.show(el('p', { role: 'status' },
       `Your password is changed. App passwords, tokens and access keys ${ends ? 'no longer' : 'still'} work.`),

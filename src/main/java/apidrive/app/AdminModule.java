@@ -53,6 +53,7 @@ import apidrive.directory.account.LoginThrottle;
 import apidrive.directory.account.SessionExpiry;
 import apidrive.directory.connection.DirectoryConnection;
 import apidrive.directory.connection.JobLock;
+import apidrive.http.auth.AdministratorRecheck;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.auth.NodeSessions;
 import apidrive.object.check.TreeCheck;
@@ -152,7 +153,7 @@ final class AdminModule implements AutoCloseable {
     }
 
     private List<Object> authResources(Authenticator authenticator) {
-        return List.of(new DocumentReader(),
+        return List.of(new DocumentReader(), new AdministratorRecheck(),
                 new SessionResource(authenticator, connection, new NodeSessions(database),
                         new LoginThrottle(directory, clock), audit),
                 new TokenResource(directory, config.url(), clock));

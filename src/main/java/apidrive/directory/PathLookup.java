@@ -66,15 +66,16 @@ public final class PathLookup {
 
     /** Resolves a path as far as it exists. An unknown space looks like one in which the caller has no rights. */
     public static Found find(Connection connection, FilePath path, Caller caller) throws SQLException {
+        List<String> subjects = caller.withoutLimit().subjectList(connection);
         List<Step> steps = Sql.rows(connection, FIND,
                 row -> new Step(row.getInt(1), row.getLong(2), row.getInt(3), row.getBoolean(4), Rights.of(row)),
                 path.space(), connection.createArrayOf("text", path.keys().toArray()),
-                caller.withoutLimit().subjects(connection));
+                connection.createArrayOf("text", subjects.toArray()));
         if (steps.isEmpty()) {
             return new Found(0, path, List.of(0L), Rights.NONE, Rights.NONE);
         }
         int last = steps.get(steps.size() - 1).depth();
-        Rights inherited = caller.isAdministrator() ? Rights.ALL : Rights.NONE;
+        Rights inherited = caller.isStillAdministrator(connection, subjects) ? Rights.ALL : Rights.NONE;
         Rights own = Rights.NONE;
         for (Step step : steps) {
             if (step.isRecursive()) {

@@ -198,7 +198,7 @@ public final class Spaces {
             }
             Origins.update(connection, Origins.Target.ofSpace(OriginKind.SETTINGS, space), settings.isBelowDefaults(),
                     caller.actor());
-            Audit.recordSuccess(connection, new Audit.Actor(caller.name(), caller.client()), "configure-space", name
+            Audit.recordSuccess(connection, caller.actor(), "configure-space", name
                     + " versions=" + settings.maxVersions() + " compressed=" + settings.isCompressed()
                     + " copies=" + settings.copies().map(Object::toString).orElse("default"));
         });

@@ -160,8 +160,8 @@ public final class Accounts {
 
     /**
      * Changes an account. Disabling it ends its sessions, and its shares with addresses and with everybody. A former
-     * administrator loses the shares that they created in the spaces of others. Both suspend the stores and settings
-     * that the account chose in other spaces than its own. Throws NOT_FOUND and MALFORMED.
+     * administrator loses the shares that they created in the spaces of others. Both suspend what the account has set
+     * up and no longer manages, such as stores and tokens. Throws NOT_FOUND and MALFORMED.
      */
     public void update(String name, Update update, Audit.Actor actor) {
         database.run(connection -> update(connection, lock(connection, name), update, actor));
@@ -202,7 +202,7 @@ public final class Accounts {
             Shares.deleteAnonymous(connection, account.id());
         }
         Shares.deleteUnauthorized(connection, account.id());
-        Suspension.ofLostSpaces(connection, account.id());
+        Suspension.ofLostRights(connection, account.id());
         if (!lock(connection, account.name()).equals(account)) {
             Audit.recordSuccess(connection, actor, "change-account",
                     account.name() + " administrator=" + isAdministrator + " disabled=" + isDisabled);
@@ -247,7 +247,7 @@ public final class Accounts {
             AccountKeys.requireDeletable(connection, account);
             Shares.deleteAllOf(connection, account.id());
             Sql.run(connection, UPDATE, account.displayName(), false, !account.isGroup(), account.id());
-            Suspension.ofLostSpaces(connection, account.id());  // being disabled, it has lost all spaces
+            Suspension.ofLostRights(connection, account.id());  // being disabled, it has lost all spaces
             Audit.recordSuccess(connection, actor, "delete-account", account.name());
             return Sql.run(connection, DELETE, account.id());
         });
@@ -271,7 +271,7 @@ public final class Accounts {
             Optional<Integer> space = Sql.first(connection, SPACE, row -> row.getInt(1), group.id());
             Origins.update(connection, new Origins.Target(OriginKind.MEMBER, member.id(), space), isMember, actor);
             Shares.deleteUnauthorized(connection, member.id());
-            Suspension.ofLostSpaces(connection, member.id());
+            Suspension.ofLostRights(connection, member.id());
             Audit.recordSuccess(connection, actor, isMember ? "add-member" : "remove-member",
                     group.name() + " " + member.name());
         });

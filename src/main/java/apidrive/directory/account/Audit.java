@@ -38,7 +38,7 @@ public final class Audit {
     private static final String ROWS_LEFT = """
             SELECT GREATEST(? - count(*), ? - count(*) FILTER (WHERE action = ?)) FROM directory.audit
              WHERE actor = ? AND at > now() - interval '1 day' AND outcome = ? AND starts_with(action, 'sign-') = ?
-               AND (? OR EXISTS (SELECT FROM directory.account WHERE name = ? AND NOT is_administrator))""";
+               AND (? OR EXISTS (SELECT FROM directory.account WHERE account = ?::uuid AND NOT is_administrator))""";
     private static final String DELETE_OLD = "SELECT directory.delete_old_audit_rows()";
     private static final String INSERT = """
             INSERT INTO directory.audit (actor, client, action, subject, outcome, server)
@@ -59,6 +59,16 @@ public final class Audit {
         /** An actor that has not signed in. */
         public Actor(String name, String client) {
             this(name, client, Optional.empty(), Optional.empty(), Optional.empty());
+        }
+
+        /** An account that has proved who it is without a session. */
+        static Actor of(Account account, String client) {
+            return new Actor(account.name(), client, Optional.of(account.id()), Optional.empty(), Optional.empty());
+        }
+
+        /** A token of the drive can have any name, so the name alone does not tell. */
+        private boolean isAnonymous() {
+            return name.equals(Subjects.EVERYBODY) && session.isEmpty() && credential.isEmpty();
         }
     }
 
@@ -115,7 +125,7 @@ public final class Audit {
             URI server) throws SQLException {
         boolean isSignIn = action.startsWith("sign-");
         long left = Sql.first(connection, ROWS_LEFT, row -> row.getLong(1), MAX_PER_DAY, MIN_PER_ACTION, action,
-                actor.name(), outcome, isSignIn, isSignIn || actor.name().equals(Subjects.EVERYBODY), actor.name())
+                actor.name(), outcome, isSignIn, isSignIn || actor.isAnonymous(), actor.account().orElse(null))
                 .orElseThrow();
         if (left <= 0) {
             LOG.info("action beyond the daily limit of the audit log {}", line(actor, action, subject, outcome));

@@ -51,7 +51,8 @@ public final class Credentials {
             WHERE id = ? AND account IS NOT DISTINCT FROM ?::uuid AND kind <> 'password'
             RETURNING name""";
     private static final String DELETE_ENDED = "DELETE FROM directory.credential WHERE ends_at <= now()";
-    private static final String LOCK_ACCOUNT = "SELECT FROM directory.account WHERE account = ? FOR NO KEY UPDATE";
+    /** Locks the account, and makes its running requests check their credentials again. */
+    private static final String SET_RESET = "UPDATE directory.account SET reset_at = now() WHERE account = ?";
     private static final String COUNT_SET_UP = """
             SELECT credential, count(*) FROM directory.origin WHERE account = ? AND NOT needs_review GROUP BY 1""";
     private static final String LOCK_SESSION = "SELECT id FROM directory.session WHERE id = ? FOR KEY SHARE";
@@ -123,7 +124,7 @@ public final class Credentials {
     /** Deletes a credential of this account, and suspends what was set up with it. Throws NOT_FOUND. */
     public void revokeAndSuspend(UUID account, UUID id, Audit.Actor actor) {
         database.run(connection -> {
-            Sql.first(connection, LOCK_ACCOUNT, row -> true, account);
+            Sql.run(connection, SET_RESET, account);
             revoke(connection, Optional.of(account), id, actor);
             Suspension.ofCredential(connection, account, id);
         });

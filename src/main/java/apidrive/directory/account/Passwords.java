@@ -97,7 +97,8 @@ public final class Passwords {
      * Changes the password, and ends all other sessions. Cloud accounts no longer sign in, because an intruder may
      * have connected them. Throws FORBIDDEN if the old password is wrong.
      *
-     * @param endsEverything whether to end all other credentials, and suspend what was set up, as a reset does
+     * @param endsEverything whether to end all other credentials, and suspend what was set up, as a reset does. The
+     *                       caller's session then ends too, because an intruder may have a copy of it
      */
     public void change(Identity identity, String oldPassword, String password, boolean endsEverything, String client) {
         requireLength(password);
@@ -124,14 +125,14 @@ public final class Passwords {
             Account account = Accounts.lock(connection, identity.name());
             Credentials.lockSession(connection, identity.session().orElseThrow());
             UUID id = insert(connection, account, hash);
-            Sql.run(connection, MOVE_SESSION, id, identity.session().orElseThrow());
             Revocation revocation = new Revocation(connection, account.id(), Optional.of(id));
             if (endsEverything) {
                 revocation.endEverything(false);
             } else {
+                Sql.run(connection, MOVE_SESSION, id, identity.session().orElseThrow());
                 revocation.endSignIns();
             }
-            Audit.recordSuccess(connection, new Audit.Actor(account.name(), client), "change-password",
+            Audit.recordSuccess(connection, Audit.Actor.of(account, client), "change-password",
                     account.name() + (endsEverything ? " and end everything else" : ""));
         });
     }
@@ -200,8 +201,7 @@ public final class Passwords {
             }
             new Revocation(connection, account.id(), Optional.empty())
                     .endEverything(link.name().equals(Credential.MAILED_LINK));
-            Audit.recordSuccess(connection, new Audit.Actor(account.name(), device.client()), "set-password",
-                    account.name());
+            Audit.recordSuccess(connection, Audit.Actor.of(account, device.client()), "set-password", account.name());
             return open(connection, account, hash, device);
         });
     }

@@ -27,10 +27,11 @@ public final class Reviews {
     /** The number of items per page. */
     public static final int PAGE = 50;
 
-    /** A store that is being removed needs no decision. */
+    /** A store that is being removed needs no decision. Nobody decides about their own appointment. */
     private static final String WAITING = """
             SELECT number, origin.kind FROM directory.origin, directory.account AS me
              WHERE me.account = ? AND needs_review AND (origin.account = me.account OR origin.account IS NULL)
+               AND NOT (origin.kind IN ('account', 'administrator') AND target = me.account)
                AND NOT EXISTS (SELECT FROM directory.store WHERE store = origin.store AND is_draining) AND
             """ + Origins.MANAGES;
     private static final String COUNT = "SELECT count(*) FROM (" + WAITING + ") AS waiting";

@@ -25,15 +25,20 @@ public final class Suspension {
                 WITH RECURSIVE used (id) AS (
                     SELECT ?::uuid UNION SELECT token FROM directory.origin JOIN used ON credential = id)
                 SELECT id FROM used)""");
-    private static final String MARK_UNMANAGED =
-            MARK.formatted("kind IN ('store', 'storage-policy', 'settings') AND space IS NOT NULL AND NOT "
-                    + Origins.MANAGES);
-    /** A share stays with its creator, who could read the secret of its link again. */
+    /** A share stays with its creator, who could read the secret of its link again. That of a token has none. */
+    private static final String IS_LOST = """
+            NOT EXISTS (SELECT FROM directory.share
+                         WHERE (share.space, share.id) = (origin.space, origin.share) AND creator IS NOT NULL)
+            AND NOT
+            """ + Origins.MANAGES;
+    private static final String MARK_LOST = MARK.formatted(IS_LOST);
     private static final String HAND_OVER = """
             UPDATE directory.origin SET account = NULL FROM directory.account AS me
-             WHERE me.account = origin.account AND me.account = ? AND needs_review AND kind <> 'share' AND NOT
-            """ + Origins.MANAGES;
+             WHERE me.account = origin.account AND me.account = ? AND needs_review AND
+            """ + IS_LOST;
     private static final String END_SESSIONS = "DELETE FROM directory.session WHERE creator = ?";
+    private static final String END_LOST_SESSIONS = END_SESSIONS
+            + " AND (SELECT is_disabled OR NOT is_administrator FROM directory.account WHERE account = creator)";
 
     private Suspension() {
     }
@@ -57,11 +62,13 @@ public final class Suspension {
     }
 
     /**
-     * Suspends the stores, storage policies and settings that an account chose in spaces which it no longer manages.
-     * The remaining members and the administrators review them.
+     * Suspends what an account has set up in a group that it has left, or as the administrator that it no longer is.
+     * The remaining members and the administrators review it. Otherwise an intruder could hide a token from every
+     * reset, by creating it with a second administrator and deleting that one.
      */
-    public static void ofLostSpaces(Connection connection, UUID account) throws SQLException {
-        suspend(connection, MARK_UNMANAGED, account);
+    public static void ofLostRights(Connection connection, UUID account) throws SQLException {
+        suspend(connection, MARK_LOST, account);
+        Sql.run(connection, END_LOST_SESSIONS, account);
         Sql.run(connection, HAND_OVER, account);
     }
 

@@ -46,6 +46,9 @@ public record Caller(String name, String client, boolean isAdministrator, Option
                AND (reset_at IS NULL OR reset_at < now() - interval '30 days' OR sent.id IS NULL
                     OR EXISTS (SELECT FROM directory.session WHERE id = sent.id)
                     OR EXISTS (SELECT FROM directory.credential WHERE id = sent.id))""";
+    private static final String IS_VALID = """
+            SELECT FROM directory.credential WHERE id = ?::uuid AND NOT is_suspended
+             UNION ALL SELECT FROM directory.session WHERE id = ?::uuid""";
 
     /** A caller without lock tokens and without a credential. */
     public Caller(String name, String client, boolean isAdministrator, Optional<UUID> account,
@@ -120,13 +123,32 @@ public record Caller(String name, String client, boolean isAdministrator, Option
      * credential has none, so a statement that knows nothing of limits gives it nothing.
      */
     public Array subjects(Connection connection) throws SQLException {
+        return connection.createArrayOf("text", subjectList(connection).toArray());
+    }
+
+    /** Returns the {@link #subjects} as a list. */
+    public List<String> subjectList(Connection connection) throws SQLException {
         if (limit.isLimited()) {
-            return connection.createArrayOf("text", new String[0]);
+            return List.of();
         }
         List<String> subjects = new ArrayList<>(otherSubjects);
         secret.ifPresent(subjects::add);
         subjects.addAll(accountAndGroups(connection));
-        return connection.createArrayOf("text", subjects.toArray());
+        return subjects;
+    }
+
+    /**
+     * Whether the caller is an administrator whose access has not ended since the request began.
+     *
+     * @param subjects its {@link #subjectList}, which shows this for an account without a further statement
+     */
+    public boolean isStillAdministrator(Connection connection, List<String> subjects) throws SQLException {
+        if (!isAdministrator || credential.isEmpty() && session.isEmpty()) {
+            return isAdministrator;
+        }
+        return account.isPresent() ? subjects.contains(Subjects.account(account.get()))
+                : Sql.first(connection, IS_VALID, row -> true, credential.orElse(null), session.orElse(null))
+                        .isPresent();
     }
 
     /** Returns the subjects of the caller's account and its groups; none if it is disabled, or if limited. */

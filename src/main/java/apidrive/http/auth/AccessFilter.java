@@ -25,6 +25,8 @@ import jakarta.servlet.http.HttpServletResponse;
  * administrators do not wait for it, and rights from before the outage allow reading only.
  */
 public final class AccessFilter extends HttpFilter {
+    /** The attribute with a {@link Runnable} that repeats the check of an administrator. */
+    static final String RECHECK = "apidrive.admin.recheck";
     private static final String ADMIN = "apidrive.admin.caller";
     private static final String IDENTITY = "apidrive.admin.identity";
 
@@ -84,6 +86,7 @@ public final class AccessFilter extends HttpFilter {
             }
             request.setAttribute(ADMIN, caller);
             request.setAttribute(IDENTITY, identity);
+            request.setAttribute(RECHECK, (Runnable) () -> check(request, response));
         } else if (route.callers() == Route.Callers.PUBLIC && route.has(Route.Flag.POST_READS)) {
             authenticator.requireSignInUnlessPublic(request, PublicAccess.READ);
         } else if (route.callers() == Route.Callers.PUBLIC) {

@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 import apidrive.app.TestNode;
@@ -100,7 +101,8 @@ class ResetTest {
             default -> {
                 owner.ok("PUT", "/api/drive/account/password", "OldPassword", PASSWORD, "Password", NEW,
                         "EndsEverythingElse", true);
-                yield owner;
+                assertThat(owner.status("GET", "/api/drive/account")).as("a copy of the session").isEqualTo(401);
+                yield stranger.session(stranger.json("POST", "/api/drive/session", "Name", name, "Password", NEW));
             }
         };
 
@@ -327,6 +329,73 @@ class ResetTest {
             assertThat(finish(admins, body)).contains(" 401");
             assertThat(finish(upload, body)).containsPattern(" 40[134]");
             assertThat(jan.status("GET", FILES + "jan/late")).isEqualTo(404);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"account", "drive"})
+    void an_administrators_slow_requests_change_nothing_after_the_reset(String holder) throws IOException {
+        String name = "slow-" + holder;
+        TestClient thief = inviteAdministrator(name);
+        String token = holder.equals("drive")
+                ? thief.ok("POST", "/api/admin/tokens", "Name", "a").text("Token").orElseThrow()
+                : thief.ok("POST", "/api/drive/account/credentials", "Kind", "token", "Name", "a").text("Secret")
+                        .orElseThrow();
+        mallory.write(FILES + "mallory/" + name, "old");
+        String disable = "{\"IsDisabled\":true}";
+        String demote = "{\"is_admin\":false}";
+
+        try (Socket accounts = begin("PUT /api/admin/accounts/" + name, token, disable);
+                Socket users = begin("PUT /api/auth/user/" + name, token, demote);
+                Socket upload = begin("PUT " + FILES + "mallory/" + name, token, "new")) {
+            TestClient back = reset(name);
+
+            assertThat(List.of(finish(upload, "new"), finish(users, demote), finish(accounts, disable)))
+                    .allMatch(status -> status.matches(".* 40[134].*"));
+            assertThat(mallory.read(FILES + "mallory/" + name)).isEqualTo("old");
+            assertThat(back.status("GET", "/api/admin/accounts")).isEqualTo(200);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"deleted", "demoted", "disabled"})
+    void an_intruder_cannot_hide_things_behind_a_former_administrator(String way) {
+        TestClient thief = inviteAdministrator("behind-" + way);
+        String path = "/api/admin/accounts/straw-" + way;
+        TestClient straw = use(tokenOf(thief.ok("POST", "/api/admin/accounts", "Name", "straw-" + way,
+                "IsAdministrator", true)));
+        TestClient token = newToken(straw);
+        String link = createLink(token, "mallory/");
+        TestClient browser = stranger.session(stranger.json("POST", "/api/admin/session", "Token",
+                tokenOf(straw.ok("POST", "/api/admin/links", "Name", "browser"))));
+        TestClient hidden = use(tokenOf(straw.ok("POST", "/api/admin/accounts", "Name", "hidden-" + way,
+                "IsAdministrator", true)));
+        switch (way) {
+            case "deleted" -> thief.ok("DELETE", path);
+            case "demoted" -> thief.ok("PUT", path, "IsAdministrator", false);
+            default -> thief.ok("PUT", path, "IsDisabled", true);
+        }
+        assertThat(kinds(hidden)).containsExactly("share", "token");
+
+        TestClient back = reset("behind-" + way);
+
+        assertThat(List.of(token.status("GET", "/api/admin/accounts"), browser.status("GET", "/api/admin/accounts"),
+                stranger.status("GET", link))).containsExactly(401, 401, 404);
+        assertThat(items(back)).filteredOn(item -> item.text("Name").equals(Optional.of("hidden-" + way))).hasSize(2);
+        back.ok("POST", REVIEW + "/remove", "IsAll", true);
+        back.ok("POST", REVIEW + "/keep", "IsAll", true);
+    }
+
+    @Test
+    void a_slow_upload_stores_nothing_once_its_credential_is_suspended() throws IOException {
+        TestClient max = invite(admin, "max");
+        Document token = max.ok("POST", "/api/drive/account/credentials", "Kind", "token", "Name", "a");
+
+        try (Socket upload = begin("PUT " + FILES + "max/late", token.text("Secret").orElseThrow(), "late")) {
+            max.ok("DELETE", "/api/drive/account/credentials/" + token.text("Id").orElseThrow() + "?suspend=true");
+
+            assertThat(finish(upload, "late")).containsPattern(" 40[134]");
+            assertThat(max.status("GET", FILES + "max/late")).isEqualTo(404);
         }
     }
 

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Test;
 class AccountRowsTest {
     private static final String CLIENT = "127.0.0.1/32";
     private static final Audit.Actor ADMIN = new Audit.Actor("token", CLIENT);
-    private static final Audit.Actor ADA = new Audit.Actor("ada", CLIENT);
     private static final Sessions.Device PROGRAM = new Sessions.Device(Sessions.Kind.PROGRAM, CLIENT, "test");
     private static final String AUDITED = "SELECT count(*) FROM directory.audit";
 
@@ -36,6 +35,7 @@ class AccountRowsTest {
     private final Database runner = new Database(database.runner());
     private final Accounts accounts = new Accounts(runner);
     private final UUID ada = accounts.create(person("ada"), ADMIN).id();
+    private final Audit.Actor asAda = Audit.Actor.of(accounts.get("ada"), CLIENT);
 
     @AfterEach
     void close() {
@@ -61,9 +61,9 @@ class AccountRowsTest {
     void an_account_gets_200_audit_rows_a_day_of_each_kind() {
         runner.run(connection -> {
             for (int i = 0; i < 205; i++) {
-                Audit.recordSuccess(connection, ADA, "sign-in", "by password");
-                Audit.add(connection, ADA, "sign-in", "by password", "refused");
-                Audit.recordSuccess(connection, ADA, i % 2 == 0 ? "create-token" : "revoke-token", "laptop");
+                Audit.recordSuccess(connection, asAda, "sign-in", "by password");
+                Audit.add(connection, asAda, "sign-in", "by password", "refused");
+                Audit.recordSuccess(connection, asAda, i % 2 == 0 ? "create-token" : "revoke-token", "laptop");
                 Audit.recordSuccess(connection, ADMIN, "set-limit", "192.0.2.1");
             }
         });
@@ -74,12 +74,27 @@ class AccountRowsTest {
     }
 
     @Test
+    void an_administrators_token_gets_all_rows_whatever_its_name() {
+        for (String name : List.of("ada", Subjects.EVERYBODY)) {
+            Audit.Actor token =
+                    new Audit.Actor(name, CLIENT, Optional.empty(), Optional.empty(), Optional.of(UUID.randomUUID()));
+            runner.run(connection -> {
+                for (int i = 0; i < 205; i++) {
+                    Audit.recordSuccess(connection, token, "set-limit", "192.0.2.1");
+                }
+            });
+        }
+
+        assertThat(database.number(AUDITED + " WHERE action = 'set-limit'")).isEqualTo(2 * 205);
+    }
+
+    @Test
     void a_flood_of_one_action_hides_no_other() {
         runner.run(connection -> {
             for (int i = 0; i < 230; i++) {
-                Audit.recordSuccess(connection, ADA, i < 200 ? "change-application" : "create-token", "laptop");
+                Audit.recordSuccess(connection, asAda, i < 200 ? "change-application" : "create-token", "laptop");
             }
-            Audit.recordSuccess(connection, ADA, "change-email", "ada");
+            Audit.recordSuccess(connection, asAda, "change-email", "ada");
         });
 
         assertThat(database.texts("SELECT action || ' ' || count(*) FROM directory.audit GROUP BY action"))
@@ -91,19 +106,20 @@ class AccountRowsTest {
         Caller owner = new Caller("ada", CLIENT, false, Optional.of(ada), Optional.empty(), List.of());
         Application application = new Application(UUID.randomUUID(), "ada", "app", Optional.empty(),
                 List.of("https://example.org/"));
-        new Applications(runner).create(application, ADA);
+        new Applications(runner).create(application, asAda);
         accounts.create(new Accounts.Draft("team", Optional.empty(), true, false, Optional.empty()), ADMIN);
         database.execute("INSERT INTO directory.store (store, name, kind, zone) "
                 + "SELECT gen_random_uuid(), n, 'server', '' FROM generate_series(1, 3) AS n");
         Runnable changes = () -> {
             new Spaces(runner).configure("ada", new SpaceSettings(5, Optional.empty(), false), owner);
             new StoragePolicies(runner).set("ada", StoragePolicy.DEFAULT, owner);
-            accounts.update("ada", new Accounts.Update(Optional.of("Ada"), Optional.empty(), Optional.empty()), ADA);
-            accounts.setEmail("ada", Optional.of("ada@example.org"), ADA);
+            accounts.update("ada", new Accounts.Update(Optional.of("Ada"), Optional.empty(), Optional.empty()),
+                    asAda);
+            accounts.setEmail("ada", Optional.of("ada@example.org"), asAda);
             accounts.setMember("team", "ada", true, ADMIN);
-            new Applications(runner).update(application, ADA);
-            new AccountKeys(runner).delete(ada, ADA);
-            new EncryptedSpaces(runner).stop("ada", ada, ADA);
+            new Applications(runner).update(application, asAda);
+            new AccountKeys(runner).delete(ada, asAda);
+            new EncryptedSpaces(runner).stop("ada", ada, asAda);
         };
         long before = database.number(AUDITED);
 
@@ -140,7 +156,7 @@ class AccountRowsTest {
         Grants grants = new Grants(runner, null);
 
         new Applications(runner).of(ada).forEach(application ->
-                grants.create(person, application, "read", new Grants.Binding("", ""), ADA));
+                grants.create(person, application, "read", new Grants.Binding("", ""), asAda));
 
         assertThat(database.number("SELECT count(*) FROM directory.credential")).isEqualTo(200);
     }
@@ -151,7 +167,7 @@ class AccountRowsTest {
         Credential.Draft ended = new Credential.Draft(Optional.of(ada), Credential.Kind.APP_PASSWORD, "brief", false,
                 Optional.of(Instant.EPOCH));
 
-        IntStream.range(0, 3).forEach(i -> new Credentials(runner).create(session, ended, ADA));
+        IntStream.range(0, 3).forEach(i -> new Credentials(runner).create(session, ended, asAda));
 
         assertThat(database.number("SELECT count(*) FROM directory.credential")).isOne();
     }
