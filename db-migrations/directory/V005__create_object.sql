@@ -16,7 +16,7 @@ CREATE INDEX object_pin_by_end ON directory.object_pin (ends_at) WHERE ends_at I
 COMMENT ON TABLE directory.object_pin IS 'One row per object that a client stored without a path';
 COMMENT ON COLUMN directory.object_pin.pin IS 'Pin of the chunks, which are kept as long as this row exists';
 COMMENT ON COLUMN directory.object_pin.root IS 'Id of the root chunk';
-COMMENT ON COLUMN directory.object_pin.size IS 'Size in bytes';
+COMMENT ON COLUMN directory.object_pin.size IS 'Size in bytes, plus those that its upload has discarded';
 COMMENT ON COLUMN directory.object_pin.uploader IS
     'SHA-256 of the root and the uploader''s account or secret; needed to delete it. All zeros: an object of the node';
 COMMENT ON COLUMN directory.object_pin.stored_at IS 'When the object was stored';
@@ -29,6 +29,7 @@ CREATE TABLE directory.upload (
     id           bytea       NOT NULL PRIMARY KEY CHECK (octet_length(id) = 32),
     length       bigint      CHECK (length >= received),
     received     bigint      NOT NULL DEFAULT 0,
+    discarded    bigint      NOT NULL DEFAULT 0,
     metadata     text        NOT NULL,
     media_type   text        NOT NULL,
     file_name    text,
@@ -52,6 +53,7 @@ COMMENT ON TABLE directory.upload IS 'One row per resumable upload';
 COMMENT ON COLUMN directory.upload.id IS 'SHA-256 of the secret in the URL of the upload';
 COMMENT ON COLUMN directory.upload.length IS 'Size of the object in bytes; null: the client has not sent it yet';
 COMMENT ON COLUMN directory.upload.received IS 'Bytes received and durable, in chunks and in tail';
+COMMENT ON COLUMN directory.upload.discarded IS 'Bytes of the chunks that failed requests stored; they have the pin';
 COMMENT ON COLUMN directory.upload.metadata IS 'The Upload-Metadata header of the client';
 COMMENT ON COLUMN directory.upload.media_type IS 'Media type that the client gave';
 COMMENT ON COLUMN directory.upload.file_name IS 'File name that the client gave; null: none';

@@ -62,7 +62,7 @@ $$;
 
 CREATE FUNCTION directory.weigh(directory.upload) RETURNS directory.weight LANGUAGE sql AS $$
     SELECT octet_length(concat($1.metadata, $1.media_type, $1.file_name)),
-           CASE WHEN $1.root IS NULL THEN $1.received END, ($1.root IS NULL)::integer
+           CASE WHEN $1.root IS NULL THEN $1.received + $1.discarded END, ($1.root IS NULL)::integer
 $$;
 
 CREATE FUNCTION directory.weigh(directory.dtfc_name) RETURNS directory.weight LANGUAGE sql AS $$
@@ -113,8 +113,8 @@ DECLARE
     owned record;
 BEGIN
     FOR owned IN SELECT * FROM (VALUES ('entry', 'key'), ('version', 'media_type, headers, metadata'),
-                                       ('object_pin', 'size'), ('upload', 'received, root'), ('dtfc_name', 'name'),
-                                       ('dtfc_tombstone', 'sha512')) AS tables (name, weighed)
+                                       ('object_pin', 'size'), ('upload', 'received, discarded, root'),
+                                       ('dtfc_name', 'name'), ('dtfc_tombstone', 'sha512')) AS tables (name, weighed)
     LOOP
         EXECUTE format($sql$
             ALTER TABLE directory.%1$s ADD COLUMN owner text COLLATE "C";

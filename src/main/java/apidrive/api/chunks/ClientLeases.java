@@ -46,11 +46,12 @@ public record ClientLeases(ReplicatedChunks chunks, OwnerLimits limits, Authenti
     /**
      * Renews leases, and returns the result for each chunk that exists. An existing lease goes on counting against its
      * owners. A chunk that only a pin keeps is stored again for {@code owner}: otherwise a client could delete a file,
-     * and keep its chunks at no cost.
+     * and keep its chunks at no cost. For the same reason, a chunk that arrives meanwhile is left out.
      */
     Map<ChunkId, Document> renew(List<ChunkId> ids, Owner owner) {
         Map<ChunkId, Document> results = new HashMap<>();
-        for (ChunkId id : chunks.withoutLease(ids)) {
+        Map<ChunkId, Boolean> areLeased = chunks.areLeased(ids);
+        for (ChunkId id : areLeased.keySet().stream().filter(id -> !areLeased.get(id)).toList()) {
             try {
                 StoredChunk pinned = chunks.retrieve(id);
                 store(pinned.chunk(), chunks.writeConcern(null, null).withDefault(pinned.copies()), owner);
@@ -58,7 +59,7 @@ public record ClientLeases(ReplicatedChunks chunks, OwnerLimits limits, Authenti
                 results.put(id, ChunkDocuments.failed(id, e));
             }
         }
-        chunks.renew(ids.stream().filter(id -> !results.containsKey(id)).toList())
+        chunks.renew(areLeased.keySet().stream().filter(id -> !results.containsKey(id)).toList())
                 .forEach((id, until) -> results.put(id, ChunkDocuments.renewed(id, until)));
         return results;
     }

@@ -92,10 +92,11 @@ public final class UploadResource {
         if (!isValid) {
             throw MALFORMED.because("an upload needs either " + LENGTH + " or " + DEFER + ": 1");
         }
-        rateLimit.requireRemaining(request, ObjectWriter.chunks(Math.min(uploads.maxBytes(), length.orElse(0))));
+        rateLimit.requireRemaining(request, 1 + ObjectWriter.chunks(Math.min(uploads.maxBytes(), length.orElse(0))));
         String metadata = Optional.ofNullable(request.getHeader(METADATA)).orElse("");
         authenticator.find(request).ifPresent(identity -> requireAllowed(identity.limit(), metadata));
         NewUploader client = NewUploader.of(request, authenticator);
+        rateLimit.admit(request);  // even without chunks, the release of its pin is remembered for months
         String id = uploads.create(length, UploadMetadata.label(metadata), metadata,
                 ObjectResource.writeConcern(chunks, copies, ack), client.uploader(), client.owner());
         boolean isPart = isPart(request);

@@ -233,14 +233,13 @@ public final class ReplicatedChunks {
         return local.info(id).map(this::withRealTime);
     }
 
-    /** Returns those of the chunks that exist, but have a lease on no node that answers. */
-    public Set<ChunkId> withoutLease(List<ChunkId> ids) {
+    /** Returns for each chunk that exists whether it has a lease on any node that answers. */
+    public Map<ChunkId, Boolean> areLeased(List<ChunkId> ids) {
         Instant now = clock.instant();
         List<LeaseInfo> copies = new ArrayList<>(others.leases(ids));
         local.inventory().find(ids, now).forEach(entry -> copies.add(LeaseInfo.of(entry, now)));
-        Set<ChunkId> found = copies.stream().map(LeaseInfo::id).collect(Collectors.toCollection(HashSet::new));
-        copies.stream().filter(copy -> !copy.remaining().isZero()).forEach(copy -> found.remove(copy.id()));
-        return found;
+        return copies.stream()
+                .collect(Collectors.toMap(LeaseInfo::id, copy -> !copy.remaining().isZero(), Boolean::logicalOr));
     }
 
     /** Renews leases here and on the other nodes. Returns the end of each; chunks that no node has are left out. */

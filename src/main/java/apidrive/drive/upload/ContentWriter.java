@@ -7,6 +7,7 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 
 import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.common.wire.ChunkId;
@@ -30,6 +31,9 @@ import apidrive.object.write.UploadPreconditions;
 
 /** Stores the bytes of one request in the form that their space needs, and then lets the directory commit them. */
 public record ContentWriter(Services services, Caller caller, WriteConcern writeConcern, UploadLimit limit) {
+    /** Pinning this many bytes counts as one chunk: it adds rows, which outlive the file by the restore window. */
+    private static final long PINNED_PER_CHUNK = 1 << 20;
+
     /** Checks the largest size and the quota. Not the rate limit: a resumable upload has paid for its chunks. */
     public void requireRoom(long room, long length) {
         services.writer().requireAllowed(length, UploadPreconditions.NONE);
@@ -71,6 +75,9 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
         SpaceSettings settings = services.directory().settings(destination.space());
         boolean isDefault = settings.copies().isEmpty() && !settings.isCompressed();
         if (isDefault && FilePath.isPublic(destination.space()) == key.isEmpty()) {
+            if (key.isEmpty()) {  // otherwise hashing has counted each chunk
+                LongStream.range(0, size / PINNED_PER_CHUNK).forEach(i -> limit.admit().run());
+            }
             return services.pinner().pinAndCommit(plain, upload.label(), committer(destination, upload,
                     () -> key.map(secret -> privateContent(new ContentEncoding(secret, false), md5))));
         }

@@ -52,6 +52,7 @@ public final class UploadAppend {
     private final UnaryOperator<Instant> expiry;
     private Instant savedAt;
     private long savedBytes;
+    private long savedChunks;
 
     /** {@code expiry} maps the time of an upload's last write to its expiry time. */
     UploadAppend(UploadTable table, UploadTable.Claim claim, OptionalLong length, long maxBytes,
@@ -71,7 +72,20 @@ public final class UploadAppend {
         this.savedBytes = claim.row().upload().received();
     }
 
+    /** After a failure, the chunks since the last save keep the pin, so they go on counting against the owner. */
     Upload run(InputStream in, Optional<Checksum> checksum, Optional<ContentKey> key, ProgressSaver saver)
+            throws IOException {
+        try {
+            return append(in, checksum, key, saver);
+        } finally {
+            if (uploader.sent() > savedChunks) {
+                table.addDiscarded(claim, (uploader.sent() - savedChunks) * Chunk.MAX_BYTES);
+                reserved.settle();
+            }
+        }
+    }
+
+    private Upload append(InputStream in, Optional<Checksum> checksum, Optional<ContentKey> key, ProgressSaver saver)
             throws IOException {
         UnaryOperator<InputStream> encrypt = plain ->
                 key.map(contentKey -> contentKey.encrypt(plain, claim.row().upload().received())).orElse(plain);
@@ -126,6 +140,7 @@ public final class UploadAppend {
         ObjectChunker.State state = chunker.state();
         Upload upload = upload(chunker.bytes());
         table.save(claim, upload, state);
+        savedChunks = uploader.sent();
         reserved.settle();
         hashes.put(claim.id(), hash.copy());
         savedAt = clock.instant();
@@ -145,6 +160,7 @@ public final class UploadAppend {
         Upload upload = new Upload(before.received(), before.length(), before.metadata(), before.expiresAt(),
                 Optional.of(object.id()));
         table.finish(claim, upload, object, clock.instant());
+        savedChunks = uploader.sent();
         reserved.settle();
         hashes.invalidate(claim.id());
         return upload;

@@ -57,6 +57,9 @@ final class UploadTable {
                SET length = ?, received = ?, tree = '', tail = '', root = ?, expires_at = ?,
                    writer = NULL, pin = NULL
              WHERE id = ? AND writer = ?""";
+    private static final String ADD_DISCARDED = "UPDATE directory.upload SET discarded = discarded + ? WHERE id = ?";
+    private static final String DISCARDED = "SELECT discarded FROM directory.upload WHERE id = ? AND discarded > 0";
+    private static final String ADD_TO_OBJECT = "UPDATE directory.object_pin SET size = size + ? WHERE pin = ?";
     private static final String RELEASE =
             "UPDATE directory.upload SET writer = NULL WHERE id = ? AND writer = ?";
     private static final String DELETE = "DELETE FROM directory.upload %s RETURNING pin";
@@ -137,11 +140,23 @@ final class UploadTable {
      * {@link #requireCurrent}.
      */
     void finish(Claim claim, Upload upload, StoredObject object, Instant now) {
-        database.inTransaction(connection -> {
+        database.run(connection -> {
             require(Sql.run(connection, FINISH, nullable(upload.length()), upload.received(), object.id().uuid(),
                     upload.expiresAt(), claim.id().bytes(), claim.writer()));
-            return ObjectPins.add(connection, object, claim.row().pin().orElseThrow(), claim.row().uploader(),
-                    claim.row().owner(), UploadMetadata.lifetime(upload.metadata()), now);
+            UUID pin = claim.row().pin().orElseThrow();
+            ObjectPins.add(connection, object, pin, claim.row().uploader(), claim.row().owner(),
+                    UploadMetadata.lifetime(upload.metadata()), now);
+            for (long discarded : Sql.rows(connection, DISCARDED, row -> row.getLong(1), claim.id().bytes())) {
+                Sql.run(connection, ADD_TO_OBJECT, discarded, pin);
+            }
+        });
+    }
+
+    /** Counts bytes that a failed request has stored, also if a newer request has completed the upload meanwhile. */
+    void addDiscarded(Claim claim, long bytes) {
+        database.run(connection -> {
+            Sql.run(connection, ADD_DISCARDED, bytes, claim.id().bytes());
+            Sql.run(connection, ADD_TO_OBJECT, bytes, claim.row().pin().orElseThrow());
         });
     }
 

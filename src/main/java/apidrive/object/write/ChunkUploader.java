@@ -44,7 +44,7 @@ public final class ChunkUploader implements ChunkSink {
     private final UUID pin;
     private final Optional<Uploader> uploader;
     private final Deque<PendingChunk> inFlight = new ArrayDeque<>();
-    private boolean hasSentAny;
+    private long sent;
     private boolean hasStoredAny;
 
     /**
@@ -63,7 +63,7 @@ public final class ChunkUploader implements ChunkSink {
     @Override
     public void put(Chunk chunk, Optional<StoredObject> object) {
         admission.run();
-        hasSentAny = true;
+        sent++;
         if (inFlight.size() == MAX_IN_FLIGHT) {
             await(inFlight.remove());
         }
@@ -79,9 +79,9 @@ public final class ChunkUploader implements ChunkSink {
         }
     }
 
-    /** Whether any chunk may have the pin. */
-    boolean hasSentAny() {
-        return hasSentAny;
+    /** Returns how many chunks may have got the pin. */
+    public long sent() {
+        return sent;
     }
 
     /** Waits until the chunks that are being sent are stored or have failed. */

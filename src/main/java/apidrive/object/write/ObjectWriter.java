@@ -131,7 +131,7 @@ public final class ObjectWriter {
             return committer.commit(object, pin);
         } catch (IOException | RuntimeException | Error e) {
             uploader.abandon();  // otherwise the pin would be released before all chunks have it
-            if (uploader.hasSentAny()) {  // a release is remembered for months, and only chunks have a rate limit
+            if (uploader.sent() > 0) {  // a release is remembered for months, and only chunks have a rate limit
                 committer.releaseAfter(e, pin, isCommitting);
             }
             throw e;

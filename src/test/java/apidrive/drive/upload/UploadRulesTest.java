@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 
 import apidrive.api.s3.TestS3;
 import apidrive.app.TestNode;
@@ -41,6 +42,19 @@ class UploadRulesTest {
 
             assertThat(client.status("PUT", "/api/drive/files/public/a?check&size=" + bytes.length)).isEqualTo(204);
             assertThat(client.status("PUT", "/api/drive/files/public/a?root=" + root)).isEqualTo(201);
+        }
+    }
+
+    @Test
+    void empty_uploads_and_files_from_objects_count_because_they_leave_rows() {
+        try (TestNode node = TestNode.start(Map.of("rate-chunks", "40"))) {
+            TestClient client = TestClient.of(node);
+            String root = client.put("/api/drive/object", new byte[2 << 20]).document().text("Root").orElseThrow();
+
+            assertThat(client.put("/api/drive/files/public/a?root=" + root, "").is(201).header("RateLimit"))
+                    .contains("r=4;");
+            assertThat(Stream.generate(() -> client.post("/api/drive/upload", "", "Tus-Resumable", "1.0.0",
+                    "Upload-Length", "1").status()).limit(4)).containsExactly(201, 201, 201, 429);
         }
     }
 }

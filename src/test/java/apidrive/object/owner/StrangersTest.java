@@ -8,10 +8,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -23,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import apidrive.app.TestNode;
 import apidrive.client.Cli;
+import apidrive.common.sql.Sql;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -207,6 +211,44 @@ class StrangersTest {
     }
 
     @Test
+    void refused_parts_of_an_upload_count_because_their_chunks_stay() {
+        String upload = create(eve, 5 * SLOT).is(201).header("Location");
+        String wrong = "sha1 " + Base64.getEncoder().encodeToString(new byte[20]);
+        IntStream.range(0, 2).forEach(i -> append(upload, 5 * SLOT, wrong).is(460));
+
+        append(upload, 5 * SLOT, null).is(204);
+
+        assertThat(admin.get("strangers").ok().number("Bytes")).hasValue(15L * SLOT);
+        String next = create(eve, 2 * SLOT).is(201).header("Location");
+        assertThat(Stream.generate(() -> append(next, 2 * SLOT, wrong).status()).limit(3))
+                .containsExactly(460, 507, 507);
+    }
+
+    @Test
+    void renewing_gives_no_lease_to_a_chunk_that_arrives_meanwhile() throws Exception {
+        byte[] early = random(10);
+        byte[] late = random(10);
+        Stream.of(early, late).forEach(bytes -> root.put("/api/drive/object", bytes).is(201));
+        String setDamage = "UPDATE apidrive.chunk SET damaged_at = %s WHERE id = '" + Chunk.of(late).id().uuid() + "'";
+        Document[] ids = Stream.of(early, late).map(bytes -> new Document().with("Id", Chunk.of(bytes).id()))
+                .toArray(Document[]::new);
+        CompletableFuture<Reply> renewal;
+        try (Connection blocker = node.database().runner().getConnection()) {
+            Sql.run(blocker, setDamage.formatted("now()"));  // hides it; a real store would wait for the lock too
+            blocker.setAutoCommit(false);
+            Sql.run(blocker, "LOCK apidrive.lease_owner IN SHARE MODE");
+            renewal = CompletableFuture.supplyAsync(() -> eve.postBson("/api/drive/batch/renew", ids));
+            await().until(() -> node.database().number("""
+                    SELECT count(*) FROM pg_locks WHERE relation = 'apidrive.lease_owner'::regclass AND NOT granted
+                       AND database = (SELECT oid FROM pg_database WHERE datname = current_database())""") > 0);
+            Sql.run(blocker, setDamage.formatted("NULL"));
+            blocker.commit();
+        }
+
+        assertThat(succeeded(renewal.get())).isOne();
+    }
+
+    @Test
     void what_an_account_stores_elsewhere_counts_against_its_quota() {
         TestClient kim = account("kim", 4L * SLOT);
         byte[] tooMuch = random(5 * SLOT);
@@ -294,6 +336,12 @@ class StrangersTest {
 
     private static Reply create(TestClient client, int length) {
         return client.post(TUS, "", "Tus-Resumable", "1.0.0", "Upload-Length", Integer.toString(length));
+    }
+
+    /** Sends the first bytes of an upload. {@code checksum} may be null. */
+    private static Reply append(String upload, int size, String checksum) {
+        return (checksum == null ? eve : eve.with("Upload-Checksum", checksum)).call("PATCH", upload, random(size),
+                "Tus-Resumable", "1.0.0", "Upload-Offset", "0", "Content-Type", "application/offset+octet-stream");
     }
 
     private static byte[] random(int size) {
