@@ -57,6 +57,8 @@ class StrangersTest {
         admin = TestAdmin.adminSession(node);
         eve = from(1).with(TestFiles.UPLOADER);
         bob = from(2);
+        account("first", null);
+        await().until(() -> admin.get("strangers").ok().number("Limit").isPresent());  // the node knows of the account
     }
 
     @AfterAll
