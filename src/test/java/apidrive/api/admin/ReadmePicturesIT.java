@@ -74,6 +74,7 @@ class ReadmePicturesIT {
     private static void createAccountAsTheReadmeSays(AdminBrowser browser) {
         browser.await("the offer of an account", () -> browser.find("#create-account").isDisplayed());
         browser.click("Create your account");
+        browser.clickOn("dialog[open] [name=name]");
         browser.find("dialog[open] [name=name]").sendKeys("mara", Keys.ENTER);
         browser.await("the password field", () -> browser.find("[autocomplete=new-password]").isDisplayed());
         browser.find("[autocomplete=new-password]").sendKeys(PASSWORD, Keys.ENTER);

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import apidrive.DocumentedCommands;
 import apidrive.app.TestNode;
@@ -21,8 +22,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Stores and reads objects with curl. */
 class CurlIT {
-    private static final byte[] DATA = random(3_000_000);
+    private static final AtomicInteger TESTS = new AtomicInteger();
     private static TestNode node;
+
+    /** Differs between the tests, because an object keeps the name that its first upload gave it. */
+    private final byte[] data = random(3_000_000 + TESTS.incrementAndGet());
 
     @TempDir
     private Path folder;
@@ -39,33 +43,33 @@ class CurlIT {
 
     @Test
     void uploads_resumes_a_download_and_saves_under_the_file_name() throws Exception {
-        Files.write(folder.resolve("film.mp4"), DATA);
+        Files.write(folder.resolve("film.mp4"), data);
         String location = header(curl("-si", "-T", "film.mp4", "-H", "Content-Type: video/mp4",
                 url("/api/drive/object?name=film.mp4")), "Location");
-        Files.write(folder.resolve("half"), Arrays.copyOf(DATA, 1_234_567));
+        Files.write(folder.resolve("half"), Arrays.copyOf(data, 1_234_567));
         curl("-s", "-o", "half", "-C", "-", url(location));
-        assertThat(folder.resolve("half")).hasBinaryContent(DATA);
+        assertThat(folder.resolve("half")).hasBinaryContent(data);
 
         Path downloads = Files.createDirectory(folder.resolve("downloads"));
         curl("-s", "-OJ", "--output-dir", "downloads", url(location + "?download"));
-        assertThat(downloads.resolve("film.mp4")).hasBinaryContent(DATA);
+        assertThat(downloads.resolve("film.mp4")).hasBinaryContent(data);
 
         curl("-s", "-o", "part", "-r", "1000000-1000009", url(location));
-        assertThat(folder.resolve("part")).hasBinaryContent(Arrays.copyOfRange(DATA, 1_000_000, 1_000_010));
+        assertThat(folder.resolve("part")).hasBinaryContent(Arrays.copyOfRange(data, 1_000_000, 1_000_010));
     }
 
     @Test
     void resumes_an_upload_after_timeouts() throws Exception {
-        Files.write(folder.resolve("film.mp4"), DATA);
+        Files.write(folder.resolve("film.mp4"), data);
         String upload = url(
-                header(curl("-si", "-X", "POST", "-H", "Tus-Resumable: 1.0.0", "-H", "Upload-Length: " + DATA.length,
+                header(curl("-si", "-X", "POST", "-H", "Tus-Resumable: 1.0.0", "-H", "Upload-Length: " + data.length,
                 url("/api/drive/upload")), "Location"));
         int cuts = 0;
         String object = null;
         for (int tries = 0; object == null && tries < 60; tries++) {
             String status = curl("-sI", "-H", "Tus-Resumable: 1.0.0", upload);
             int offset = Integer.parseInt(header(status, "Upload-Offset"));
-            Files.write(folder.resolve("rest"), Arrays.copyOfRange(DATA, offset, DATA.length));
+            Files.write(folder.resolve("rest"), Arrays.copyOfRange(data, offset, data.length));
             String answer = curl("-si", "-X", "PATCH", "--max-time", "1", "--limit-rate", "700k", "-H",
                     "Tus-Resumable: 1.0.0", "-H",
                     "Upload-Offset: " + offset, "-H", "Content-Type: application/offset+octet-stream", "--data-binary",
@@ -75,12 +79,12 @@ class CurlIT {
         }
         assertThat(cuts).as("cut off at least twice").isGreaterThanOrEqualTo(2);
         curl("-s", "-o", "back", url(object));
-        assertThat(folder.resolve("back")).hasBinaryContent(DATA);
+        assertThat(folder.resolve("back")).hasBinaryContent(data);
     }
 
     @Test
     void documented_commands_store_read_and_resume_objects() throws Exception {
-        Files.write(folder.resolve("holiday.mp4"), DATA);
+        Files.write(folder.resolve("holiday.mp4"), data);
         String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, "url=" + url(""),
                 String.join("", DocumentedCommands.blocks("objects.md")),
                 "curl -sI -H 'Tus-Resumable: 1.0.0' $upload | tr -d '\\r' | sed -n 's/^Object-Location: //p'",

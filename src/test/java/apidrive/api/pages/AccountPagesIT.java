@@ -357,7 +357,7 @@ class AccountPagesIT {
     @Test
     void a_person_refuses_connects_and_disconnects_an_application() {
         String id = expect(TestClient.of(node).bearer(mara), 201, "POST /oauth2/applications/",
-                "name", MARKUP, "redirect_uris", node.uri("/").toString()).get("client_id");
+                "name", MARKUP, "redirect_uris", node.uri("/docs/").toString()).get("client_id");
         String request = "/oauth2/authorize/?response_type=code&state=a/b&client_id=" + id;
 
         open(request);
@@ -386,7 +386,7 @@ class AccountPagesIT {
         browser.awaitText("runs at https.evil");
 
         expect(developer, 200, "POST /oauth2/applications/" + id + "/update/", "redirect_uris",
-                node.uri("/").toString());
+                node.uri("/docs/").toString());
         browser.click("Allow");
 
         browser.awaitText("has not registered this address");
