@@ -36,6 +36,6 @@ public final class DocumentReader implements MessageBodyReader<Document> {
         if (bytes.length > 0 && !MediaType.APPLICATION_JSON_TYPE.isCompatible(mediaType)) {
             throw UNSUPPORTED_MEDIA_TYPE.because("the body is not " + Format.JSON_TYPE);
         }
-        return bytes.length == 0 ? new Document() : Format.JSON.readDocument(bytes);
+        return bytes.length == 0 ? new Document() : Format.readSmallJson(bytes);
     }
 }

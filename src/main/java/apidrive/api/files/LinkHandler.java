@@ -93,7 +93,7 @@ public final class LinkHandler extends FileRoutes {
         if (link.cookie().isEmpty()) {
             throw MALFORMED.because("this link has no password");
         }
-        Document body = Format.JSON.readDocument(http.getInputStream().readNBytes(MAX_UNLOCK_BYTES));
+        Document body = Format.readSmallJson(http.getInputStream().readNBytes(MAX_UNLOCK_BYTES));
         requirePassword(link, body.text("Password"), http);
         return Answer.of(204).with("Set-Cookie",
                 parts.authenticator().cookie(http, COOKIE, link.cookie().get(), PATH + "/" + link.secret()));

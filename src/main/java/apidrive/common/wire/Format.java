@@ -20,7 +20,7 @@ public enum Format {
 
         @Override
         public List<Document> readDocuments(byte[] body) {
-            return JsonDocuments.read(body);
+            return JsonDocuments.read(body, JsonDocuments.ANY_TOKENS);
         }
 
         @Override
@@ -51,6 +51,8 @@ public enum Format {
     public static final String TEXT_JSON_TYPE = "text/json";
     public static final String BSON_TYPE = "application/bson";
 
+    private static final int MAX_SMALL_TOKENS = 2_048;  // names, values and brackets
+
     /** The format of a Content-Type or one range of an Accept header; empty unless it is JSON or BSON. */
     public static Optional<Format> ofMediaType(String mediaType) {
         String type = mediaType.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
@@ -73,7 +75,18 @@ public enum Format {
 
     /** Reads a body of exactly one document; throws MALFORMED otherwise. */
     public Document readDocument(byte[] body) {
-        List<Document> documents = readDocuments(body);
+        return only(readDocuments(body));
+    }
+
+    /**
+     * Reads the JSON document of a client's request, with about a thousand members at most; throws MALFORMED. Without
+     * this limit, a document could take 40 times its size in memory while its request waits.
+     */
+    public static Document readSmallJson(byte[] body) {
+        return only(JsonDocuments.read(body, MAX_SMALL_TOKENS));
+    }
+
+    private static Document only(List<Document> documents) {
         if (documents.size() != 1) {
             throw MALFORMED.because("the body holds " + documents.size() + " documents, not one");
         }

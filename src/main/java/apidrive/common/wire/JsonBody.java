@@ -28,7 +28,7 @@ final class JsonBody {
     }
 
     static DriveRequest readRequest(byte[] body) {
-        try (JsonParser parser = JSON.createParser(body)) {
+        try (JsonParser parser = JsonDocuments.parser(body, JsonDocuments.ANY_TOKENS)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
                 throw MALFORMED.because("the body is not a JSON object");
             }

@@ -9,18 +9,31 @@ import java.util.List;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 
 /** Reads arbitrary documents from JSON (RFC 8259). */
 final class JsonDocuments {
-    private static final JsonFactory JSON = new JsonFactory();
+    static final long ANY_TOKENS = -1;
+
     private static final int MAX_DEPTH = 64;  // limits nesting, which prevents a stack overflow
 
     private JsonDocuments() {
     }
 
+    /**
+     * Returns a parser that shares no field names with others. A factory keeps thousands of the names that its parsers
+     * have read, each of up to 50,000 characters, so clients could fill the heap through a shared one.
+     */
+    static JsonParser parser(byte[] body, long maxTokens) throws IOException {
+        return JsonFactory.builder().disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+                .streamReadConstraints(StreamReadConstraints.builder().maxTokenCount(maxTokens).build()).build()
+                .createParser(body);
+    }
+
     /** An object, or an array of objects. */
-    static List<Document> read(byte[] body) {
-        try (JsonParser parser = JSON.createParser(body)) {
+    static List<Document> read(byte[] body, long maxTokens) {
+        try (JsonParser parser = parser(body, maxTokens)) {
             List<Document> documents = new ArrayList<>();
             if (parser.nextToken() == JsonToken.START_OBJECT) {
                 documents.add(document(parser, 0));
@@ -34,6 +47,8 @@ final class JsonDocuments {
                 throw MALFORMED.because("the body is neither a JSON object nor an array of them");
             }
             return documents;
+        } catch (StreamConstraintsException e) {
+            throw MALFORMED.because("the body has too many JSON values, or one that is too long", e);
         } catch (IOException e) {
             throw MALFORMED.because("the body is not JSON", e);
         }

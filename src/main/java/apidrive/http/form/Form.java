@@ -19,6 +19,8 @@ import jakarta.servlet.http.HttpServletRequest;
 
 /** The fields of a request's body, and at most one file. Not thread-safe. */
 public final class Form {
+    private static final int MAX_PAIRS = 1_000;  // a short field takes 30 times its size in memory
+
     private final Document fields;
     private final Optional<FilePart> file;
 
@@ -48,7 +50,7 @@ public final class Form {
         }
         byte[] bytes = Bodies.read(body, -1, MultipartReader.MAX_FIELD_BYTES);
         return type.startsWith(Format.JSON_TYPE) && bytes.length > 0
-                ? new Form(Format.JSON.readDocument(bytes), Optional.empty()) : urlEncoded(new String(bytes, UTF_8));
+                ? new Form(Format.readSmallJson(bytes), Optional.empty()) : urlEncoded(new String(bytes, UTF_8));
     }
 
     /** Reads a multipart body up to the part named {@code file}. Other parts are fields, even with a file name. */
@@ -83,7 +85,11 @@ public final class Form {
 
     private static Form urlEncoded(String text) {
         Document fields = new Document();
-        Stream.of(text.split("&")).filter(pair -> !pair.isEmpty()).map(pair -> pair.split("=", 2))
+        String[] pairs = text.split("&", MAX_PAIRS + 1);
+        if (pairs.length > MAX_PAIRS) {
+            throw MALFORMED.because("a form or query has at most " + MAX_PAIRS + " fields");
+        }
+        Stream.of(pairs).filter(pair -> !pair.isEmpty()).map(pair -> pair.split("=", 2))
                 .forEach(pair -> fields.with(decode(pair[0]), pair.length < 2 ? "" : decode(pair[1])));
         return new Form(fields, Optional.empty());
     }

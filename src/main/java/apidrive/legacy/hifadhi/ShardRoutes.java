@@ -41,7 +41,7 @@ record ShardRoutes(Shard shard, Registration registration, HifadhiInstances inst
     /** Trusts X-Forwarded-For, because the sender has the key, and has no other way to name its port. */
     private Answer register(HifadhiRequest request) throws IOException {
         byte[] body = request.http().getInputStream().readNBytes(MAX_REGISTRATION_BYTES);
-        Document sent = InstanceStatistics.parse(Format.JSON.readDocument(body))
+        Document sent = InstanceStatistics.parse(Format.readSmallJson(body))
                 .orElseThrow(() -> MALFORMED.because("Missing Parameters"));
         String address = request.header("X-Forwarded-For").map(hops -> hops.split(",", 2)[0].strip())
                 .orElseGet(request::clientIp);

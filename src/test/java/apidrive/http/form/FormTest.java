@@ -67,6 +67,16 @@ class FormTest {
     }
 
     @Test
+    void refuses_thousands_of_tiny_fields_or_values() throws IOException {
+        assertThat(read("application/json", "{\"a\": 3, \"b\": [" + "{},".repeat(1_000) + "0]}").text("a"))
+                .contains("3");
+        assertThatThrownBy(() -> read("application/json", "{\"b\": [" + "{},".repeat(1_100) + "0]}"))
+                .isInstanceOf(ProblemException.class);
+        assertThatThrownBy(() -> read("application/x-www-form-urlencoded", "a&".repeat(1_100)))
+                .isInstanceOf(ProblemException.class);
+    }
+
+    @Test
     void reads_json_and_url_encoded_fields() throws IOException {
         assertThat(read("application/json", "{\"a\": 3}").text("a")).contains("3");
         assertThat(read("application/x-www-form-urlencoded", "b&a=x+%C3%BC").text("a")).contains("x ü");
