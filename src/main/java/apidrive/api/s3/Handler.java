@@ -45,6 +45,7 @@ final class Handler {
                 s3Proxy.doHandle(translated, translated, response, request.body(), null);
             } else {
                 bodies.read(request.body(), MAX_XML_BYTES, body -> {
+                    Xml.requireFewNames(body);
                     s3Proxy.doHandle(translated, translated, response, new ByteArrayInputStream(body), null);
                     return null;
                 });

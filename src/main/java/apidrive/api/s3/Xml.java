@@ -1,19 +1,29 @@
 package apidrive.api.s3;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static javax.xml.stream.XMLStreamConstants.DTD;
+import static javax.xml.stream.XMLStreamConstants.ENTITY_REFERENCE;
+import static javax.xml.stream.XMLStreamConstants.PROCESSING_INSTRUCTION;
 import static javax.xml.stream.XMLStreamConstants.START_ELEMENT;
 
 import java.io.StringReader;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 import com.google.common.xml.XmlEscapers;
+import org.gaul.s3proxy.S3ErrorCode;
+import org.gaul.s3proxy.S3ProxyException;
 
 /** Reads and writes the small XML documents that do not pass through S3Proxy. */
 final class Xml {
@@ -24,6 +34,7 @@ final class Xml {
     static final String NAMESPACE = "http://s3.amazonaws.com/doc/2006-03-01/";
 
     private static final int MAX_CHILDREN = 32;  // more than any element of S3 has
+    private static final int MAX_NAME_CHARACTERS = 8_192;  // all different names of one document together
 
     private Xml() {
     }
@@ -45,6 +56,48 @@ final class Xml {
             }
         }
         return children;
+    }
+
+    /**
+     * Throws MalformedXML unless the different names of a document are few and short. S3Proxy's parser keeps the names
+     * and namespaces of hundreds of documents, so a client could fill the heap with them.
+     */
+    static void requireFewNames(byte[] document) {
+        try {
+            if (document.length > MAX_NAME_CHARACTERS && !hasFewNames(reader(document))) {
+                throw new S3ProxyException(S3ErrorCode.MALFORMED_X_M_L);
+            }
+        } catch (XMLStreamException e) {
+            throw new S3ProxyException(S3ErrorCode.MALFORMED_X_M_L);
+        }
+    }
+
+    private static boolean hasFewNames(XMLStreamReader xml) throws XMLStreamException {
+        String encoding = xml.getCharacterEncodingScheme();
+        if (encoding != null && !encoding.equalsIgnoreCase(UTF_8.name())) {  // S3Proxy would read other names
+            return false;
+        }
+        Set<String> known = new HashSet<>();
+        int characters = 0;
+        while (xml.hasNext() && characters <= MAX_NAME_CHARACTERS) {
+            int event = xml.next();
+            if (event == DTD || event == PROCESSING_INSTRUCTION || event == ENTITY_REFERENCE) {
+                return false;
+            }
+            for (String name : event == START_ELEMENT ? names(xml) : List.<String>of()) {
+                characters += known.add(name) ? name.length() : 0;
+            }
+        }
+        return characters <= MAX_NAME_CHARACTERS;
+    }
+
+    /** Returns the names in the current start tag, and the namespaces that it declares. */
+    private static List<String> names(XMLStreamReader xml) {
+        List<String> names = new ArrayList<>(List.of(xml.getLocalName()));
+        IntStream.range(0, xml.getAttributeCount()).forEach(i -> names.add(xml.getAttributeLocalName(i)));
+        IntStream.range(0, xml.getNamespaceCount())
+                .forEach(i -> names.add(xml.getNamespacePrefix(i) + "=" + xml.getNamespaceURI(i)));
+        return names;
     }
 
     /** Returns a root element in S3's namespace. */

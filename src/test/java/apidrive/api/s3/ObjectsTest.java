@@ -12,6 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -148,6 +149,20 @@ class ObjectsTest {
         assertThat(error(() -> put("a", "", r -> r.tagging("k=1&k=2")))).isEqualTo("400 InvalidTag");
         assertThat(error(() -> Tagging.ofXml("<!DOCTYPE a><Tagging><TagSet/></Tagging>".getBytes(UTF_8))))
                 .isEqualTo("400 MalformedXML");
+    }
+
+    @Test
+    void refuses_names_in_xml_that_would_stay_in_memory() {
+        String rest = "<Object><Key>a</Key></Object>".repeat(1_000) + "</Delete>";
+        String name = "a".repeat(900);
+        String names = IntStream.range(0, 10).mapToObj(n -> "<" + name + n + "/>").collect(Collectors.joining());
+        Xml.requireFewNames((Xml.DECLARATION + "<Delete xmlns='" + Xml.NAMESPACE + "'>" + rest).getBytes(UTF_8));
+
+        for (String start : List.of("<Delete>" + names, "<Delete " + name.repeat(10) + "=''>",
+                "<Delete xmlns='" + name.repeat(10) + "'>", "<?" + name + "?><Delete>", "<!DOCTYPE a><Delete>",
+                "<?xml version='1.0' encoding='IBM037'?><Delete>")) {
+            assertThat(error(() -> Xml.requireFewNames((start + rest).getBytes(UTF_8)))).isEqualTo("400 MalformedXML");
+        }
     }
 
     @Test
