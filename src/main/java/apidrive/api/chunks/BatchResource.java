@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import apidrive.chunk.ChunkProblems;
 import apidrive.chunk.ChunkStore;
@@ -66,12 +67,14 @@ public final class BatchResource {
     private static final int MAX_ID_BYTES = 1_024;
     private static final int MAX_IN_FLIGHT = 128;  // chunks of one request that wait to be stored: 8 MiB
     private static final int RENEW_BATCH = 1_000;
-    private static final int MAX_RETRIEVALS = 64;  // each keeps 1 MiB of chunks while its client reads
+    private static final long HEAP_PER_BATCH = 12 << 20;  // each keeps up to 2 MiB while it waits for its client
+    private static final int MIN_BATCHES = 16;
 
     private final ReplicatedChunks chunks;
     private final ClientLeases leases;
     private final UploadRateLimit rateLimit;
-    private final Bulkhead retrievals = new Bulkhead("batch retrievals", MAX_RETRIEVALS);
+    private final Bulkhead batches =
+            new Bulkhead("batches", (int) Math.max(MIN_BATCHES, Runtime.getRuntime().maxMemory() / HEAP_PER_BATCH));
 
     public BatchResource(ClientLeases leases, UploadRateLimit rateLimit) {
         this.chunks = leases.chunks();
@@ -83,6 +86,53 @@ public final class BatchResource {
     @Path("store")
     public StreamingOutput store(InputStream body, @Context HttpServletRequest httpRequest) {
         Owner owner = leases.owner(httpRequest);
+        return limited(() -> store(body, owner, httpRequest));
+    }
+
+    @POST
+    @Path("retrieve")
+    public StreamingOutput retrieve(InputStream body) {
+        return limited(() -> {
+            List<Object> wanted = ids(body);
+            return out -> {
+                for (int from = 0; from < wanted.size(); from += ChunkStore.MAX_GET) {
+                    retrieve(wanted.subList(from, Math.min(wanted.size(), from + ChunkStore.MAX_GET)), out);
+                }
+            };
+        });
+    }
+
+    @POST
+    @Path("renew")
+    public StreamingOutput renew(InputStream body, @Context HttpServletRequest request) {
+        Owner owner = leases.owner(request);
+        return limited(() -> {
+            List<Object> wanted = ids(body);
+            return out -> {
+                for (int from = 0; from < wanted.size(); from += RENEW_BATCH) {
+                    renew(wanted.subList(from, Math.min(wanted.size(), from + RENEW_BATCH)), owner, out);
+                }
+            };
+        });
+    }
+
+    /** Holds a permit from the first byte of the request to the last one of the answer. Throws BUSY. */
+    private StreamingOutput limited(Supplier<StreamingOutput> reader) {
+        Bulkhead.Permit permit = batches.acquire();
+        try {
+            StreamingOutput answer = reader.get();
+            return out -> {
+                try (permit) {
+                    answer.write(out);
+                }
+            };
+        } catch (RuntimeException | Error e) {
+            permit.close();
+            throw e;
+        }
+    }
+
+    private StreamingOutput store(InputStream body, Owner owner, HttpServletRequest httpRequest) {
         BsonSequence items = new BsonSequence(body, MAX_STORE_BYTES);
         List<byte[]> results = new ArrayList<>();  // encoded, which takes a quarter of the memory
         Deque<CompletableFuture<Document>> inFlight = new ArrayDeque<>();
@@ -100,32 +150,6 @@ public final class BatchResource {
         return out -> {
             for (byte[] result : results) {
                 out.write(result);
-            }
-        };
-    }
-
-    @POST
-    @Path("retrieve")
-    public StreamingOutput retrieve(InputStream body) {
-        List<Object> wanted = ids(body);
-        Bulkhead.Permit permit = retrievals.acquire();
-        return out -> {
-            try (permit) {
-                for (int from = 0; from < wanted.size(); from += ChunkStore.MAX_GET) {
-                    retrieve(wanted.subList(from, Math.min(wanted.size(), from + ChunkStore.MAX_GET)), out);
-                }
-            }
-        };
-    }
-
-    @POST
-    @Path("renew")
-    public StreamingOutput renew(InputStream body, @Context HttpServletRequest request) {
-        Owner owner = leases.owner(request);
-        List<Object> wanted = ids(body);
-        return out -> {
-            for (int from = 0; from < wanted.size(); from += RENEW_BATCH) {
-                renew(wanted.subList(from, Math.min(wanted.size(), from + RENEW_BATCH)), owner, out);
             }
         };
     }
