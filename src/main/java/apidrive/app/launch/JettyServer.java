@@ -11,6 +11,9 @@ import java.util.Set;
 import org.eclipse.jetty.ee10.webapp.WebAppContext;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.io.ArrayByteBufferPool;
+import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Server;
@@ -39,6 +42,7 @@ final class JettyServer {
             UriCompliance.from("DEFAULT,AMBIGUOUS_PATH_ENCODING,AMBIGUOUS_PATH_SEPARATOR,AMBIGUOUS_EMPTY_SEGMENT");
     private static final long STOP_MILLIS = 10_000;  // time for running requests to finish
 
+    private final ConnectionMemory memory = new ConnectionMemory();
     private final Server server;
     private final ServerConnector connector;
     private final String host;
@@ -55,6 +59,7 @@ final class JettyServer {
         HttpConfiguration http = new HttpConfiguration();
         http.setSendServerVersion(false);
         http.setHeaderCacheCaseSensitive(true);  // otherwise Jetty changes the case of values that S3 clients sign
+        http.setHeaderCacheSize(0);  // the cache takes 100 KB for each connection
         http.setIdleTimeout(REQUEST_IDLE_MILLIS);
         http.setOutputBufferSize(OUTPUT_BYTES);
         http.setRequestHeaderSize(REQUEST_HEADER_BYTES);
@@ -74,7 +79,14 @@ final class JettyServer {
     }
 
     private ServerConnector addConnector(int port, HttpConfiguration http) {
-        HttpConnectionFactory connections = new HttpConnectionFactory(http);
+        HttpConnectionFactory connections = new HttpConnectionFactory(http) {
+            @Override
+            public Connection newConnection(Connector accepting, EndPoint endPoint) {
+                CountedConnection connection = new CountedConnection(http, accepting, endPoint, memory);
+                connection.setTransferEncodingChunkMaxLength(getTransferEncodingChunkMaxLength());
+                return configure(connection, accepting, endPoint);
+            }
+        };
         connections.setInputBufferSize(INPUT_BYTES);
         ServerConnector added = new ServerConnector(server, connections);
         added.setHost(host);

@@ -24,6 +24,9 @@ final class ServeCommand {
 
     /** Silenced because it logs the paths of aborted requests, which contain ids. The node logs the cause itself. */
     private static final Logger PATHS = Logger.getLogger("org.eclipse.jetty.ee10.servlet.ServletChannel");
+    /** Silenced because they log each invalid Host header in full, so any client could fill the disk. */
+    private static final List<Logger> HEADERS = List.of(Logger.getLogger("org.eclipse.jetty.http.HttpParser"),
+            Logger.getLogger("org.eclipse.jetty.util.HostPort"));
 
     private final Path war;
     private final Path unpacked;
@@ -51,6 +54,7 @@ final class ServeCommand {
         ExitOnEndOfInput.watchIfRequested(parsed);
         NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
         PATHS.setLevel(Level.SEVERE);
+        HEADERS.forEach(logger -> logger.setLevel(Level.SEVERE));
         try {
             NodeConfig config = ConfigReader.ofProcess();
             JettyServer server = new JettyServer(war, unpacked, config.serve().host(), config.serve().port(),

@@ -5,6 +5,7 @@ import static apidrive.common.problem.Problem.REQUEST_TIMEOUT;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +44,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private static final Duration THREAD_START_TIME = Duration.ofSeconds(5);  // on an overloaded machine
     private static final Duration MAX_TURN = Duration.ofSeconds(2);  // a longer request waits for something
     private static final int CONNECTION_BYTES = 16 * 1024;  // counted for the container's own buffers
+    private static final int FIELD_BYTES = 160;  // the objects of one header field
     private static final int DISCARD_BYTES = 16 * 1024;
     private static final Runnable NOTHING = () -> { };
 
@@ -57,6 +59,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private final Route row;
     private final String address;
     private final String credential;
+    private final long containerBytes;
     private final FilterChain route;
     private final AsyncContext async;
     private final HttpServletResponse containerResponse;
@@ -80,6 +83,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         this.row = RouteTable.ofBothPaths(request);
         this.address = ClientAddressResolver.client(shared.addresses(), request);
         this.credential = AuthHeaders.unverifiedCredential(request);
+        this.containerBytes = Math.max(CONNECTION_BYTES, headerBytes(request));
         this.route = route;
         this.async = request.startAsync();
         this.containerResponse = response;
@@ -143,7 +147,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
 
     /** The memory that the exchange uses while it has no thread. */
     synchronized long idleBytes() {
-        return state == State.RUNNING ? 0 : CONNECTION_BYTES + in.bufferedBytes() + out.bufferedBytes();
+        return state == State.RUNNING ? 0 : containerBytes + in.bufferedBytes() + out.bufferedBytes();
     }
 
     @Override
@@ -247,6 +251,17 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     @Override
     public void onStartAsync(AsyncEvent event) {
         // a request becomes asynchronous only once
+    }
+
+    /** Estimates the memory of the parsed header. The container keeps the URL in several forms. */
+    private static long headerBytes(HttpServletRequest request) {
+        long bytes = 4L * (request.getRequestURI().length() + String.valueOf(request.getQueryString()).length());
+        for (String name : Collections.list(request.getHeaderNames())) {
+            for (String value : Collections.list(request.getHeaders(name))) {
+                bytes += FIELD_BYTES + 2L * (name.length() + value.length());
+            }
+        }
+        return bytes;
     }
 
     /** Returns the step that must follow outside the lock. */

@@ -10,8 +10,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.file.Path;
@@ -33,6 +35,7 @@ import apidrive.common.wire.Document;
 import apidrive.directory.account.Credential;
 import apidrive.directory.account.Credentials;
 import apidrive.legacy.cloudstrype.CloudstrypeRequests;
+import apidrive.legacy.sos.Raw;
 import apidrive.testing.OpenApi;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
@@ -227,6 +230,40 @@ class WorstTreeIT {
     }
 
     @Test
+    void long_names_in_json_do_not_stay_in_the_heap() {
+        for (int i = 0; i < 100; i++) {
+            stranger.postJson("/api/drive/retrieve", IntStream.range(10 * i, 10 * i + 10)
+                    .mapToObj(n -> "\"" + n + "a".repeat(49_000) + "\":0").collect(joining(",", "{", "}"))).is(400);
+        }
+    }
+
+    @Test
+    void headers_that_never_end_do_not_fill_the_heap() throws IOException {
+        String start = "GET /health/live HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n";
+        assertThat(Raw.exchange(url.getPort(), start + "a:b\r\n".repeat(1_090) + "\r\n")).startsWith("HTTP/1.1 200");
+        assertThat(Raw.exchange(url.getPort(), start + "a:b\r\n".repeat(1_101) + "\r\n")).startsWith("HTTP/1.1 431");
+
+        sendAndPause(500, (start + ("a:" + "b".repeat(24) + "\r\n").repeat(1_090)).getBytes(UTF_8));
+    }
+
+    @Test
+    void batches_that_never_end_do_not_fill_the_heap() throws IOException {
+        sendAndPause(120, ("POST /api/drive/batch/store HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2000000\r\n"
+                + "Content-Type: application/bson\r\n\r\n" + "\5\0\0\0\0".repeat(4_000) + "\0\0\20\0")
+                .getBytes(UTF_8));
+    }
+
+    @Test
+    void invalid_host_headers_do_not_fill_the_log() throws IOException {
+        for (String host : List.of("[marked", "a:marked", "a\r\nHost: marked")) {
+            assertThat(Raw.exchange(url.getPort(), "GET / HTTP/1.1\r\nHost: " + host + "\r\n\r\n"))
+                    .startsWith("HTTP/1.1 400");
+        }
+
+        assertThat(node.output()).doesNotContain("marked]", "`marked`");
+    }
+
+    @Test
     void many_large_selections_for_a_zip_file_do_not_fill_the_heap() {
         String names = IntStream.range(0, 110_000).mapToObj(n -> "\"" + n + "\"")
                 .collect(joining(",", "{\"Names\":[", "]}"));
@@ -253,6 +290,27 @@ class WorstTreeIT {
                 CloudstrypeRequests.post(ada, "/api/filesystem/info/" + uid("bkt/"), "{'name': 'bkt2'}")))
                 .allSatisfy(reply -> assertThat(reply.is(400).text()).contains("4096 bytes"));
         assertThat(database.number("SELECT count(*) FROM directory.entry WHERE key = 'bkt2/'")).isZero();
+    }
+
+    /** Sends the start of a request on many connections from another address, while this one is still served. */
+    private static void sendAndPause(int connections, byte[] start) throws IOException {
+        List<Socket> sockets = new ArrayList<>();
+        try {
+            for (int i = 0; i < connections; i++) {
+                Socket socket = new Socket(url.getHost(), url.getPort(), InetAddress.getByName("127.0.0.2"), 0);
+                sockets.add(socket);
+                try {
+                    socket.getOutputStream().write(start);
+                } catch (SocketException e) {
+                    socket.close();  // the node has closed it already
+                }
+            }
+            ada.get(FILES + "ada/seed").is(200);
+        } finally {
+            for (Socket socket : sockets) {
+                socket.close();
+            }
+        }
     }
 
     private static void requirePages(TestClient client, String path) {

@@ -1,0 +1,104 @@
+package apidrive.app.launch;
+
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+
+/**
+ * Limits the memory of open connections, and so their number. Over the limit, the address that has the most loses the
+ * connections that have been silent longest. Refusing new connections instead would let one client lock out all
+ * others. Thread-safe.
+ */
+final class ConnectionMemory {
+    /** Counted for each connection, in addition to its largest header. */
+    static final int CONNECTION_BYTES = 16 * 1024;
+
+    private static final int HEAP_SHARE = 8;
+    private static final int EVICTED_SHARE = 16;  // one at a time, each new connection would search all others
+
+    /** An open connection. */
+    interface Connection {
+        /** Equal for all connections from one IPv4 address or IPv6 /64. */
+        String address();
+
+        /** The time since the last byte in either direction. */
+        long silentMillis();
+
+        /** Closes the connection without blocking. A request that waits for a thread has the limit on slow clients. */
+        void evict();
+    }
+
+    private static final class Share {
+        private final Map<Connection, Long> connections = new HashMap<>();
+        private long bytes;
+    }
+
+    private final long maxBytes;
+    private final Map<String, Share> shares = new HashMap<>();
+    private long usedBytes;
+
+    /** Offers an eighth of the heap, and at most three quarters of the files that the process may open. */
+    ConnectionMemory() {
+        this(Math.min(Runtime.getRuntime().maxMemory() / HEAP_SHARE, maxOpenFiles() * 3 / 4 * CONNECTION_BYTES));
+    }
+
+    ConnectionMemory(long maxBytes) {
+        this.maxBytes = maxBytes;
+    }
+
+    /** Counts a new connection; may evict any connection, also this one. */
+    void add(Connection connection) {
+        synchronized (this) {
+            shares.computeIfAbsent(connection.address(), address -> new Share()).connections.put(connection, 0L);
+        }
+        grow(connection, CONNECTION_BYTES);
+    }
+
+    /** Counts more bytes for a connection, unless it has been removed; may evict like {@link #add}. */
+    void grow(Connection connection, long bytes) {
+        growAndChooseExcess(connection, bytes).forEach(Connection::evict);
+    }
+
+    /** Frees the bytes of a connection; does nothing the second time. */
+    synchronized void remove(Connection connection) {
+        Share share = shares.get(connection.address());
+        Long bytes = share == null ? null : share.connections.remove(connection);
+        if (bytes != null) {
+            share.bytes -= bytes;
+            usedBytes -= bytes;
+            if (share.connections.isEmpty()) {
+                shares.remove(connection.address());
+            }
+        }
+    }
+
+    private synchronized List<Connection> growAndChooseExcess(Connection connection, long bytes) {
+        Share share = shares.get(connection.address());
+        if (share != null && share.connections.computeIfPresent(connection, (same, own) -> own + bytes) != null) {
+            share.bytes += bytes;
+            usedBytes += bytes;
+        }
+        List<Connection> excess = new ArrayList<>();
+        while (usedBytes > maxBytes) {
+            Share largest = Collections.max(shares.values(), Comparator.comparingLong(each -> each.bytes));
+            List<Connection> silent = largest.connections.keySet().stream()
+                    .map(each -> Map.entry(each, -each.silentMillis())).sorted(Map.Entry.comparingByValue())
+                    .limit(1 + largest.connections.size() / EVICTED_SHARE).map(Map.Entry::getKey).toList();
+            silent.forEach(this::remove);
+            excess.addAll(silent);
+        }
+        return excess;
+    }
+
+    private static long maxOpenFiles() {
+        long files = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+                ? unix.getMaxFileDescriptorCount() : 0;
+        return files > 0 ? Math.min(files, Integer.MAX_VALUE) : Integer.MAX_VALUE;
+    }
+}
