@@ -3,6 +3,7 @@ package apidrive.api.admin;
 import static apidrive.testing.TestAdmin.adminSession;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -85,8 +86,7 @@ class HealQueueTest {
         hint(here, OTHER, "", null);
         hint(id(1), AWAY, OTHER, null);
 
-        Document risk = admin.get("network/risk").document();
-        assertThat(risk.number("Away")).hasValue(1);
+        Document risk = riskWithOneChunkAway();
         List<Document> servers = documents(risk, "Servers");
         assertThat(servers).hasSize(1);
         assertThat(servers.get(0).text("Id")).isEqualTo(admin.get("node").document().text("Id"));
@@ -99,9 +99,13 @@ class HealQueueTest {
         hint(here, AWAY, "", null);
         node.database().execute("UPDATE apidrive.chunk SET damaged_at = now() WHERE id = '" + here + "'");
 
-        Document risk = admin.get("network/risk").document();
-        assertThat(risk.number("Away")).hasValue(1);
+        Document risk = riskWithOneChunkAway();
         assertThat(documents(risk, "Servers")).isEmpty();
+    }
+
+    /** A node repeats its last count until its first sync has ended, up to a second after its start. */
+    private Document riskWithOneChunkAway() {
+        return await().until(() -> admin.get("network/risk").document(), risk -> risk.number("Away").orElse(0) == 1);
     }
 
     private static void hint(String chunk, String target, String sources, String error) {
