@@ -70,7 +70,7 @@ public final class AddedRows {
     }
 
     /** The part of the cost that is in the log of changes. */
-    long logBytes() {
+    public long logBytes() {
         return logBytes;
     }
 

@@ -137,7 +137,7 @@ public final class Directory {
     }
 
     /** Writes a file, and runs {@code first} in the same transaction. */
-    WrittenVersion put(FilePath path, Caller caller, Precondition condition, VersionDraft draft, Step first) {
+    public WrittenVersion put(FilePath path, Caller caller, Precondition condition, VersionDraft draft, Step first) {
         requireFile(path);
         if (path.isPublic() == draft.encrypted().isPresent()) {
             throw new IllegalArgumentException("contents have a key in private spaces, and only there");

@@ -107,7 +107,7 @@ public final class EntryRows {
     }
 
     /** Makes the newest version of a file the current one; returns false if the file has none. */
-    static boolean setNewestVersion(Connection connection, int space, long entry) throws SQLException {
+    public static boolean setNewestVersion(Connection connection, int space, long entry) throws SQLException {
         return Sql.run(connection, SET_NEWEST_VERSION, space, entry) > 0;
     }
 
@@ -126,7 +126,7 @@ public final class EntryRows {
     }
 
     /** Deletes files and empty folders. */
-    static void delete(Connection connection, int space, List<Long> entries) throws SQLException {
+    public static void delete(Connection connection, int space, List<Long> entries) throws SQLException {
         Sql.run(connection, DELETE, space, connection.createArrayOf("bigint", entries.toArray()));
     }
 

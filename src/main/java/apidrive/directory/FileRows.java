@@ -218,7 +218,7 @@ public final class FileRows {
      * Deletes the contents that no version refers to any more, and schedules the release of their pins and the
      * deletion of their pieces for {@code releaseAt}. Returns their total size.
      */
-    static long release(Connection connection, int space, List<UUID> contents,
+    public static long release(Connection connection, int space, List<UUID> contents,
             Instant releaseAt) throws SQLException {
         if (contents.isEmpty()) {
             return 0;

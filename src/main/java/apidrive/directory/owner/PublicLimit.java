@@ -1,8 +1,11 @@
-package apidrive.directory;
+package apidrive.directory.owner;
 
 import java.sql.SQLException;
 
 import apidrive.common.owner.Owner;
+import apidrive.directory.Action;
+import apidrive.directory.Change;
+import apidrive.directory.Directory;
 import apidrive.object.owner.OwnerLimits;
 
 /** Applies the limits of owners to changes of public spaces. A deletion is never refused. */

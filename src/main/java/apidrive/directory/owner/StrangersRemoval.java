@@ -1,4 +1,4 @@
-package apidrive.directory;
+package apidrive.directory.owner;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -13,6 +13,13 @@ import apidrive.cluster.release.PendingReleases;
 import apidrive.common.owner.Strangers;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.directory.Action;
+import apidrive.directory.Change;
+import apidrive.directory.Directory;
+import apidrive.directory.EntryRows;
+import apidrive.directory.FilePath;
+import apidrive.directory.FileRows;
+import apidrive.directory.PathLookup;
 import apidrive.directory.right.Caller;
 
 /**

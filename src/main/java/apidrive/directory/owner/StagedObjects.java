@@ -1,4 +1,4 @@
-package apidrive.directory;
+package apidrive.directory.owner;
 
 import java.time.Duration;
 import java.util.List;
@@ -8,6 +8,11 @@ import apidrive.cluster.release.PendingReleases;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.ChunkId;
+import apidrive.directory.Directory;
+import apidrive.directory.FilePath;
+import apidrive.directory.Precondition;
+import apidrive.directory.VersionDraft;
+import apidrive.directory.WrittenVersion;
 import apidrive.directory.right.Caller;
 import apidrive.object.Uploader;
 
