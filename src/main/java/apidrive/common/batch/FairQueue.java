@@ -5,11 +5,9 @@ import static apidrive.common.problem.Problem.REQUEST_TIMEOUT;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -26,26 +24,20 @@ import java.util.concurrent.TimeoutException;
 public final class FairQueue {
     /** How often to call {@link #evictSlowClients} while tickets wait. */
     public static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
-    /** The limit for a queue whose tickets all hold a thread, so that the number of threads already limits it. */
+    /** The limit for a queue whose tickets are already limited, by the threads or the memory that they hold. */
     public static final int UNLIMITED = Integer.MAX_VALUE;
 
     /** The places that an address, and a credential, may have for each one that stays free. */
     private static final long ADDRESS_FACTOR = 3;
     private static final long CREDENTIAL_FACTOR = 2;
     private static final Duration TOLERATED_LAG = Duration.ofSeconds(3);  // a few lost packets
-    private static final Comparator<Share> FEWEST_PLACES =
-            Comparator.<Share>comparingInt(share -> share.places).thenComparingLong(share -> share.position);
-    private static final Comparator<Ticket> NEXT = Comparator.comparing((Ticket each) -> each.address, FEWEST_PLACES)
-            .thenComparing(each -> each.credential, FEWEST_PLACES);
-    private static final Comparator<Ticket> MOST_WAITING = Comparator.<Ticket>comparingInt(
-            each -> each.address.waiting()).thenComparingInt(each -> each.credential.waiting());
 
     /** A request for a place. */
     public final class Ticket {
         private final Optional<Client> client;
         private final CompletableFuture<Boolean> admitted = new CompletableFuture<>();
-        private Share address;
-        private Share credential;
+        private Share<Ticket> address;
+        private Share<Ticket> credential;
         private boolean isEvicted;
 
         private Ticket(Optional<Client> client) {
@@ -73,27 +65,6 @@ public final class FairQueue {
         }
     }
 
-    /** The tickets of an address, or of one credential at an address. Equal shares are served by position. */
-    private static final class Share {
-        private final List<String> key;
-        private int tickets;
-        private int places;
-        private long position;
-
-        Share(List<String> key, long position) {
-            this.key = key;
-            this.position = position;
-        }
-
-        int waiting() {
-            return tickets - places;
-        }
-
-        boolean mayGrow(long limit) {
-            return places == 0 || places < limit;
-        }
-    }
-
     private record Lagging(Ticket ticket, Duration lag) {
     }
 
@@ -102,8 +73,7 @@ public final class FairQueue {
     private final int maxWaiting;
     private final Set<Ticket> running = new HashSet<>();
     private final Set<Ticket> waiting = new LinkedHashSet<>();
-    private final Map<List<String>, Share> shares = new HashMap<>();
-    private long lastPosition;
+    private final Share<Ticket> shares = new Share<>();
 
     public FairQueue(int maxRunning, int maxWaiting) {
         this(maxRunning, UNLIMITED, maxWaiting);
@@ -115,7 +85,10 @@ public final class FairQueue {
         this.maxWaiting = maxWaiting;
     }
 
-    /** Returns a queue without a total: each address has these places, and one credential two thirds of them. */
+    /**
+     * Returns a queue without a total. An address has these places, or half of them while another address has a place.
+     * One credential has two thirds of that.
+     */
     public static FairQueue perAddress(int places) {
         return new FairQueue(UNLIMITED, places, UNLIMITED);
     }
@@ -147,71 +120,61 @@ public final class FairQueue {
 
     /** Returns the ticket that no longer fits into the queue: the newest of the client that has the most. */
     private synchronized Optional<Ticket> add(Ticket ticket, String address, String credential) {
-        ticket.address = join(List.of(address));
-        ticket.credential = join(List.of(address, credential));
+        ticket.address = shares.part(address);
+        ticket.credential = ticket.address.part(credential);
         if (mayRun(ticket)) {
             occupy(ticket);
             ticket.admitted.complete(true);
             return Optional.empty();
         }
         waiting.add(ticket);
+        ticket.credential.addWaiting(ticket);
         if (waiting.size() <= maxWaiting) {
             return Optional.empty();
         }
-        Optional<Ticket> refused =
-                waiting.stream().reduce((older, newer) -> MOST_WAITING.compare(older, newer) > 0 ? older : newer);
-        refused.ifPresent(this::remove);
-        return refused;
+        Ticket refused = shares.newestOfLargest();
+        stopWaiting(refused);
+        return Optional.of(refused);
     }
 
     /** Returns the tickets that get a place now. */
     private synchronized List<Ticket> remove(Ticket ticket) {
-        boolean hadPlace = running.remove(ticket);
-        if (hadPlace || waiting.remove(ticket)) {
-            leave(ticket.address, hadPlace);
-            leave(ticket.credential, hadPlace);
+        if (!running.remove(ticket)) {
+            stopWaiting(ticket);
+            return List.of();
         }
+        ticket.credential.freePlace();
         List<Ticket> admitted = new ArrayList<>();
-        while (hadPlace && !waiting.isEmpty()) {
-            Optional<Ticket> next = waiting.stream().filter(this::mayRun).min(NEXT);
-            if (next.isEmpty()) {
-                break;
-            }
+        for (Optional<Ticket> next = next(); next.isPresent(); next = next()) {
             occupy(next.get());
             admitted.add(next.get());
         }
         return admitted;
     }
 
-    private Share join(List<String> key) {
-        Share share = shares.computeIfAbsent(key, absent -> new Share(key, ++lastPosition));
-        share.tickets++;
-        return share;
-    }
-
-    private void leave(Share share, boolean hadPlace) {
-        if (hadPlace) {
-            share.places--;
-            share.position = ++lastPosition;
-        }
-        if (--share.tickets == 0) {
-            shares.remove(share.key);
-        }
+    private Optional<Ticket> next() {
+        return running.size() < maxRunning ? shares.next(this::mayRun) : Optional.empty();
     }
 
     private boolean mayRun(Ticket ticket) {
         long staysFree = maxRunning - running.size() - 1;
-        long maxPerCredential = maxPerAddress * CREDENTIAL_FACTOR / ADDRESS_FACTOR;
+        long forAddress = running.size() > ticket.address.places() ? maxPerAddress / 2 : maxPerAddress;
+        long forCredential = forAddress * CREDENTIAL_FACTOR / ADDRESS_FACTOR;
         return staysFree >= 0 && (ticket.client.isEmpty()
-                || ticket.address.mayGrow(Math.min(maxPerAddress, ADDRESS_FACTOR * staysFree))
-                && ticket.credential.mayGrow(Math.min(maxPerCredential, CREDENTIAL_FACTOR * staysFree)));
+                || ticket.address.mayGrow(Math.min(forAddress, ADDRESS_FACTOR * staysFree))
+                && ticket.credential.mayGrow(Math.min(forCredential, CREDENTIAL_FACTOR * staysFree)));
     }
 
     private void occupy(Ticket ticket) {
-        waiting.remove(ticket);
         running.add(ticket);
-        ticket.address.places++;
-        ticket.credential.places++;
+        ticket.credential.takePlace();
+        stopWaiting(ticket);
+    }
+
+    private void stopWaiting(Ticket ticket) {
+        if (waiting.remove(ticket)) {
+            ticket.credential.removeWaiting(ticket);
+        }
     }
 
     private synchronized List<Client> chooseSlowClients() {
@@ -237,8 +200,8 @@ public final class FairQueue {
     /** Removes one of the {@code candidates} to which {@code leaving} must give way; false if there is none. */
     private static boolean removeSuccessor(Ticket leaving, List<Ticket> candidates) {
         return candidates.stream().filter(next -> next.address == leaving.address
-                        ? next.credential.places <= leaving.credential.places
-                        : next.address.places <= leaving.address.places)
+                        ? next.credential.places() <= leaving.credential.places()
+                        : next.address.places() <= leaving.address.places())
                 .findFirst().map(candidates::remove).orElse(false);
     }
 }

@@ -26,6 +26,9 @@ import apidrive.http.route.Route.Threads;
  * <p>A share of the threads does not protect the processors, because there are enough threads for slow transfers. So
  * a request also needs one of its client's few turns. A turn ends when the route ends or begins a long wait
  * ({@link Client#endTurn}), and after two seconds at the latest.
+ *
+ * <p>Only the memory of waiting requests is limited, not their number. A refused client connects again at once, which
+ * costs more than letting it wait.
  */
 final class Workers {
     /** Of usually 200. Chunk requests wait for peers, so two nodes without a free thread would wait for each other. */
@@ -34,7 +37,6 @@ final class Workers {
     private static final int WAITING_THREADS = 128;  // for requests that wait in a bulkhead
     /** For each address. Fewer would slow down clients whose requests wait for commits. */
     private static final int TURNS = Math.max(24, 4 * Runtime.getRuntime().availableProcessors());
-    private static final int MAX_WAITING = 2_000;
     private static final Duration RETRY = Duration.ofSeconds(5);
 
     /** A request that needs a thread for its route. */
@@ -51,9 +53,9 @@ final class Workers {
 
     private final Executor threads;
     private final Semaphore containerThreads = new Semaphore(CONTAINER_THREADS_FOR_CHUNKS);
-    private final FairQueue admin = new FairQueue(THREADS, MAX_WAITING);
-    private final FairQueue peers = new FairQueue(THREADS, MAX_WAITING);
-    private final FairQueue chunks = new FairQueue(THREADS, MAX_WAITING);
+    private final FairQueue admin = new FairQueue(THREADS, FairQueue.UNLIMITED);
+    private final FairQueue peers = new FairQueue(THREADS, FairQueue.UNLIMITED);
+    private final FairQueue chunks = new FairQueue(THREADS, FairQueue.UNLIMITED);
     private final FairQueue uploads;
     private final FairQueue others;
     private final Map<Threads, FairQueue> turns = Stream.of(Threads.values())
@@ -62,8 +64,8 @@ final class Workers {
     /** {@code threads} must start each task at once. */
     Workers(Executor threads, NodeConfig.Objects limits) {
         this.threads = threads;
-        this.uploads = new FairQueue(THREADS + limits.uploads(), MAX_WAITING);
-        this.others = new FairQueue(THREADS + limits.downloads() + WAITING_THREADS, MAX_WAITING);
+        this.uploads = new FairQueue(THREADS + limits.uploads(), FairQueue.UNLIMITED);
+        this.others = new FairQueue(THREADS + limits.downloads() + WAITING_THREADS, FairQueue.UNLIMITED);
     }
 
     static ProblemException busy() {
@@ -126,13 +128,7 @@ final class Workers {
     private void enter(Task exchange, FairQueue queue, Consumer<FairQueue.Ticket> whenAdmitted) {
         FairQueue.Ticket ticket = queue.enter(Optional.of(exchange));
         exchange.routeSkipped().thenRunAsync(ticket::release, threads);
-        ticket.admitted().thenAccept(isAdmitted -> {
-            if (isAdmitted) {
-                whenAdmitted.accept(ticket);
-            } else {
-                exchange.cancel(busy());
-            }
-        });
+        ticket.admitted().thenRun(() -> whenAdmitted.accept(ticket));
     }
 
     private static void work(Task exchange, boolean isWorker, FairQueue.Ticket turn) {

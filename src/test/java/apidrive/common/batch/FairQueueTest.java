@@ -44,6 +44,20 @@ class FairQueueTest {
     }
 
     @Test
+    void an_address_has_half_of_its_places_while_another_has_one() {
+        FairQueue turns = FairQueue.perAddress(6);
+        List<FairQueue.Ticket> flood =
+                IntStream.range(0, 20).mapToObj(number -> enter(turns, "a", "credential " + number)).toList();
+        FairQueue.Ticket other = enter(turns, "b", "");
+
+        flood.subList(0, 6).forEach(FairQueue.Ticket::release);
+        assertThat(turns.running()).isEqualTo(3 + 1);
+
+        other.release();
+        assertThat(turns.running()).isEqualTo(6);
+    }
+
+    @Test
     void addresses_and_their_credentials_take_turns_at_one_place() {
         FairQueue single = new FairQueue(1, 100);
         FairQueue.Ticket first = enter(single, "office", "ada");
@@ -73,6 +87,21 @@ class FairQueueTest {
 
         assertThat(last.admitted()).isCompletedWithValue(false);
         assertThat(other.admitted()).isCompletedWithValue(true);
+    }
+
+    @Test
+    void serves_a_long_queue_completely_and_in_order() {
+        FairQueue single = new FairQueue(1, FairQueue.UNLIMITED);
+        // A search through all waiting tickets for each place would take many minutes.
+        List<FairQueue.Ticket> tickets =
+                IntStream.range(0, 100_000).mapToObj(number -> enter(single, "a", "credential " + number)).toList();
+
+        for (FairQueue.Ticket ticket : tickets) {
+            assertThat(ticket.admitted()).isCompletedWithValue(true);
+            ticket.release();
+        }
+
+        assertThat(single.running() + single.waiting()).isZero();
     }
 
     @Test
