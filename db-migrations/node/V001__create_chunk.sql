@@ -109,21 +109,33 @@ COMMENT ON TABLE apidrive.deferred_delete IS 'One row per deleted chunk whose by
 COMMENT ON COLUMN apidrive.deferred_delete.id IS 'Id of the chunk';
 COMMENT ON COLUMN apidrive.deferred_delete.expiry_partition IS 'Number of the partition that holds the bytes';
 
+-- Returns the bytes of the node's capacity that data of this size takes: 2 KiB more, for its rows, but at most the
+-- whole slots that hold it. The class Slots has the same rule.
+CREATE FUNCTION apidrive.room(size integer) RETURNS integer LANGUAGE sql IMMUTABLE AS $$
+    SELECT LEAST(size + 2048, ((size - 1) / 65536 + 1) * 65536)
+$$;
+
+-- A chunk in the partition for pinned chunks counts by its size. Any other takes a whole slot.
+CREATE FUNCTION apidrive.chunk_room(expiry_partition integer, size integer) RETURNS integer
+LANGUAGE sql IMMUTABLE AS $$
+    SELECT CASE expiry_partition WHEN 0 THEN apidrive.room(size) ELSE 65536 END
+$$;
+
 -- The count is split over rows so that concurrent transactions do not wait for each other. At every commit, the sums
 -- match the totals of the chunk table. The low fillfactor keeps the updates HOT.
 CREATE TABLE apidrive.slot_shard (
     shard integer NOT NULL PRIMARY KEY,
-    used  bigint  NOT NULL,
+    room  bigint  NOT NULL,
     bytes bigint  NOT NULL DEFAULT 0
 ) WITH (fillfactor = 10);
 
-INSERT INTO apidrive.slot_shard (shard, used) SELECT shard, 0 FROM generate_series(0, 15) AS shard;
+INSERT INTO apidrive.slot_shard (shard, room) SELECT shard, 0 FROM generate_series(0, 15) AS shard;
 
 COMMENT ON TABLE apidrive.slot_shard IS
-    'Slots in use and their bytes: the sums over all rows; a single row may be negative';
+    'Room in use and the bytes in it: the sums over all rows; a single row may be negative';
 COMMENT ON COLUMN apidrive.slot_shard.shard IS 'Number of the row';
-COMMENT ON COLUMN apidrive.slot_shard.used IS 'Part of the number of chunks';
-COMMENT ON COLUMN apidrive.slot_shard.bytes IS 'Part of the bytes of all chunks';
+COMMENT ON COLUMN apidrive.slot_shard.room IS 'Part of the room of all chunks and pieces, in bytes; a slot has 65,536';
+COMMENT ON COLUMN apidrive.slot_shard.bytes IS 'Part of the bytes of all chunks and pieces';
 
 -- The role of the node may not create or drop tables. The next two functions run with the rights of their owner and
 -- let the node create and drop expiry partitions, nothing else.

@@ -6,7 +6,6 @@ CREATE TABLE apidrive.piece_data (
     directory uuid    NOT NULL,
     key       uuid    NOT NULL,
     size      integer NOT NULL CHECK (size BETWEEN 1 AND 1048576),
-    slots     integer NOT NULL GENERATED ALWAYS AS ((size + 65535) / 65536) STORED,
     data      bytea   NOT NULL,
     PRIMARY KEY (directory, key)
 ) WITH (toast.autovacuum_vacuum_scale_factor = 0.02, toast.autovacuum_vacuum_cost_limit = 1000);
@@ -18,7 +17,4 @@ COMMENT ON TABLE apidrive.piece_data IS 'One row per piece on this node: its byt
 COMMENT ON COLUMN apidrive.piece_data.directory IS 'Id of the node whose directory stored the piece';
 COMMENT ON COLUMN apidrive.piece_data.key IS 'Random key that the directory chose';
 COMMENT ON COLUMN apidrive.piece_data.size IS 'Size in bytes';
-COMMENT ON COLUMN apidrive.piece_data.slots IS 'Slots that the piece uses: one for each 64 KiB, rounded up';
 COMMENT ON COLUMN apidrive.piece_data.data IS 'The bytes of the piece';
-
-COMMENT ON COLUMN apidrive.slot_shard.used IS 'Part of the slots of all chunks and pieces';

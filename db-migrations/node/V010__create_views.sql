@@ -59,13 +59,14 @@ COMMENT ON COLUMN apidrive_view.expiry_partitions.partition IS 'Name of the tabl
 COMMENT ON COLUMN apidrive_view.expiry_partitions.bytes IS 'Size on disk in bytes, indexes included';
 
 CREATE VIEW apidrive_view.slots AS
-SELECT sum(used)::bigint AS used, sum(bytes)::bigint AS bytes,
+SELECT ceil(sum(room) / 65536)::bigint AS used, sum(bytes)::bigint AS bytes,
        (SELECT count(*) FROM apidrive.deferred_delete) AS deferred_deletes
   FROM apidrive.slot_shard;
 
 COMMENT ON VIEW apidrive_view.slots IS 'One row: the slots in use; APIDRIVE_SLOTS sets how many there are';
-COMMENT ON COLUMN apidrive_view.slots.used IS 'Number of chunks on this node';
-COMMENT ON COLUMN apidrive_view.slots.bytes IS 'Bytes of these chunks';
+COMMENT ON COLUMN apidrive_view.slots.used IS
+    'Slots in use, rounded up: one for each single chunk; pieces and the chunks of files count by their size';
+COMMENT ON COLUMN apidrive_view.slots.bytes IS 'Bytes of all chunks and pieces';
 COMMENT ON COLUMN apidrive_view.slots.deferred_deletes IS 'Deleted chunks whose bytes are still on disk';
 
 CREATE VIEW apidrive_view.pins AS
@@ -239,6 +240,3 @@ COMMENT ON COLUMN apidrive_view.unreachable_owners.owner IS
 COMMENT ON COLUMN apidrive_view.unreachable_owners.since IS 'When it first failed to answer';
 COMMENT ON COLUMN apidrive_view.unreachable_owners.url IS 'URL of a node that serves it; null: none is known';
 COMMENT ON COLUMN apidrive_view.unreachable_owners.chunks IS 'Number of chunks that it has pinned here';
-
-COMMENT ON COLUMN apidrive_view.slots.used IS 'Slots in use: one for each chunk, and up to 16 for each piece';
-COMMENT ON COLUMN apidrive_view.slots.bytes IS 'Bytes of these chunks and pieces';

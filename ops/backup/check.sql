@@ -13,14 +13,14 @@ DECLARE
     orphans bigint;
     faults text[] := '{}';
     chunks bigint;
-    piece_slots bigint;
+    needed bigint;
     counted bigint;
 BEGIN
-    SELECT count(*) INTO chunks FROM apidrive.chunk;
-    SELECT COALESCE(sum(slots), 0) INTO piece_slots FROM apidrive.piece_data;
-    SELECT sum(used) INTO counted FROM apidrive.slot_shard;
-    IF chunks + piece_slots <> counted THEN
-        faults := faults || format('chunks and pieces use %s slots, but %s slots are counted', chunks + piece_slots, counted);
+    SELECT count(*), COALESCE(sum(apidrive.chunk_room(expiry_partition, size)), 0) INTO chunks, needed FROM apidrive.chunk;
+    needed := needed + (SELECT COALESCE(sum(apidrive.room(size)), 0) FROM apidrive.piece_data);
+    SELECT sum(room) INTO counted FROM apidrive.slot_shard;
+    IF needed <> counted THEN
+        faults := faults || format('chunks and pieces use %s bytes of the slots, but %s are counted', needed, counted);
     END IF;
     SELECT count(*) INTO affected FROM apidrive.chunk
      WHERE damaged_at IS NULL AND expiry_partition <> 0 AND expiry_partition NOT IN (SELECT expiry_partition FROM apidrive.expiry_partition);

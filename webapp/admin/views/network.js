@@ -29,6 +29,7 @@ export const network = {
     let known = new Map(); // servers by their id
     let list = { servers: [], next: null };
     let risk = { Servers: [] };
+    let mostLeft = 0; // chunks, since the drain began or the page was opened
 
     /** Reloads the values that change every second. */
     const refresh = async () => {
@@ -45,8 +46,8 @@ export const network = {
       morphChildren(box.count, [countServers(list, here)]);
       morphChildren(box.servers, servers.draw(node.Id, risk.Servers, directory));
       morphChildren(box.directory, [directoryCard(directory, tools)]);
-      const used = known.get(node.Id)?.Slots.Used ?? repair.Drain.Left;
-      morphChildren(box.state, ownState(here, node, repair.Drain, used));
+      mostLeft = repair.Drain.Draining ? Math.max(mostLeft, repair.Drain.Left) : 0;
+      morphChildren(box.state, ownState(here, node, repair.Drain, mostLeft));
     };
 
     /** Reloads the values that take the server longer to compute. */

@@ -14,7 +14,7 @@ export const slots = {
   async show(view) {
     const found = await api.get('slots');
     const groups = byExpiry(found).filter(({ chunks }) => chunks > 0);
-    view.replaceChildren(head('Slots', 'A slot is room for one chunk of up to 64 KiB'),
+    view.replaceChildren(head('Slots', 'A slot is room for 64 KiB: one single chunk, or several small files'),
       card(`${count(found.Used)} of ${count(found.Total)} used, ${percent(found.Used, found.Total)}`,
         picture(found, groups),
         el('ul', { class: 'key' }, groups.map(({ kind, label, chunks }) =>

@@ -10,8 +10,11 @@ const CHOICES = [
   ['draining', 'Drain', 'It copies all its chunks to other servers, and reports when it may be switched off.'],
 ];
 
-/** Shows this server's state. `here` and `node` are responses of `network` and `node`; `used` counts its slots. */
-export function ownState(here, node, drain, used) {
+/**
+ * Shows this server's state. `here` and `node` are responses of `network` and `node`. `mostLeft` is the highest number
+ * of chunks that the drain had left.
+ */
+export function ownState(here, node, drain, mostLeft) {
   const name = here.State;
   const refused = Object.entries(here.Refused).filter(([, times]) => times > 0);
   return [
@@ -22,7 +25,7 @@ export function ownState(here, node, drain, used) {
         class: 'quiet', type: 'button', title: meaning, 'aria-pressed': String(value === name), 'data-do': 'state',
         'data-state': value,
       }, title))),
-    drainProgress(drain, used),
+    drainProgress(drain, mostLeft),
     here.Mismatch ? el('p', { class: 'notice bad' }, el('strong', {}, 'A server is incompatible.'),
       ` ${here.Mismatch}.`) : null,
     facts([['Network', `${here.Name}, ${here.Closed ? 'closed: its servers share a key' : 'open'}`],
@@ -34,7 +37,7 @@ export function ownState(here, node, drain, used) {
   ];
 }
 
-function drainProgress(drain, used) {
+function drainProgress(drain, mostLeft) {
   if (drain.Done) {
     return el('p', { class: 'notice good' }, el('strong', {}, 'This server may be switched off.'),
       ' All its chunks are on the servers that should have them.');
@@ -45,10 +48,10 @@ function drainProgress(drain, used) {
   const status = [drain.Left > 0 && `${plural(drain.Left, 'chunk', 'chunks')} left to copy`,
     drain.PiecesLeft > 0 && `${plural(drain.PiecesLeft, 'piece', 'pieces')} left to move`].filter(Boolean).join(', ')
     || 'Looking for chunks that other servers lack, and handing over any part in the directory';
-  // The slots of pieces are part of `used`, but their number is unknown, so the bar has no value until they are gone.
-  const done = drain.PiecesLeft > 0 ? {} : { value: Math.max(0, used - drain.Left) };
+  // The bar counts only chunks, so it has no value while the drain waits for something else.
+  const done = drain.PiecesLeft > 0 || drain.Left === 0 ? {} : { value: mostLeft - drain.Left };
   return el('div', {},
-    el('progress', { max: Math.max(1, used), ...done, 'aria-label': 'Drained' }),
+    el('progress', { max: Math.max(1, mostLeft), ...done, 'aria-label': 'Drained' }),
     el('p', { class: 'hint' }, `${status}: do not switch it off yet.`));
 }
 

@@ -91,7 +91,7 @@ final class Databases implements AutoCloseable {
     /** Deletes all chunks of a node. */
     void clear(String name) throws SQLException {
         execute(name, "TRUNCATE apidrive.chunk, apidrive.chunk_data, apidrive.pin, apidrive.deferred_delete",
-                "UPDATE apidrive.slot_shard SET used = 0, bytes = 0");
+                "UPDATE apidrive.slot_shard SET room = 0, bytes = 0");
     }
 
     /** Flushes all pages, so that the next measurement does not pay for earlier writes. */

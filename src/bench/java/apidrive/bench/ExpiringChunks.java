@@ -68,7 +68,7 @@ final class ExpiringChunks implements AutoCloseable {
 
     /** Drops the expired partitions as the node's expiry job does, but without its pauses. */
     void sweep() throws Exception {
-        PostgresChunkStore store = new PostgresChunkStore(new Database(pool), Long.MAX_VALUE, LEASE);
+        PostgresChunkStore store = new PostgresChunkStore(new Database(pool), Integer.MAX_VALUE, LEASE);
         Instant until = Instant.now().plus(TIMEOUT);
         while (databases.number(NAME, EXPIRED_PARTITIONS) > 0) {
             if (!store.sweep(Instant.now())) {

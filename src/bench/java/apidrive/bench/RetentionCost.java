@@ -57,7 +57,7 @@ final class RetentionCost implements Section {
         new NodeProcess(folder, databases, NAME, testbed.options()).close();  // creates the tables
         try (HikariDataSource pool = databases.pool(NAME, 2)) {
             Database database = new Database(pool);
-            PostgresChunkStore store = new PostgresChunkStore(database, Long.MAX_VALUE, LEASE);
+            PostgresChunkStore store = new PostgresChunkStore(database, Integer.MAX_VALUE, LEASE);
             List<ChunkId> ids = store(store);
             databases.checkpoint();
             long before = databases.number(NAME, WAL);

@@ -28,7 +28,7 @@ final class SmallObjects implements Section {
     private static final List<String> TABLES = List.of("apidrive.chunk", "apidrive.chunk_data", "apidrive.pin",
             "apidrive.object", "directory.entry", "directory.content", "directory.version", "directory.right");
     private static final String OBJECTS = "SELECT count(*) FROM apidrive.object";
-    private static final String USED = "SELECT sum(used) FROM apidrive.slot_shard";
+    private static final String USED = "SELECT used FROM apidrive_view.slots";
 
     private final Testbed testbed;
     private final Plan plan;

@@ -62,7 +62,7 @@ final class NodeMetrics implements AutoCloseable {
     }
 
     void registerSlots(long offered, ChunkService chunks) {
-        gauge("apidrive.slots.offered", "Capacity of this node in chunks", () -> offered);
+        gauge("apidrive.slots.offered", "Capacity of this node in slots of 64 KiB", () -> offered);
         databaseGauge("apidrive.slots.used", "Slots used by chunks and pieces", () -> chunks.slots().used());
     }
 

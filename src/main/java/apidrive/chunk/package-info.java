@@ -39,6 +39,10 @@
  * {@link apidrive.chunk.postgres.SlotCounter} counts slots in the transaction that allocates them. The count is split
  * over several rows, because a single row would serialize all commits.
  *
+ * <p>A chunk takes a whole slot while its bytes are in an expiry partition, and counts by its size in the partition
+ * for pinned chunks ({@link Slots}). Bytes never leave that partition, so the room of a stored chunk never grows. If
+ * the lease decided, a full node would have to refuse renewals, the leases that peers report, and releases of pins.
+ *
  * <p>{@link BlockList} lists the chunks that an administrator blocked. Each
  * {@link apidrive.common.fsck.Check} compares tables that must agree, page by page, and repairs each
  * {@link apidrive.common.fsck.Finding} in its own transaction after checking it again.

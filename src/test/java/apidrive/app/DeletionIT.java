@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
+import apidrive.testing.TestDatabase;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -62,7 +63,7 @@ class DeletionIT {
 
         assertThat(web(1).delete(OBJECT + "/" + root, SECRET).status()).isEqualTo(204);
         awaitChunks(0);
-        assertThat(sum("SELECT sum(used) - (SELECT count(*) FROM apidrive.chunk) FROM apidrive.slot_shard")).isZero();
+        assertThat(sum(TestDatabase.SLOT_MISMATCH)).isZero();
         Awaitility.await().untilAsserted(() -> assertThat(
                 sum("SELECT count(*) - (SELECT count(*) FROM apidrive.chunk) FROM apidrive.chunk_data")).isZero());
         assertThat(web(2).get(OBJECT + "/" + root).status()).isEqualTo(404);

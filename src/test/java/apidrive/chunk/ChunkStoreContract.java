@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
 
 import apidrive.cluster.replication.replica.HealQueue;
 import apidrive.common.wire.Chunk;
@@ -201,6 +202,24 @@ public abstract class ChunkStoreContract {
         assertThat(results.get(1).leasedUntil()).isEqualTo(NOON.plus(Duration.ofDays(32)));
         assertThat(chunks.slots()).isEqualTo(new Slots(2, 2));
         assertThat(get(chunks, chunk("3").id(), NOON)).isEmpty();
+    }
+
+    @Test
+    void pinned_chunks_share_a_slot_that_a_leased_one_takes_alone() {
+        chunks = emptyStore(2);
+        put(chunk("leased"), NOON);
+        List<Put> pinned = IntStream.range(10, 50)
+                .mapToObj(i -> Put.pinned(chunk("file " + i), 3, List.of(), new UUID(3, i), Optional.empty()))
+                .toList();
+
+        chunks.put(pinned.subList(0, 1), MONTH.from(NOON));
+
+        assertThat(chunks.slots()).isEqualTo(new Slots(2, 2));
+        assertThat(put(chunk("another"), NOON).refusal()).contains(NO_FREE_SLOT);
+        assertThat(chunks.put(pinned, MONTH.from(NOON))).filteredOn(result -> result.refusal().isEmpty())
+                .as("7 bytes and 2 KiB each").hasSize(31);
+        assertThat(put(chunk("file 10"), NOON).refusal()).as("a lease needs no more room").isEmpty();
+        assertThat(chunks.slots()).isEqualTo(new Slots(2, 2));
     }
 
     @ParameterizedTest(name = "of {0} slots")

@@ -158,7 +158,7 @@ class DamageTest {
         assertThat(store.info(DAMAGED.id(), LATER)).contains(
                 new ChunkInfo(DAMAGED.id(), DAMAGED.digest(), DAMAGED.size(), Optional.of(repaired.leasedUntil())));
         assertThat(database.number("SELECT count(*) FROM apidrive.chunk WHERE damaged_at IS NOT NULL")).isZero();
-        assertThat(database.number("SELECT sum(used) FROM apidrive.slot_shard"))
+        assertThat(database.number("SELECT used FROM apidrive_view.slots"))
                 .isEqualTo(database.number("SELECT count(*) FROM apidrive.chunk"));
     }
 

@@ -93,7 +93,7 @@ class DatabaseOutageTest {
         endOutage();
 
         assertThat(database.number("SELECT count(*) FROM apidrive.chunk")).isZero();
-        assertThat(database.number("SELECT sum(used) FROM apidrive.slot_shard")).isZero();
+        assertThat(database.number("SELECT used FROM apidrive_view.slots")).isZero();
     }
 
     private CompletableFuture<PutResult> store(String text) {

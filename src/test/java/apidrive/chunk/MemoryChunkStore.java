@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import apidrive.cluster.replication.MemoryHealQueue;
 import apidrive.cluster.replication.replica.HealQueue;
 import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.IdPrefix;
 
@@ -70,8 +71,8 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
     public synchronized List<PutResult> put(List<Put> puts, Lease.Term term) {
         SortedMap<ChunkId, Put> distinct = Put.distinct(puts, term);
         Map<ChunkId, PutResult> results = new HashMap<>();
-        distinct.forEach((id, joined) ->
-                joined.without(releases.known(), term.now()).ifPresent(put -> results.put(id, put(put, term))));
+        distinct.forEach((id, joined) -> joined.without(releases.known(), term.now())
+                .ifPresent(put -> results.put(id, put(put, MemoryRow.room(joined), term))));
         return puts.stream().map(put -> {
             ChunkId id = put.chunk().id();
             if (!put.isAlive(term.now())) {
@@ -115,7 +116,7 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
 
     @Override
     public synchronized Slots slots() {
-        return new Slots(slots, chunks.size());
+        return new Slots(slots, Slots.needed(room()));
     }
 
     @Override
@@ -249,7 +250,17 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
 
     /** Stores different bytes under an id, to simulate a collision. */
     public synchronized void overwrite(ChunkId id, StoredChunk other) {
-        chunks.put(id, new MemoryRow(other.chunk(), other.copies(), Instant.EPOCH, other.leasedUntil(), Set.of()));
+        chunks.put(id, new MemoryRow(other.chunk(), other.copies(), Instant.EPOCH, other.leasedUntil(), Set.of(),
+                Chunk.MAX_BYTES));
+    }
+
+    private long room() {
+        return chunks.values().stream().mapToLong(MemoryRow::room).sum();
+    }
+
+    /** Adds up the rows only when it must: no chunk takes more than a slot. */
+    private boolean fits(long more) {
+        return chunks.size() < slots || Slots.needed(room() + more) <= slots;
     }
 
     private Optional<MemoryRow> live(ChunkId id, Instant now) {
@@ -264,18 +275,18 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
         return !within.isEmpty() && within.contains(IdPrefix.of(id, within.iterator().next().bits()));
     }
 
-    private PutResult put(Put put, Lease.Term term) {
+    private PutResult put(Put put, long room, Lease.Term term) {
         ChunkId id = put.chunk().id();
         MemoryRow before = chunks.get(id);
         if (before != null && !before.chunk().digest().equals(put.chunk().digest())) {
             return PutResult.refused(ID_TAKEN);
         }
-        if (before == null && chunks.size() >= slots) {
+        if (before == null && !fits(room)) {
             return PutResult.refused(NO_FREE_SLOT);
         }
         heals.add(put.hints().stream().map(node -> new HealQueue.Hint(id, node, Set.of())).toList(),
                 term.now().plus(Put.HINT_DELAY));
-        chunks.put(id, before == null ? MemoryRow.of(put, term.now()) : before.with(put));
+        chunks.put(id, before == null ? MemoryRow.of(put, room, term.now()) : before.with(put));
         return PutResult.stored(chunks.get(id).leasedUntil());
     }
 }

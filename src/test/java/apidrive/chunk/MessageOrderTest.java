@@ -84,7 +84,8 @@ class MessageOrderTest {
             assertThat(inventory.find(ids, NOON)).extracting(InventoryEntry::id)
                     .containsExactlyInAnyOrderElementsOf(kept.keySet());
         }
-        assertThat(store.slots().used())
+        assertThat(tenant.number(TestDatabase.SLOT_MISMATCH)).isZero();
+        assertThat(tenant.number("SELECT count(*) FROM apidrive.chunk"))
                 .isEqualTo(inventory.list(List.of(IdPrefix.ALL), ChunkId.LOWEST, 100 * ALL, NOON).size());
     }
 

@@ -38,12 +38,10 @@ import org.junit.jupiter.api.Test;
 class StoreModelTest {
     private static final int STEPS = Rounds.of(150, 500);
     private static final int CHUNKS = 80;
-    private static final int SLOTS = 50;  // so that some writes hit the limit
+    private static final int SLOTS = 25;  // so that some writes hit the limit
     private static final int OBJECTS = 12;  // pins in use; one is replaced after this many steps
     private static final int ALL = 1_000;
     private static final ChunkId FIRST = new ChunkId(new UUID(0, 0));
-    private static final String SLOT_MISMATCH = """
-            SELECT (SELECT sum(used) FROM apidrive.slot_shard) - (SELECT count(*) FROM apidrive.chunk)""";
     private static final String WRONG_MARKS = """
             SELECT count(*) FROM apidrive.chunk
             WHERE is_pinned <> EXISTS (SELECT FROM apidrive.pin WHERE pin.chunk = chunk.id)""";
@@ -77,7 +75,7 @@ class StoreModelTest {
                     step(store, inventory, deferredDeletes, now, "step " + step + " of seed " + seed);
                 }
                 if (step % 20 == 0) {
-                    assertThat(database.number(SLOT_MISMATCH)).isZero();
+                    assertThat(database.number(TestDatabase.SLOT_MISMATCH)).isZero();
                     assertThat(database.number(WRONG_MARKS)).isZero();
                     assertThat(database.number(DATA_MISMATCH)).isZero();
                 }

@@ -215,7 +215,7 @@ class FsckIT {
         } while (!writing.isDone());
         writing.get();
 
-        database(0).execute("UPDATE apidrive.slot_shard SET used = used + 3, bytes = bytes - 7 WHERE shard = 5");
+        database(0).execute("UPDATE apidrive.slot_shard SET room = room + 3, bytes = bytes - 7 WHERE shard = 5");
         database(0).execute("DELETE FROM apidrive.pin");
         database(0).execute(WITHOUT_PINS);
         Callable<Cli.Run> repair = () -> fsck("--repair");
@@ -265,11 +265,12 @@ class FsckIT {
     /** Deletes a chunk with its pins. The counts of slots stay right. */
     private static void lose(int node, ChunkId id) {
         database(node).execute("""
-                WITH gone AS (DELETE FROM apidrive.chunk WHERE id = '%1$s' RETURNING size),
+                WITH gone AS (DELETE FROM apidrive.chunk WHERE id = '%1$s' RETURNING size, expiry_partition),
                      bytes AS (DELETE FROM apidrive.chunk_data WHERE id = '%1$s'),
                      pins AS (DELETE FROM apidrive.pin WHERE chunk = '%1$s')
-                UPDATE apidrive.slot_shard SET used = used - 1, bytes = bytes - gone.size FROM gone WHERE shard = 3"""
-                .formatted(id));
+                UPDATE apidrive.slot_shard
+                   SET room = room - apidrive.chunk_room(expiry_partition, size), bytes = bytes - size
+                  FROM gone WHERE shard = 3""".formatted(id));
     }
 
     private static Reply call(String method, String path, byte[] body) {

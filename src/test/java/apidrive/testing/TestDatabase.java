@@ -35,6 +35,13 @@ import org.postgresql.ds.PGSimpleDataSource;
  * role, as in production. The server's time zone deliberately differs from the JVM's.
  */
 public final class TestDatabase implements AutoCloseable {
+    /** Returns 0 if the counters of slots equal the room and the bytes of all chunks. */
+    public static final String SLOT_MISMATCH = """
+            SELECT abs(counted.room - kept.room) + abs(counted.bytes - kept.bytes)
+              FROM (SELECT sum(room) AS room, sum(bytes) AS bytes FROM apidrive.slot_shard) AS counted,
+                   (SELECT COALESCE(sum(apidrive.chunk_room(expiry_partition, size)), 0) AS room,
+                           COALESCE(sum(size), 0) AS bytes FROM apidrive.chunk) AS kept""";
+
     public static final String OWNER = "test_owner";
     public static final String RUNNER = "test_runner";
     /** A RAM disk, because each test creates and deletes a database of several hundred files. */

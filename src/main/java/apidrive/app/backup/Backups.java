@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 
+import apidrive.chunk.Slots;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;
@@ -105,7 +106,8 @@ public final class Backups {
                     .copy(catalog, snapshot.bytes());
             DiskFiles.sync(point.dump());
             point.finish(new RestorePoint.Summary(snapshot.time(), snapshot.directory(),
-                    DiskFiles.sha256(point.dump()), writer.finish(), counts.bytes, counts.slots, counts.missing));
+                    DiskFiles.sha256(point.dump()), writer.finish(), counts.bytes, Slots.needed(counts.room),
+                    counts.missing));
             report(point, snapshot, counts, start);
             return counts.missing == 0;
         } finally {

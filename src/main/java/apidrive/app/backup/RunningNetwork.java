@@ -41,7 +41,7 @@ final class RunningNetwork implements ChunkTarget {
                 return network;
             }
             throw new CommandFailure(ExitCode.INCOMPLETE, "The network has " + reachable + " of " + nodes + " nodes, "
-                    + "with room for " + room + " of " + slots + " chunks. Start more nodes, and run this again.");
+                    + "with room for " + room + " of " + slots + " slots. Start more nodes, and run this again.");
         } catch (ProblemException | PeerFailure e) {
             network.close();
             throw network.failure(e);

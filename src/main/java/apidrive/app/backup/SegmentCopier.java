@@ -29,7 +29,7 @@ final class SegmentCopier {
     static final class Counts {
         long bytes;
         long copiedBytes;
-        long slots;
+        long room;  // bytes of a node's capacity
         long missing;
         long blocked;
     }
@@ -78,7 +78,7 @@ final class SegmentCopier {
                 others.submit(() -> find(first.item(), number));
             }
             others.drain();
-            counts.slots += ObjectWriter.chunks(first.itemBytes());
+            counts.room += ObjectWriter.room(first.itemBytes());
         } catch (ProblemException e) {
             if (e.problem() == Problem.CHUNK_BLOCKED) {
                 counts.blocked++;

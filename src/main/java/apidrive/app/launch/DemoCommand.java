@@ -53,7 +53,7 @@ final class DemoCommand extends Subcommand {
     private Duration healDelay;
 
     @Option(names = "--slots", paramLabel = "N", defaultValue = "16384", description = "The capacity of each node, "
-            + "in chunks of up to 64 KiB. Only used slots need disk space. Default: ${DEFAULT-VALUE}, 1 GiB.")
+            + "in slots of 64 KiB. Only used slots need disk space. Default: ${DEFAULT-VALUE}, 1 GiB.")
     private long slots;
 
     @Option(names = "--restart", description = "Restart a node when it exits.")

@@ -27,7 +27,7 @@ record ChunkInserter(Connection connection, Lease.Term term) {
               FROM unnest(?, ?, ?, ?, ?, ?, ?, ?)
                   AS fresh (id, digest, size, copies, expiry_partition, leased_until, is_pinned, pins)
                 ON CONFLICT (id) DO NOTHING
-            RETURNING id, size""";
+            RETURNING id, size, apidrive.chunk_room(expiry_partition, size) AS room""";
     private static final String INSERT_HINTS = """
             INSERT INTO apidrive.heal (chunk, node, created_at, due_at)
             SELECT hint.chunk, hint.node, ?, ? FROM unnest(?, ?) AS hint (chunk, node)""";
@@ -35,7 +35,7 @@ record ChunkInserter(Connection connection, Lease.Term term) {
     /**
      * Three statements in one round trip, each with its own snapshot. The first takes the shared slot lock. The second
      * inserts the chunks, and counts them in an unlocked row of slot_shard; if all rows are locked, nothing is counted
-     * and the shard is null. The third reads the number of used slots, and whether any of these chunks has a deferred
+     * and the shard is null. The third reads the room that is in use, and whether any of these chunks has a deferred
      * delete pending. A generic plan is forced because planning takes as long as execution. OFFSET 0 forces an index
      * lookup per chunk: a plan made while deferred_delete was empty would scan the whole table.
      */
@@ -43,12 +43,12 @@ record ChunkInserter(Connection connection, Lease.Term term) {
             SELECT pg_advisory_xact_lock_shared(?), set_config('plan_cache_mode', 'force_generic_plan', true);
             WITH added AS (%s),%s
                  counted AS (
-                UPDATE apidrive.slot_shard SET used = used + (SELECT count(*) FROM added),
+                UPDATE apidrive.slot_shard SET room = room + (SELECT COALESCE(sum(added.room), 0) FROM added),
                                                bytes = bytes + (SELECT COALESCE(sum(size), 0) FROM added)
                  WHERE shard = (SELECT shard FROM apidrive.slot_shard ORDER BY shard LIMIT 1 FOR UPDATE SKIP LOCKED)
                 RETURNING shard)
             SELECT added.id, (SELECT shard FROM counted) FROM added;
-            SELECT COALESCE(sum(used), 0),
+            SELECT COALESCE(sum(room), 0),
                    EXISTS (SELECT FROM unnest(?) AS stored (id)
                             WHERE EXISTS (SELECT FROM apidrive.deferred_delete
                                 WHERE deferred_delete.id = stored.id OFFSET 0))
@@ -62,7 +62,7 @@ record ChunkInserter(Connection connection, Lease.Term term) {
      * The result of an insert.
      *
      * @param isCounted false if other transactions had locked all counters
-     * @param used      number of slots in use, the new ones included
+     * @param used      bytes of room in use, the new chunks included
      */
     record Inserted(List<ChunkId> ids, boolean isCounted, long used) {
     }

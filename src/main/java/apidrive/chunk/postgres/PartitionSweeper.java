@@ -39,7 +39,10 @@ final class PartitionSweeper {
     private static final String ANY_LIVE = """
             SELECT is_pinned, leased_until FROM apidrive.chunk
             WHERE expiry_partition = ? AND (is_pinned OR leased_until > ?) LIMIT 1""";
-    /** Passes the ids as one array, so that a partition on another server sends only the bytes of these chunks. */
+    /**
+     * Returns the room that each chunk no longer needs: it had a whole slot. Passes the ids as one array, so that a
+     * partition on another server sends only the bytes of these chunks.
+     */
     private static final String MOVE = """
             WITH kept AS (
                 SELECT id FROM apidrive.chunk
@@ -48,7 +51,8 @@ final class PartitionSweeper {
             copied AS (
                 INSERT INTO %s (id, expiry_partition, data)
                 SELECT id, ?, data FROM %s WHERE id = ANY (ARRAY(SELECT id FROM kept)))
-            UPDATE apidrive.chunk SET expiry_partition = ? FROM kept WHERE chunk.id = kept.id""";
+            UPDATE apidrive.chunk SET expiry_partition = ? FROM kept WHERE chunk.id = kept.id
+            RETURNING 65536 - apidrive.chunk_room(expiry_partition, size)""";
     private static final String DELETE_EXPIRED = """
             WITH expired AS (
                 SELECT id FROM apidrive.chunk WHERE expiry_partition = ? AND NOT is_pinned AND leased_until <= ?
@@ -148,7 +152,7 @@ final class PartitionSweeper {
             throws SQLException {
         Count gone = Sql.first(connection, DELETE_EXPIRED, row -> new Count(row.getLong(1), row.getLong(2)),
                 partition.number(), now, DELETE_BATCH).orElseThrow();
-        SlotCounter.free(connection, gone.chunks(), gone.bytes());
+        SlotCounter.free(connection, gone.chunks() * Chunk.MAX_BYTES, gone.bytes());
         return gone.chunks();
     }
 
@@ -171,8 +175,10 @@ final class PartitionSweeper {
         boolean isPinned = to.number() == ExpiryPartitions.PINNED;
         Instant from = to.starts().isAfter(now) ? to.starts() : now;
         String sql = MOVE.formatted(ExpiryPartitions.table(to.number()), ExpiryPartitions.table(partition.number()));
-        return Sql.run(connection, sql, partition.number(), isPinned, from, to.ends(), MOVE_BATCH, to.number(),
-                to.number());
+        List<Long> freed = Sql.rows(connection, sql, row -> row.getLong(1), partition.number(), isPinned, from,
+                to.ends(), MOVE_BATCH, to.number(), to.number());
+        SlotCounter.free(connection, freed.stream().mapToLong(Long::longValue).sum(), 0);
+        return freed.size();
     }
 
     /**

@@ -111,7 +111,7 @@ public final class PostgresChunkStore implements ChunkStore {
 
     @Override
     public Slots slots() {
-        return new Slots(slotCounter.total(), database.autocommit(slotCounter::used));
+        return database.autocommit(slotCounter::slots);
     }
 
     @Override

@@ -59,7 +59,7 @@ public final class PostgresInventory implements Inventory {
     private static final String DELETE = """
             WITH gone AS (SELECT id FROM apidrive.chunk WHERE id = ANY (?) ORDER BY id FOR UPDATE)
             DELETE FROM apidrive.chunk USING gone WHERE chunk.id = gone.id
-            RETURNING chunk.id, chunk.expiry_partition, chunk.size""";
+            RETURNING chunk.id, expiry_partition, size, apidrive.chunk_room(expiry_partition, size)""";
 
     private final Database database;
     private final ObjectTable objects;
@@ -185,13 +185,15 @@ public final class PostgresInventory implements Inventory {
     private static Set<ChunkId> deleteRows(Connection connection, Collection<ChunkId> ids) throws SQLException {
         List<DeferredDeletes.DeferredDelete> gone = new ArrayList<>();
         AtomicLong size = new AtomicLong();
+        AtomicLong room = new AtomicLong();
         Sql.each(connection, DELETE, row -> {
             gone.add(new DeferredDeletes.DeferredDelete(Columns.id(row, 1), row.getInt(2)));
             size.addAndGet(row.getInt(3));
+            room.addAndGet(row.getInt(4));
         }, Columns.uuids(connection, ids));
         if (!gone.isEmpty()) {
             DeferredDeletes.enqueue(connection, gone);
-            SlotCounter.free(connection, gone.size(), size.get());
+            SlotCounter.free(connection, room.get(), size.get());
         }
         return gone.stream().map(DeferredDeletes.DeferredDelete::id).collect(Collectors.toSet());
     }

@@ -1,6 +1,7 @@
 package apidrive.chunk.postgres;
 
 import apidrive.chunk.Put;
+import apidrive.chunk.Slots;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 
@@ -12,5 +13,10 @@ record PreparedPut(Put put, int expiryPartition) {
 
     ChunkId id() {
         return put.chunk().id();
+    }
+
+    /** Returns the bytes of the node's capacity that the chunk takes if it is new. */
+    long room() {
+        return expiryPartition == ExpiryPartitions.PINNED ? Slots.room(chunk().size()) : Chunk.MAX_BYTES;
     }
 }

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -28,6 +29,7 @@ import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Digest;
 import org.slf4j.Logger;
@@ -41,15 +43,25 @@ final class PutTransaction {
     private static final Logger LOG = LoggerFactory.getLogger(PutTransaction.class);
 
     private static final String SELECT_ALL = """
-            SELECT id, digest, copies, leased_until, damaged_at IS NOT NULL, size
+            SELECT id, digest, copies, leased_until, damaged_at IS NOT NULL
             FROM apidrive.chunk WHERE id = ANY (?)""";
+    /** A chunk stays in the partition for pinned chunks, because it would need more room in any other. */
     private static final String REPAIR = """
-            UPDATE apidrive.chunk SET expiry_partition = ?, damaged_at = NULL, digest = ?, size = ? WHERE id = ?""";
+            WITH before AS (SELECT id, expiry_partition, size FROM apidrive.chunk WHERE id = ? FOR UPDATE)
+            UPDATE apidrive.chunk SET damaged_at = NULL, digest = ?, size = ?,
+                                      expiry_partition = CASE before.expiry_partition WHEN 0 THEN 0 ELSE ? END
+              FROM before WHERE chunk.id = before.id
+            RETURNING chunk.expiry_partition,
+                      apidrive.chunk_room(before.expiry_partition, before.size), before.size""";
     /** Searches all partitions, because a damaged chunk's row may point to a wrong or dropped one. */
     private static final String DELETE_BYTES = "DELETE FROM apidrive.chunk_data WHERE id = ?";
 
     /** The row of a chunk that is stored again. */
-    private record ExistingRow(Digest digest, int copies, Instant leasedUntil, boolean isDamaged, int size) {
+    private record ExistingRow(Digest digest, int copies, Instant leasedUntil, boolean isDamaged) {
+    }
+
+    /** The partition of a repaired chunk, and the room and size that were counted for it until now. */
+    private record Repaired(int expiryPartition, long oldRoom, int oldSize) {
     }
 
     private final Connection connection;
@@ -89,19 +101,21 @@ final class PutTransaction {
 
     /**
      * Stores chunks like {@link #put}, but under the exclusive slot lock, so that even the last slot can be used.
-     * Calls {@code fitsOnDisk} once for each new chunk that has a slot.
+     * Calls {@code fitsOnDisk} once for each new chunk that has room in the slots.
      */
     void putExclusively(Map<ChunkId, PreparedPut> requested, Predicate<PreparedPut> fitsOnDisk) throws SQLException {
         Map<ChunkId, PreparedPut> batch = unreleased(requested);
         SlotCounter.Permit permit = slotCounter.acquireExclusive(connection);
         Set<ChunkId> known = selectExisting(batch.keySet()).keySet();
         List<PreparedPut> fresh = new ArrayList<>();
+        long room = permit.room();
         for (PreparedPut prepared : batch.values()) {
             if (known.contains(prepared.id())) {
                 continue;
             }
-            if (fresh.size() < permit.room() && fitsOnDisk.test(prepared)) {
+            if (prepared.room() <= room && fitsOnDisk.test(prepared)) {
                 fresh.add(prepared);
+                room -= prepared.room();
             } else {
                 results.put(prepared.id(), PutResult.refused(NO_FREE_SLOT));
             }
@@ -109,7 +123,7 @@ final class PutTransaction {
         if (!fresh.isEmpty()) {
             List<ChunkId> inserted = inserter.insert(fresh);
             store(inserted, batch);
-            slotCounter.add(connection, permit, inserted.size(),
+            slotCounter.add(connection, permit, inserted.stream().mapToLong(id -> batch.get(id).room()).sum(),
                     inserted.stream().mapToLong(id -> batch.get(id).chunk().size()).sum());
         }
         Map<ChunkId, PreparedPut> others = new TreeMap<>(batch);
@@ -174,7 +188,7 @@ final class PutTransaction {
             PreparedPut prepared = batch.get(entry.getKey());
             ExistingRow row = entry.getValue();
             if (row.isDamaged()) {  // checked first, because the stored digest itself may be corrupt
-                repair(prepared, row);
+                repair(prepared);
                 toMerge.add(prepared);
             } else if (!row.digest().equals(prepared.chunk().digest())) {
                 results.put(prepared.id(), PutResult.refused(ID_TAKEN));
@@ -214,7 +228,7 @@ final class PutTransaction {
         Map<ChunkId, ExistingRow> known = new TreeMap<>();
         Sql.each(connection, SELECT_ALL,
                 row -> known.put(Columns.id(row, 1), new ExistingRow(Digest.ofBytes(row.getBytes(2)),
-                row.getInt(3), Instants.instant(row, 4), row.getBoolean(5), row.getInt(6))),
+                row.getInt(3), Instants.instant(row, 4), row.getBoolean(5))),
                 Columns.uuids(connection, ids));
         return known;
     }
@@ -230,14 +244,19 @@ final class PutTransaction {
                 && results.get(one.id()).refusal().isEmpty()).toList());
     }
 
-    private void repair(PreparedPut prepared, ExistingRow row) throws SQLException {
-        if (Sql.run(connection, REPAIR, prepared.expiryPartition(), prepared.chunk().digest().bytes(),
-                prepared.chunk().size(), prepared.id().uuid()) == 0) {
+    private void repair(PreparedPut prepared) throws SQLException {
+        Chunk chunk = prepared.chunk();
+        Optional<Repaired> repaired = Sql.first(connection, REPAIR,
+                row -> new Repaired(row.getInt(1), row.getLong(2), row.getInt(3)),
+                chunk.id().uuid(), chunk.digest().bytes(), chunk.size(), prepared.expiryPartition());
+        if (repaired.isEmpty()) {
             return;  // deleted meanwhile; any bytes now belong to another put
         }
-        Sql.run(connection, DELETE_BYTES, prepared.id().uuid());
-        inserter.insertBytes(List.of(prepared));
-        SlotCounter.free(connection, 0, row.size() - prepared.chunk().size());
+        PreparedPut placed = new PreparedPut(prepared.put(), repaired.get().expiryPartition());
+        Sql.run(connection, DELETE_BYTES, chunk.id().uuid());
+        inserter.insertBytes(List.of(placed));
+        SlotCounter.free(connection, repaired.get().oldRoom() - placed.room(),
+                repaired.get().oldSize() - chunk.size());
         LOG.info("A damaged chunk was repaired.");
     }
 }

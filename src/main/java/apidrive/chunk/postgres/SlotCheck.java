@@ -17,21 +17,18 @@ import apidrive.common.sql.Sql;
  */
 public final class SlotCheck implements Check {
     private static final String COUNT = """
-            SELECT counted.used, counted.bytes, kept.chunks, pieces.slots, kept.bytes + pieces.bytes
-              FROM (SELECT COALESCE(sum(used), 0)::bigint AS used, COALESCE(sum(bytes), 0)::bigint AS bytes
+            SELECT counted.room, counted.bytes, kept.chunks, kept.room + pieces.room, kept.bytes + pieces.bytes
+              FROM (SELECT COALESCE(sum(room), 0)::bigint AS room, COALESCE(sum(bytes), 0)::bigint AS bytes
                       FROM apidrive.slot_shard) AS counted
-             CROSS JOIN (SELECT count(*) AS chunks, COALESCE(sum(size), 0)::bigint AS bytes
-                 FROM apidrive.chunk) AS kept
-             CROSS JOIN (SELECT COALESCE(sum(slots), 0) AS slots, COALESCE(sum(size), 0) AS bytes
-                 FROM apidrive.piece_data) AS pieces""";
+             CROSS JOIN (SELECT count(*) AS chunks, COALESCE(sum(size), 0) AS bytes,
+                                COALESCE(sum(apidrive.chunk_room(expiry_partition, size)), 0) AS room
+                           FROM apidrive.chunk) AS kept
+             CROSS JOIN (SELECT COALESCE(sum(apidrive.room(size)), 0) AS room, COALESCE(sum(size), 0) AS bytes
+                           FROM apidrive.piece_data) AS pieces""";
 
-    private record Count(long used, long usedBytes, long chunks, long pieceSlots, long bytes) {
-        private long slots() {
-            return chunks + pieceSlots;
-        }
-
+    private record Count(long countedRoom, long countedBytes, long chunks, long room, long bytes) {
         private boolean isEqual() {
-            return used == slots() && usedBytes == bytes;
+            return countedRoom == room && countedBytes == bytes;
         }
     }
 
@@ -46,9 +43,8 @@ public final class SlotCheck implements Check {
         Count count = database.autocommit(SlotCheck::count);
         List<Finding> findings = count.isEqual() ? List.of()
                 : List.of(new Finding(Finding.Kind.SLOT_COUNT_MISMATCH, "slots",
-                count.used() + " slots with " + count.usedBytes() + " bytes are counted, " + count.chunks()
-                + " chunks" + (count.pieceSlots() == 0 ? "" : " and " + count.pieceSlots() + " slots of pieces")
-                + " with " + count.bytes() + " bytes are kept", Optional.of(this::repair)));
+                count.countedBytes() + " bytes in room for " + count.countedRoom() + " are counted, but chunks and "
+                + "pieces have " + count.bytes() + " bytes in room for " + count.room(), Optional.of(this::repair)));
         return new Page(count.chunks(), findings, Optional.empty());
     }
 
@@ -56,7 +52,7 @@ public final class SlotCheck implements Check {
         database.run(connection -> {
             SlotCounter.lockExclusively(connection);
             Count count = count(connection);
-            SlotCounter.free(connection, count.used() - count.slots(), count.usedBytes() - count.bytes());
+            SlotCounter.free(connection, count.countedRoom() - count.room(), count.countedBytes() - count.bytes());
         });
     }
 

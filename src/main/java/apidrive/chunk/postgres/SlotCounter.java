@@ -7,11 +7,13 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
 import apidrive.chunk.ChunkStore;
+import apidrive.chunk.Slots;
 import apidrive.common.sql.Sql;
+import apidrive.common.wire.Chunk;
 
 /**
- * Counts used slots, in the transaction that allocates or frees them, and enforces the node's limit. Chunks and
- * pieces share the slots.
+ * Counts the room in use, in the transaction that allocates or frees it, and enforces the node's limit. Chunks and
+ * pieces share the slots. Room is counted in bytes, by the rules of {@link Slots}.
  *
  * <p>The count is split over the rows of {@code slot_shard}. A transaction that adds chunks locks one of these rows
  * before it reads the sum, and holds the lock until it commits. The sum can therefore miss at most {@link #SHARDS}
@@ -20,7 +22,7 @@ import apidrive.common.sql.Sql;
  */
 public final class SlotCounter {
     private static final int SHARDS = 16;  // rows of slot_shard
-    private static final long MARGIN = (long) SHARDS * ChunkStore.MAX_PUT;
+    private static final long MARGIN = (long) SHARDS * ChunkStore.MAX_PUT;  // slots
     /** Key of the advisory lock; any number that no other advisory lock uses. */
     static final long LOCK = 0x61_70_69_64_72_69_76_01L;
 
@@ -29,11 +31,11 @@ public final class SlotCounter {
     private static final String CLAIM_FREE = """
             SELECT shard FROM apidrive.slot_shard ORDER BY shard LIMIT 1 FOR UPDATE SKIP LOCKED""";
     private static final String CLAIM = "SELECT shard FROM apidrive.slot_shard WHERE shard = ? FOR UPDATE";
-    private static final String USED = "SELECT COALESCE(sum(used), 0) FROM apidrive.slot_shard";
+    private static final String USED = "SELECT COALESCE(sum(room), 0) FROM apidrive.slot_shard";
     private static final String ADD =
-            "UPDATE apidrive.slot_shard SET used = used + ?, bytes = bytes + ? WHERE shard = ?";
+            "UPDATE apidrive.slot_shard SET room = room + ?, bytes = bytes + ? WHERE shard = ?";
 
-    /** Permission to add up to {@code room} slots, which are counted in {@code shard}. */
+    /** Permission to add up to {@code room} bytes, which are counted in {@code shard}. */
     record Permit(int shard, long room) {
     }
 
@@ -43,8 +45,8 @@ public final class SlotCounter {
         this.total = total;
     }
 
-    public long total() {
-        return total;
+    public Slots slots(Connection connection) throws SQLException {
+        return new Slots(total, Slots.needed(used(connection)));
     }
 
     /**
@@ -52,48 +54,49 @@ public final class SlotCounter {
      * is the sum that it read afterwards. Closer to the limit, only one transaction at a time may add chunks.
      */
     boolean allowsConcurrentInserts(long used) {
-        return used + MARGIN <= total;
+        return Slots.needed(used) + MARGIN <= total;
     }
 
     /** Waits for every other transaction that adds chunks. Returns the permission to use all free slots. */
     Permit acquireExclusive(Connection connection) throws SQLException {
         lockExclusively(connection);
-        return new Permit(claim(connection), Math.max(0, total - used(connection)));
+        return new Permit(claim(connection), Math.max(0, total * Chunk.MAX_BYTES - used(connection)));
     }
 
-    /** Adds {@code count} slots with {@code bytes} bytes. */
-    void add(Connection connection, Permit permit, long count, long bytes) throws SQLException {
-        change(connection, permit.shard(), count, bytes);
+    /** Adds {@code room} that holds {@code bytes} bytes of data. */
+    void add(Connection connection, Permit permit, long room, long bytes) throws SQLException {
+        change(connection, permit.shard(), room, bytes);
     }
 
     /**
-     * Adds {@code count} slots, at most MAX_PUT, with {@code bytes} bytes. Returns false and adds nothing if fewer are
-     * free. Call it once, as the last step of a transaction, because other transactions may have to wait for its end.
+     * Adds a piece of {@code bytes} bytes, at most MAX_PUT slots. Returns false and adds nothing if it does not fit.
+     * Call it once, as the last step of a transaction, because other transactions may have to wait for its end.
      */
-    public boolean tryAdd(Connection connection, int count, long bytes) throws SQLException {
+    public boolean tryAdd(Connection connection, int bytes) throws SQLException {
+        long room = Slots.room(bytes);
         Savepoint unlocked = connection.setSavepoint();
         Sql.run(connection, LOCK_SHARED, LOCK);
-        change(connection, claim(connection), count, bytes);
+        change(connection, claim(connection), room, bytes);
         if (allowsConcurrentInserts(used(connection))) {
             return true;
         }
         connection.rollback(unlocked);  // two transactions that both upgraded their shared lock would deadlock
         Permit permit = acquireExclusive(connection);
-        if (permit.room() < count) {
+        if (permit.room() < room) {
             return false;
         }
-        add(connection, permit, count, bytes);
+        add(connection, permit, room, bytes);
         return true;
     }
 
-    /** Subtracts {@code count} slots and {@code bytes} bytes. Needs no permit. */
-    public static void free(Connection connection, long count, long bytes) throws SQLException {
-        if (count != 0 || bytes != 0) {
-            change(connection, claim(connection), -count, -bytes);
+    /** Subtracts {@code room}, and {@code bytes} bytes of data. Needs no permit. */
+    public static void free(Connection connection, long room, long bytes) throws SQLException {
+        if (room != 0 || bytes != 0) {
+            change(connection, claim(connection), -room, -bytes);
         }
     }
 
-    public long used(Connection connection) throws SQLException {
+    private static long used(Connection connection) throws SQLException {
         return Sql.first(connection, USED, row -> row.getLong(1)).orElseThrow();
     }
 
@@ -104,8 +107,8 @@ public final class SlotCounter {
                 ThreadLocalRandom.current().nextInt(SHARDS)).orElseThrow();
     }
 
-    private static void change(Connection connection, int shard, long slots, long bytes) throws SQLException {
-        Sql.run(connection, ADD, slots, bytes, shard);
+    private static void change(Connection connection, int shard, long room, long bytes) throws SQLException {
+        Sql.run(connection, ADD, room, bytes, shard);
     }
 
     /** Waits for all other transactions that add chunks, and blocks new ones until this transaction ends. */

@@ -117,7 +117,7 @@ public final class Progress implements Closeable {
         double weight = rate == 0 ? 1 : 1 - Math.exp(-seconds / SMOOTHING_SECONDS);
         rate += weight * (now - rate);
         doneBefore = done;
-        if (total == 0 && done > 0) {  // the total is unknown
+        if (done > total) {  // the total is unknown, or was an estimate
             return label + ": " + unit.apply(done) + ", " + unit.apply(rate) + "/s";
         }
         double fraction = total == 0 ? 1 : Math.min(1, (double) done / total);

@@ -37,7 +37,7 @@ public record NodeConfig(Path data, Serve serve, URI url, String zone, Postgres 
     /**
      * The local chunk store.
      *
-     * @param slots      its capacity in chunks
+     * @param slots      its capacity in slots of 64 KiB
      * @param lifetime   how long a chunk is kept after it was stored or last retrieved
      * @param cacheBytes heap for frequently read chunks
      */

@@ -45,7 +45,7 @@ public enum Setting {
     DATABASE_WAIT("PT30S", "How long `serve` waits for the database when it starts, ISO 8601 duration; in Tomcat "
             + "and Jetty the node waits without limit"),
     POOL("12", "Database connections, 4 to 200"),
-    SLOTS("327680", "Capacity in chunks of at most 64 KiB, 0 to 10^12; the default is 20 GiB"),
+    SLOTS("327680", "Capacity in slots of 64 KiB, 0 to 10^12; the default is 20 GiB"),
     LIFETIME("P30D", "How long an individually stored chunk is kept after it was stored or last "
             + "retrieved, PT1M to P3650D"),
     CACHE_BYTES("64MiB", "Heap for chunks that are read often, 0 to 1 TiB; bytes, or with KiB, MiB, GiB"),

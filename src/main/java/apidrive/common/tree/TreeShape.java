@@ -12,7 +12,8 @@ import apidrive.common.wire.Digest;
  */
 public record TreeShape(int leafBytes, int fanOut) {
     static final int HEADER_BYTES = 32;
-    static final int ROOT_HEADER_BYTES = HEADER_BYTES + ObjectDigests.BYTES;
+    /** The bytes of a root before the digests of its children. */
+    public static final int ROOT_HEADER_BYTES = HEADER_BYTES + ObjectDigests.BYTES;
     /** The shape of every object: a full leaf and a full root each fill one chunk. */
     public static final TreeShape STANDARD = new TreeShape(Chunk.MAX_BYTES,
             (Chunk.MAX_BYTES - ROOT_HEADER_BYTES) / Digest.BYTES);

@@ -13,6 +13,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
+import apidrive.chunk.Slots;
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.common.batch.Bulkhead;
@@ -157,6 +158,14 @@ public final class ObjectWriter {
     /** Returns how many chunks an object of this size has. */
     public static long chunks(long bytes) {
         return bytes > 0 && bytes < Chunk.MAX_BYTES ? 1 : TreeShape.STANDARD.chunks(bytes);
+    }
+
+    /** Returns the most bytes of a node's capacity that an object of this size takes; see {@link Slots#room}. */
+    public static long room(long bytes) {
+        long chunks = chunks(bytes);
+        long others = chunks - bytes / Chunk.MAX_BYTES;  // than full leaves
+        return chunks == 1 ? Slots.room(bytes)
+                : bytes + chunks * Digest.BYTES + others * Slots.room(TreeShape.ROOT_HEADER_BYTES);
     }
 
     private void require(ObjectDigests digests, UploadPreconditions condition) {

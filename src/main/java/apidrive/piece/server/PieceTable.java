@@ -39,19 +39,15 @@ public final class PieceTable {
     private static final int WAITING = 64;  // each waiting put holds up to 1 MiB
 
     private static final String INSERT = """
-            INSERT INTO apidrive.piece_data (directory, key, size, data) VALUES (?, ?, ?, ?)
-            ON CONFLICT DO NOTHING RETURNING slots""";
+            INSERT INTO apidrive.piece_data (directory, key, size, data) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING""";
     private static final String SELECT = "SELECT data FROM apidrive.piece_data WHERE directory = ? AND key = ?";
     private static final String DELETE =
-            "DELETE FROM apidrive.piece_data WHERE directory = ? AND key = ? RETURNING slots, size";
+            "DELETE FROM apidrive.piece_data WHERE directory = ? AND key = ? RETURNING size";
     private static final String FIRST_KEYS =
             "SELECT key FROM apidrive.piece_data WHERE directory = ? ORDER BY key LIMIT ?";
     private static final String NEXT_KEYS =
             "SELECT key FROM apidrive.piece_data WHERE directory = ? AND key > ? ORDER BY key LIMIT ?";
     private static final String COUNT = "SELECT count(*) FROM apidrive.piece_data";
-
-    private record Deleted(int slots, int bytes) {
-    }
 
     private final Database database;
     private final Disk disk;
@@ -84,9 +80,8 @@ public final class PieceTable {
         try {
             withPermit(connection -> {
                 requireRoom();  // only now, because a drain may begin while a call waits
-                Optional<Integer> needed =
-                        Sql.first(connection, INSERT, row -> row.getInt(1), directory, key, data.length, data);
-                if (needed.isPresent() && !slots.tryAdd(connection, needed.get(), data.length)) {
+                boolean isNew = Sql.run(connection, INSERT, directory, key, data.length, data) > 0;
+                if (isNew && !slots.tryAdd(connection, data.length)) {
                     throw STORE_FULL.because("the server has too few free slots");
                 }
                 return null;
@@ -116,13 +111,12 @@ public final class PieceTable {
 
     void delete(UUID directory, UUID key) {
         withPermit(connection -> {
-            Optional<Deleted> deleted =
-                    Sql.first(connection, DELETE, row -> new Deleted(row.getInt(1), row.getInt(2)), directory, key);
-            if (deleted.isPresent()) {
-                SlotCounter.free(connection, deleted.get().slots(), deleted.get().bytes());
+            Optional<Integer> size = Sql.first(connection, DELETE, row -> row.getInt(1), directory, key);
+            if (size.isPresent()) {
+                SlotCounter.free(connection, Slots.room(size.get()), size.get());
             }
-            return deleted;
-        }).ifPresent(deleted -> disk.recordChange(deleted.bytes()));
+            return size;
+        }).ifPresent(disk::recordChange);
     }
 
     /** Returns the next {@link #PAGE} keys in ascending order, or fewer at the end. Empty {@code after}: the first. */
@@ -134,10 +128,10 @@ public final class PieceTable {
 
     /** Counts whole slots, also those of chunks. The capacity is lower if the disk has less room than the slots. */
     StoreUsage usage() {
-        long used = inTransaction(slots::used);
-        long freeSlots = new Slots(slots.total(), used).free();
-        long room = isDiskFull() ? 0 : Math.min(freeSlots * Chunk.MAX_BYTES, disk.room().orElse(Long.MAX_VALUE));
-        return new StoreUsage(Optional.of(used * Chunk.MAX_BYTES + room), used * Chunk.MAX_BYTES);
+        Slots count = inTransaction(slots::slots);
+        long used = count.used() * Chunk.MAX_BYTES;
+        long room = isDiskFull() ? 0 : Math.min(count.free() * Chunk.MAX_BYTES, disk.room().orElse(Long.MAX_VALUE));
+        return new StoreUsage(Optional.of(used + room), used);
     }
 
     private boolean isDiskFull() {

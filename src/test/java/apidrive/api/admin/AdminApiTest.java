@@ -53,7 +53,9 @@ class AdminApiTest {
         assertThat(slots.number("Total")).hasValue(1_000);
         assertThat(days).isNotEmpty();
         assertThat(days.stream().mapToLong(day -> day.number("Chunks").getAsLong()).sum()
-                + node.database().number("SELECT count(*) FROM apidrive.chunk WHERE is_pinned"))
+                + node.database().number("""
+                        SELECT ceil(COALESCE(sum(apidrive.chunk_room(expiry_partition, size)), 0) / 65536.0)
+                          FROM apidrive.chunk WHERE is_pinned"""))
                 .isEqualTo(slots.number("Used").getAsLong());
         assertThat(admin.get("node").document().text("Version")).isPresent();
         assertThat(admin.get("slots").headers().firstValue("Cache-Control")).contains("no-store");

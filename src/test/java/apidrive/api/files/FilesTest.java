@@ -270,12 +270,12 @@ class FilesTest {
 
     @Test
     void a_deleted_file_frees_its_space() {
-        long used = node.database().number("SELECT sum(used) FROM apidrive.slot_shard");
+        long used = node.database().number("SELECT used FROM apidrive_view.slots");
         byte[] data = random(200_000);
         put("freed", data);
         assertThat(web.get(path("freed")).bytes()).isEqualTo(data);
         assertThat(call("DELETE", "freed").status()).isEqualTo(204);
-        Awaitility.await().until(() -> node.database().number("SELECT sum(used) FROM apidrive.slot_shard") <= used);
+        Awaitility.await().until(() -> node.database().number("SELECT used FROM apidrive_view.slots") <= used);
     }
 
     @Test

@@ -13,10 +13,6 @@ import apidrive.common.sql.Sql;
 
 /** Queries the counters and rows in the embedded PostgreSQL of a running node. */
 public final class Counts {
-    /** The difference between the usage counters and the actual rows. */
-    static final String DIFFERENCE = """
-            SELECT abs(used - count(id)) + abs(slots.bytes - COALESCE(sum(size), 0))
-              FROM apidrive_view.slots LEFT JOIN apidrive_view.chunks ON true GROUP BY used, slots.bytes""";
     static final String CHUNKS = "SELECT count(*) FROM apidrive.chunk";
     static final String PINS = "SELECT count(*) FROM apidrive.pin";
     static final String DEFERRED_DELETES = "SELECT deferred_deletes FROM apidrive_view.slots";

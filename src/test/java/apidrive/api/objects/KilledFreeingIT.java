@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import apidrive.app.launch.WarProcess;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
+import apidrive.testing.TestDatabase;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
@@ -49,7 +50,7 @@ class KilledFreeingIT {
             AtomicLong left = new AtomicLong();
             starting.until(() -> {
                 left.set(toBeFreed(counts, pins));
-                return counts.number(Counts.DIFFERENCE) == 0;
+                return counts.number(TestDatabase.SLOT_MISMATCH) == 0;
             });
             assertThat(left).as("killed while freeing").hasPositiveValue();
             starting.until(() -> toBeFreed(counts, pins) < left.get());
@@ -62,7 +63,7 @@ class KilledFreeingIT {
                 assertThat(counts.number(Counts.CHUNKS)).isEqualTo(pins);
                 assertThat(counts.number(Counts.DEFERRED_DELETES)).isZero();
             });
-            assertThat(counts.number(Counts.DIFFERENCE)).isZero();
+            assertThat(counts.number(TestDatabase.SLOT_MISMATCH)).isZero();
             assertThat(counts.number(Counts.STRAY)).isZero();
             try (InputStream got = url.resolve(kept).toURL().openStream()) {
                 assertThat(Arrays.equals(got.readAllBytes(), GeneratedBytes.bytes(0, KEPT))).isTrue();

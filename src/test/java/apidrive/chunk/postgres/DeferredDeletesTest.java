@@ -39,10 +39,7 @@ class DeferredDeletesTest {
     private static final Chunk C = chunk("c");
     private static final String BYTES = "SELECT count(*) FROM apidrive.chunk_data";
     private static final String DEFERRED = "SELECT count(*) FROM apidrive.deferred_delete";
-    private static final String MISMATCHES = """
-            SELECT (SELECT abs(sum(used) - (SELECT count(*) FROM apidrive.chunk)) FROM apidrive.slot_shard)
-                 + (SELECT abs(sum(bytes) - (SELECT COALESCE(sum(size), 0) FROM apidrive.chunk))
-                    FROM apidrive.slot_shard)
+    private static final String MISMATCHES = "SELECT (" + TestDatabase.SLOT_MISMATCH + ")" + """
                  + (SELECT count(*) FROM apidrive.deferred_delete
                     WHERE EXISTS (SELECT FROM apidrive.chunk WHERE chunk.id = deferred_delete.id))
                  + (SELECT count(*) FROM apidrive.chunk_data

@@ -65,7 +65,8 @@ class LongRetentionTest {
             assertThat(tenant.number("SELECT count(*) FROM apidrive.chunk JOIN apidrive.chunk_data USING (id, "
                     + "expiry_partition) WHERE is_pinned"))
                     .isEqualTo(OBJECTS);
-            assertThat(store.slots().used()).as("single chunks of the last month")
+            assertThat(tenant.number(TestDatabase.SLOT_MISMATCH)).isZero();
+            assertThat(tenant.number("SELECT count(*) FROM apidrive.chunk")).as("single chunks of the last month")
                     .isBetween(OBJECTS + 30L / STEP - 1, OBJECTS + 30L / STEP + 3);
             Random random = new Random(3);
             for (int i = 0; i < 1_000; i++) {

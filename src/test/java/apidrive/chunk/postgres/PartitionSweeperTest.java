@@ -379,7 +379,7 @@ class PartitionSweeperTest {
     }
 
     private void assertCountersEqualSums() {
-        assertThat(database.number("SELECT sum(used) FROM apidrive.slot_shard"))
+        assertThat(database.number("SELECT used FROM apidrive_view.slots"))
                 .isEqualTo(database.number("SELECT count(*) FROM apidrive.chunk"));
     }
 }

@@ -58,10 +58,7 @@ class PinsTest {
     private static final Chunk C = chunk("c");
     private static final int PAGE = 100;
     /** Returns 0 if the slot counters and each chunk's pin flag and checksum are correct. */
-    private static final String WRONG = """
-            SELECT (SELECT abs(sum(used) - (SELECT count(*) FROM apidrive.chunk)) FROM apidrive.slot_shard)
-                 + (SELECT abs(sum(bytes) - (SELECT COALESCE(sum(size), 0) FROM apidrive.chunk))
-                    FROM apidrive.slot_shard)
+    private static final String WRONG = "SELECT (" + TestDatabase.SLOT_MISMATCH + ")" + """
                  + (SELECT count(*) FROM apidrive.chunk CROSS JOIN LATERAL (
                         SELECT count(*) > 0 AS has_pins,
                                COALESCE(bit_xor(('x' || right(replace(pin::text, '-', ''), 16))::bit(64)::bigint),
@@ -265,7 +262,7 @@ class PinsTest {
     void damaged_bytes_are_repaired_and_keep_their_pins() {
         store.put(List.of(pinned(A, ONE)), MONTH.from(NOON));
         tenant.execute("UPDATE apidrive.chunk SET damaged_at = now(), size = 7");
-        tenant.execute("UPDATE apidrive.slot_shard SET bytes = bytes + 6 WHERE shard = 0");
+        tenant.execute("UPDATE apidrive.slot_shard SET room = room + 6, bytes = bytes + 6 WHERE shard = 0");
         store.put(List.of(pinned(A, OTHER)), MONTH.from(NOON));
 
         assertThat(inventory.pins(List.of(A.id()), FIRST, PAGE)).containsEntry(A.id(), Set.of(ONE, OTHER));

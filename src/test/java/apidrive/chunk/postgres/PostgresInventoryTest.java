@@ -72,7 +72,7 @@ class PostgresInventoryTest extends InventoryContract {
         assertThat(inventory().release(inventory().find(ids, NOON))).isEqualTo(5);
         assertThat(new DeferredDeletes(new Database(database.runner())).delete(5)).isEqualTo(5);
         assertThat(database.number("SELECT count(*) FROM apidrive.chunk_data")).isZero();
-        assertThat(database.number("SELECT sum(used) FROM apidrive.slot_shard")).isZero();
+        assertThat(database.number("SELECT used FROM apidrive_view.slots")).isZero();
     }
 
     @Test

@@ -11,7 +11,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -21,7 +23,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import apidrive.chunk.ChunkStoreContract;
+import apidrive.chunk.Put;
 import apidrive.chunk.PutResult;
+import apidrive.chunk.Releases;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
@@ -30,18 +34,18 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two WARs store, renew and sweep on one database while weeks pass. No leased chunk is lost, and in every snapshot the
- * slot count equals the number of chunks.
+ * Two WARs store, pin, release, renew and sweep on one database while weeks pass. No leased chunk is lost, and in
+ * every snapshot the count equals the room of the chunks.
  */
 class SlotCountIT {
-    private static final int SLOTS = 1_300;  // so few that some writes hit the limit
+    private static final int SLOTS = 1_200;  // so few that some writes hit the limit
     private static final int CHUNKS = 1_600;
+    private static final int PINS = 30;  // at a time
     private static final int DAYS = 50;
-    private static final String DIFFERENCE = """
-            SELECT (SELECT sum(used) FROM apidrive.slot_shard) - (SELECT count(*) FROM apidrive.chunk)""";
 
     private final TestDatabase database = TestDatabase.migrated();
     private final AtomicInteger day = new AtomicInteger();
+    private final AtomicInteger pins = new AtomicInteger();
     private final Map<ChunkId, Instant> promised = new ConcurrentHashMap<>();
 
     @AfterEach
@@ -63,9 +67,12 @@ class SlotCountIT {
         for (PostgresChunkStore war : wars) {
             running.add(executor.submit(whileDaysPass(() -> war.sweep(now()))));
         }
+        Random ofPins = new Random(6);
+        running.add(executor.submit(whileDaysPass(() -> pinAndRelease(wars.get(0), ofPins))));
         AtomicInteger checks = new AtomicInteger();
         running.add(executor.submit(whileDaysPass(() -> {
-            assertThat(database.number(DIFFERENCE)).isZero();
+            assertThat(database.number(TestDatabase.SLOT_MISMATCH)).isZero();
+            assertThat(wars.get(1).slots().used()).isLessThanOrEqualTo(SLOTS);
             return checks.incrementAndGet();
         })));
         for (; day.get() < DAYS; day.incrementAndGet()) {
@@ -78,7 +85,7 @@ class SlotCountIT {
         }
         executor.shutdown();
         while (wars.get(0).sweep(now())) {
-            assertThat(database.number(DIFFERENCE)).isZero();
+            assertThat(database.number(TestDatabase.SLOT_MISMATCH)).isZero();
         }
 
         assertThat(checks).hasPositiveValue();
@@ -105,6 +112,14 @@ class SlotCountIT {
                 .mapToObj(i -> chunk("chunk " + random.nextInt(CHUNKS)).id()).toList();
         war.renew(others, MONTH.from(now), false).forEach(this::promise);
         return results.size();
+    }
+
+    /** Stores a few of the chunks with a new pin, and releases the pin that is {@link #PINS} older. */
+    private Releases.Freed pinAndRelease(PostgresChunkStore war, Random random) {
+        int number = pins.incrementAndGet();
+        war.put(random.ints(12, 0, CHUNKS).mapToObj(i -> Put.pinned(chunk("chunk " + i), 3, List.of(),
+                new UUID(1, number), Optional.empty())).toList(), MONTH.from(now()));
+        return new PostgresReleases(new Database(database.runner())).free(new UUID(1, number - PINS), CHUNKS, now());
     }
 
     private void promise(ChunkId id, Instant until) {

@@ -59,7 +59,7 @@ class SlotCounterTest {
         chunks.createPartitionsAhead(NOON);
         AtomicInteger accepted = new AtomicInteger();
         List<Callable<Void>> writers = IntStream.range(0, 120).<Callable<Void>>mapToObj(number -> () -> {
-            if (runner.inTransaction(connection -> new SlotCounter(slots).tryAdd(connection, 16, 0))) {
+            if (runner.inTransaction(connection -> new SlotCounter(slots).tryAdd(connection, 1 << 20))) {
                 accepted.addAndGet(16);
             }
             List<Put> puts = List.of(Put.leased(chunk("chunk " + number), 3, List.of()));
@@ -114,7 +114,7 @@ class SlotCounterTest {
                             .mapToObj(number -> Put.leased(chunk("chunk " + number), 3, List.of())).toList(),
                             MONTH.from(NOON));
                     accepted.addAndGet((int) results.stream().filter(result -> result.refusal().isEmpty()).count());
-                    assertThat(database.number("SELECT sum(used) FROM apidrive.slot_shard"))
+                    assertThat(database.number("SELECT used FROM apidrive_view.slots"))
                             .isLessThanOrEqualTo(slots);
                 }
                 return null;
@@ -126,7 +126,7 @@ class SlotCounterTest {
         }
         executor.shutdown();
         assertThat(database.number("SELECT count(*) FROM apidrive.chunk")).isEqualTo(accepted.get());
-        assertThat(database.number("SELECT sum(used) FROM apidrive.slot_shard")).isEqualTo(accepted.get());
+        assertThat(database.number("SELECT used FROM apidrive_view.slots")).isEqualTo(accepted.get());
         return accepted.get();
     }
 

@@ -55,7 +55,7 @@ class LocalStoreTest extends ByteStoreContract {
         try {
             assertThat(new SlotCheck(new Database(database.runner())).check("").findings()).isEmpty();
         } finally {
-            database.execute("DELETE FROM apidrive.piece_data; UPDATE apidrive.slot_shard SET used = 0, bytes = 0");
+            database.execute("DELETE FROM apidrive.piece_data; UPDATE apidrive.slot_shard SET room = 0, bytes = 0");
         }
     }
 
@@ -72,17 +72,19 @@ class LocalStoreTest extends ByteStoreContract {
     }
 
     @Test
-    void a_piece_uses_one_slot_for_each_64_kib() {
+    void a_piece_counts_by_its_size_and_its_rows() {
         ByteStore store = store(20);
         UUID large = UUID.randomUUID();
         store.put(large, bytes(MAX_BYTES));
         store.put(UUID.randomUUID(), bytes(Chunk.MAX_BYTES + 1));
+        store.put(UUID.randomUUID(), bytes(1));
+        assertThat(usedSlots()).isEqualTo(18);
 
-        assertRefused(STORE_FULL, () -> store.put(UUID.randomUUID(), bytes(2 * Chunk.MAX_BYTES + 1)));
+        assertRefused(STORE_FULL, () -> store.put(UUID.randomUUID(), bytes(3 * Chunk.MAX_BYTES - 5_000)));
         store.put(UUID.randomUUID(), bytes(2 * Chunk.MAX_BYTES));
         store.put(large, bytes(MAX_BYTES));  // a repeated put needs no slot
         assertThat(usedSlots()).isEqualTo(20);
-        assertThat(keys(store)).hasSize(3);
+        assertThat(keys(store)).hasSize(4);
 
         store.delete(large);
         assertThat(store.usage())
@@ -92,7 +94,7 @@ class LocalStoreTest extends ByteStoreContract {
     @Test
     void concurrent_wars_use_the_last_slot_and_no_more() {
         List<CompletableFuture<Boolean>> puts = IntStream.range(0, 12).mapToObj(number ->
-                CompletableFuture.runAsync(() -> store(10).put(UUID.randomUUID(), bytes(Chunk.MAX_BYTES + 1)),
+                CompletableFuture.runAsync(() -> store(10).put(UUID.randomUUID(), bytes(2 * Chunk.MAX_BYTES)),
                         task -> new Thread(task).start()).handle((done, failure) -> failure == null)).toList();
 
         assertThat(puts.stream().filter(CompletableFuture::join)).hasSize(5);
@@ -153,7 +155,8 @@ class LocalStoreTest extends ByteStoreContract {
         database.execute("""
                 INSERT INTO apidrive.piece_data (directory, key, size, data)
                 SELECT '%s', gen_random_uuid(), 1, 'x' FROM generate_series(1, 2001);
-                UPDATE apidrive.slot_shard SET used = 2001, bytes = 2001 WHERE shard = 0""".formatted(directory));
+                UPDATE apidrive.slot_shard SET room = 2001 * apidrive.room(1), bytes = 2001 WHERE shard = 0"""
+                .formatted(directory));
         List<List<UUID>> pages = new ArrayList<>();
 
         store().list(pages::add);
@@ -165,7 +168,7 @@ class LocalStoreTest extends ByteStoreContract {
     @Test
     void fsck_repairs_a_slot_count_that_omits_a_piece() {
         store().put(UUID.randomUUID(), bytes(3 * Chunk.MAX_BYTES));
-        database.execute("UPDATE apidrive.slot_shard SET used = 0, bytes = 0");
+        database.execute("UPDATE apidrive.slot_shard SET room = 0, bytes = 0");
 
         new SlotCheck(new Database(database.runner())).check("").findings().get(0).repair().orElseThrow().run();
 
