@@ -255,6 +255,9 @@ public final class Node implements AutoCloseable {
         if (context.directory().isFullNode()) {
             checks.put("Directory", () -> context.directory().connection().state() == DirectoryState.UP
                     && policy.policies().isKnown());
+        } else {  // a network of storage nodes has only the setting
+            checks.put("Policy", () -> policy.policies().isKnown()
+                    || context.config().access().publicAccess().isPresent());
         }
         return new Readiness(checks);
     }

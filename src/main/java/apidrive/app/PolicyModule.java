@@ -26,7 +26,7 @@ final class PolicyModule {
         this.network = network;
         this.connection = context.directory().connection();
         this.policies = new Policies(context.database(), network.view().self(), context.config(),
-                NodeKeys.startsDrive(context.config()));
+                NodeKeys.startsDrive(context.config()) && context.directory().isFullNode());
         this.stored = new DirectoryPolicy(context.directoryDatabase(), policies, network.view());
     }
 

@@ -128,17 +128,25 @@ class PolicyIT {
     }
 
     @Test
-    void a_joining_node_is_closed_until_it_knows_the_policy() {
+    void a_joining_node_is_closed_and_not_ready_until_it_knows_the_policy() {
         Map<String, String> settings = new HashMap<>(CLOSED);
         settings.putAll(Map.of("join", "http://127.0.0.1:" + Ports.next(), "master-key-file", missingKey()));
-        try (TestDatabase disk = TestDatabase.withPartitions().withoutDirectory();
-                TestNode storage = TestNode.start(disk, settings)) {
-            assertThat(canRead(storage)).isFalse();
+        try (TestDatabase disk = TestDatabase.withPartitions().withoutDirectory()) {
+            for (String join : List.of(settings.get("join"), "")) {  // a restart without the setting opens nothing
+                settings.put("join", join);
+                try (TestNode storage = TestNode.start(disk, settings)) {
+                    assertThat(canRead(storage)).isFalse();
+                    assertThat(TestClient.of(storage).get("/health/ready").is(503).text())
+                            .contains("\"Policy\":\"down\"");
+                }
+            }
         }
+        settings.put("join", "http://127.0.0.1:" + Ports.next());
         settings.put("public-access", "write");
         try (TestDatabase disk = TestDatabase.withPartitions().withoutDirectory();
                 TestNode storage = TestNode.start(disk, settings)) {
             TestClient.of(storage).put(CHUNK, "a network of storage nodes needs no policy").is(200);
+            TestClient.of(storage).get("/health/ready").is(200);
         }
     }
 
