@@ -44,6 +44,11 @@ public final class DirectoryPolicy {
         return policies.current();
     }
 
+    /** Whether this node knows that the drive has an account. */
+    public boolean isClaimed() {
+        return policies.current().isClaimed();
+    }
+
     /** Returns the settings that administrators cannot overrule: those of the nodes that are up. */
     public List<PolicySetting> fixedSettings() {
         return directory.autocommit(PolicyRows::read).settings().stream().filter(this::isFixed).toList();

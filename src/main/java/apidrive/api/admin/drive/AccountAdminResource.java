@@ -69,8 +69,9 @@ public final class AccountAdminResource {
         Accounts.Draft draft = new Accounts.Draft(fields.required("Name"), fields.text("DisplayName"),
                 fields.flag("IsGroup").orElse(false), fields.flag("IsAdministrator").orElse(false), Optional.empty());
         Audit.Actor actor = AccessFilter.actor(request);
-        Account account = policy.change(PolicyResource.changes(fields.object("Policy").orElseGet(Document::new)),
-                actor, connection -> Accounts.create(connection, draft, actor));
+        Document changes = PolicyResource.changes(fields.object("Policy").orElseGet(Document::new));
+        Account account = policy.isClaimed() && changes.members().isEmpty() ? accounts.create(draft, actor)
+                : policy.change(changes, actor, connection -> Accounts.create(connection, draft, actor));
         return account.isGroup() ? new Document().with("Name", account.name()).with("Url", null).with("EndsAt", null)
                 : passwordLink(account.name(), false, request);
     }
