@@ -254,6 +254,18 @@ class DirectoryTest {
     }
 
     @Test
+    void restores_to_the_old_path_after_the_folder_above_got_a_longer_name() {
+        put("a/b/" + LONG.substring(1) + "123", "x");
+        trash.add(file("a/b/"), CALLER, Precondition.NONE);
+        move("a/", "longer/");
+
+        trash.restore("public", trash.items("public", CALLER, 0, PageLimit.STREAMED).items().get(0).number(), CALLER);
+
+        assertThat(files()).containsKey("a/b/" + LONG.substring(1) + "123").doesNotContainKey("longer/b/");
+        assertThat(outcome(() -> move("a/b/", "longer/b/"))).isEqualTo("MALFORMED");
+    }
+
+    @Test
     void a_longer_name_for_a_folder_reads_none_of_its_files() {
         put("a/b/file", "x");
         database.execute("""

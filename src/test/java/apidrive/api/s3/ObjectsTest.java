@@ -6,6 +6,7 @@ import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.createLink;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -300,6 +301,17 @@ class ObjectsTest {
 
         assertThat(versions()).containsExactly("null", kept);
         assertThat(contents()).isEqualTo(contentsBefore + 2);
+    }
+
+    @Test
+    void reads_the_longest_path_and_refuses_a_longer_key() {
+        String key = ("x".repeat(999) + "/").repeat(4) + "y".repeat(4_096 - 4_001 - bucket.length());
+        alice.put(folder + key, "long").is(201);
+
+        assertThat(get(key)).isEqualTo("long");
+        assertThat(List.<Runnable>of(() -> get(key + "y"), () -> put(key + "y", ""), () -> s3.copyObject(r -> r
+                .sourceBucket(bucket).sourceKey(key).destinationBucket(bucket).destinationKey(key + "y"))))
+                .allSatisfy(call -> assertThatThrownBy(call::run).hasMessageContaining("Status Code: 400"));
     }
 
     @Test

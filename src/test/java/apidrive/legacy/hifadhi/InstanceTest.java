@@ -57,7 +57,7 @@ class InstanceTest {
         assertThat(instance.get("stream/Kalahari@%C3%A4%201+1;@%25&.txt")).isEqualTo("200 ");
         assertThat(instance.call("GET", "information")).contains("\\u00e4 1+1");
         assertThat(instance.get("stream/Kalahari@%3Cscript%3E")).startsWith("404 ").doesNotContain("<");
-        for (String name : List.of("../../x", "sub/x", "..", "", "a\\b", "a\nb", "x".repeat(256))) {
+        for (String name : List.of("../../x", "sub/x", "..", "", "a\\b", "a\nb", "x".repeat(256), "x".repeat(4_097))) {
             assertThat(instance.store("x", "filename=" + name)).isEqualTo("400 Invalid filename");
         }
     }
