@@ -13,6 +13,9 @@ CREATE TABLE directory.account (
     CHECK (NOT is_group OR NOT (is_administrator OR is_disabled))
 );
 
+-- Finds the recent resets, after which running downloads check their rights again.
+CREATE INDEX account_by_reset ON directory.account (reset_at) WHERE reset_at IS NOT NULL;
+
 COMMENT ON TABLE directory.account IS 'One row per account of a person, and per group';
 COMMENT ON COLUMN directory.account.account IS 'Random id; a new account with a deleted one''s name has another id';
 COMMENT ON COLUMN directory.account.name IS 'Name for signing in, and name of the space';

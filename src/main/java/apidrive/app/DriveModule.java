@@ -91,7 +91,8 @@ final class DriveModule implements AutoCloseable {
         this.listing = new Listing(database);
         this.drives = new Drives(new Services(directory, listing, new Trash(directory, database), chunks,
                 objects.writer(), objects.pinner(), objects.reader(), pieces.reader(), objects.downloadLimit(),
-                new StagedObjects(directory, database), objects.owners()), traffic.rateLimit());
+                new StagedObjects(directory, database), objects.owners(), context.directory().connection()::isUp),
+                traffic.rateLimit());
 
         Shares shares = access.shares(directory, database);
         FileRoutes.Parts files = new FileRoutes.Parts(drives, listing, responder, access.authenticator(),

@@ -2,6 +2,7 @@ package apidrive.directory;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,6 +23,10 @@ public final class Listing {
               FROM directory.version JOIN directory.content USING (space, content)
              WHERE space = ? AND entry = ? AND version < ? AND %s
              ORDER BY version DESC LIMIT ?""".formatted(FileRows.LISTED_COLUMNS, VisibleHistory.HAS_VERSION);
+
+    /** {@code reset_at} is the start of a transaction, which may have committed minutes later. */
+    private static final String ANY_RESET = """
+            SELECT FROM directory.account WHERE reset_at > now() - ?::interval - interval '10 minutes' LIMIT 1""";
 
     /** A version without metadata, and the name of the account that wrote it. Anonymous callers get no name. */
     public record Authored(FileVersion version, Optional<String> author) {
@@ -64,6 +69,12 @@ public final class Listing {
     /** Returns the caller's rights to a file or folder that the caller may see. */
     public Rights rights(FilePath path, Caller caller) {
         return database.inSnapshot(connection -> PathLookup.require(connection, path, caller)).rights();
+    }
+
+    /** Whether any account was reset within this time, and the caller may no longer read at this path. */
+    public boolean isLostAfterReset(FilePath file, Caller caller, Duration within) {
+        return database.first(ANY_RESET, row -> true, within.toString()).isPresent() && !database.inSnapshot(
+                connection -> PathLookup.find(connection, file, caller)).rights().has(Right.READ);
     }
 
     /** Returns the name of the account that wrote a version of a file. Anonymous callers get none. */

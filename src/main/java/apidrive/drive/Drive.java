@@ -124,7 +124,12 @@ public final class Drive {
     /** Opens a version of a file; the current one if {@code version} is empty. */
     public OpenFile open(FilePath path, Optional<Integer> version) {
         FileVersion found = services.listing().open(path, caller, version);
-        return new OpenFile(found, open(found));
+        return new OpenFile(found, open(path, found));
+    }
+
+    /** Opens a version that the directory has returned for this path. A reset that takes the right ends the read. */
+    public OpenObject open(FilePath path, FileVersion version) {
+        return path.isPublic() ? open(version) : open(version).withCheck(new DownloadCheck(services, path, caller));
     }
 
     /** Opens the bytes of a version that the directory has returned for reading. */

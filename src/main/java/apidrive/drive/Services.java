@@ -1,5 +1,7 @@
 package apidrive.drive;
 
+import java.util.function.BooleanSupplier;
+
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.wire.ChunkId;
@@ -23,7 +25,7 @@ import apidrive.piece.PieceReader;
 /** The layers below a {@link Drive}, which all callers share. {@code downloadLimit} limits concurrent downloads. */
 public record Services(Directory directory, Listing listing, Trash trash, ReplicatedChunks chunks, ObjectWriter writer,
         ObjectPinner pinner, ObjectReader reader, PieceReader pieces, Bulkhead downloadLimit, StagedObjects staged,
-        OwnerLimits owners) {
+        OwnerLimits owners, BooleanSupplier isDirectoryUp) {
     Destination<WrittenVersion> file(FilePath path, Caller caller, Precondition condition) {
         return new Destination<>(path.space(), () -> directory.requirePut(path, caller, condition),
                 draft -> directory.put(path, caller, condition, draft));

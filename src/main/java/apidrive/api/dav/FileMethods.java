@@ -43,7 +43,7 @@ record FileMethods(Directory directory, ObjectResponder responder) {
             return Answer.of(200).body("text/plain" + Answer.CHARSET, FOLDER_TEXT.getBytes(UTF_8));
         }
         FileVersion file = found.orElseThrow(() -> FILE_NOT_FOUND.because("there is no file '" + path + "'"));
-        return responder.of(request.drive().open(file), EntityTags.of(file), file.object().label(),
+        return responder.of(request.drive().open(path, file), EntityTags.of(file), file.object().label(),
                 file.modifiedAt(), Map.of(), request.http());
     }
 

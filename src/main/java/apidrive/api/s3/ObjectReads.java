@@ -72,8 +72,8 @@ final class ObjectReads implements AutoCloseable {
                     .orElseThrow(() -> new S3ProxyException(S3ErrorCode.INVALID_RANGE));
             response.contentLength(span.length()).contentRange(span.of(version.size()));
         }
-        return new ResponseInputStream<>(response.build(),
-                span.length() == 0 ? InputStream.nullInputStream() : open(version.file().orElseThrow(), span),
+        return new ResponseInputStream<>(response.build(), span.length() == 0 ? InputStream.nullInputStream()
+                : open(call.key(get.bucket(), get.key()), version.file().orElseThrow(), span),
                 Duration.ZERO);  // with a timeout, the SDK starts a thread that outlives the web application
     }
 
@@ -92,9 +92,9 @@ final class ObjectReads implements AutoCloseable {
     }
 
     /** Waits for the first bytes, so that a failure to read them is still answered with an error. */
-    private InputStream open(FileVersion file, ByteRanges.Span span) {
+    private InputStream open(ObjectKey key, FileVersion file, ByteRanges.Span span) {
         onClose.add(storage.responder().permit()::close);
-        RangeReader bytes = call.drive().open(file).openRange(span.first(), span.last() + 1);
+        RangeReader bytes = call.drive().open(key.path(), file).openRange(span.first(), span.last() + 1);
         onClose.add(bytes::close);
         return bytes.await().stream();
     }

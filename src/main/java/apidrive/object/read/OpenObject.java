@@ -36,6 +36,17 @@ public final class OpenObject {
                 : openRange(from, to), tree);
     }
 
+    /** Returns a view that runs {@code check} before it returns each block. An exception from it ends the read. */
+    public OpenObject withCheck(Runnable check) {
+        return new OpenObject(object, (from, to) -> {
+            RangeReader range = openRange(from, to);
+            return range.decodedAs(() -> {
+                check.run();
+                return range.next();
+            });
+        }, tree);
+    }
+
     /** Reads this encrypted object once, to compute the hashes of its plain bytes. */
     public OpenObject decryptAndHash(ContentKey key, Consumer<byte[]> observer) {
         ObjectHasher hash = new ObjectHasher();

@@ -1,0 +1,210 @@
+package apidrive.api.accounts;
+
+import static apidrive.legacy.cloudstrype.CloudstrypeRequests.expect;
+import static apidrive.legacy.cloudstrype.CloudstrypeRequests.postParts;
+import static apidrive.legacy.cloudstrype.CloudstrypeRequests.sendForm;
+import static apidrive.testing.TestAccounts.PASSWORD;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.credential;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestAccounts.tokenOf;
+import static apidrive.testing.TestFiles.FILES;
+import static apidrive.testing.TestFiles.createLink;
+import static apidrive.testing.TestFiles.share;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URLEncoder;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+
+import apidrive.api.s3.TestS3;
+import apidrive.app.TestNode;
+import apidrive.cluster.membership.member.NodeKey;
+import apidrive.common.config.JoinToken;
+import apidrive.directory.key.JoinRequest;
+import apidrive.testing.TestClient;
+import apidrive.testing.TestDesktop;
+import com.google.common.hash.Hashing;
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.jwk.ECKey;
+import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** What an intruder has begun or signed in any protocol must not work after a reset. */
+class ResetProtocolsTest {
+    private static final String SHARD_KEY = "the key of the shard";
+    private static final int LARGE = 16 << 20;  // more than the buffers of a connection hold
+
+    private static TestNode node;
+    private static TestClient admin;
+    private static TestClient stranger;
+    private static TestClient mallory;
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.startWithMovableClock(TestDesktop.nodeSettings(Map.of("hifadhi-shard-key", SHARD_KEY,
+                "network-key-file", TestNode.NETWORK_KEY_FILE.toString())));
+        admin = administrator(node);
+        stranger = TestClient.of(node);
+        mallory = invite(admin, "mallory");
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    /** Each way is prepared twice, because some work only once: one shows that it works without the reset. */
+    @Test
+    void nothing_that_was_prepared_with_the_account_works() {
+        try (TestS3 s3 = TestS3.on(node, "ada")) {
+            admin.ok("PUT", "/api/admin/accounts/ada", "IsAdministrator", true);
+            s3.person().put(FILES + "ada/box/a", "secret").is(201);
+            Map<String, IntSupplier> later = new LinkedHashMap<>();
+            ways(s3).forEach((name, way) -> {
+                assertThat(way.get().getAsInt()).as(name).isBetween(200, 204);
+                later.put(name, way.get());
+            });
+            s3.person().ok("POST", "/api/drive/storage/members", "Name", "desktop");
+
+            reset("ada");
+
+            later.forEach((name, attempt) -> assertThat(attempt.getAsInt()).as(name).isIn(400, 401, 403, 404));
+            assertThat(admin.read("/api/drive/storage/spaces/ada")).contains("\"suspended\"");
+        }
+    }
+
+    @Test
+    void running_downloads_end_and_those_of_other_people_go_on() throws IOException {
+        try (TestS3 s3 = TestS3.on(node, "bea")) {
+            TestClient thief = s3.person();
+            thief.put(FILES + "bea/box/a", new byte[LARGE]).is(201);
+            share(thief, "bea/box/", "With", "mallory");
+            String token = "Authorization: Bearer " + credential(thief, "token") + "\r\n";
+            Map<String, Socket> stolen = Map.of("native", begin(FILES + "bea/box/a", token),
+                    "zip", begin(FILES + "bea/box/?zip", token), "WebDAV", begin("/dav/bea/box/a", token),
+                    "S3", begin(presign(s3, "GET", "/box/a"), ""), "link", begin(createLink(thief, "bea/box/a"), ""),
+                    "share", begin(FILES + "bea/box/a", "Authorization: Bearer " + credential(mallory, "token")
+                            + "\r\n"));
+            Socket honest = begin(createLink(admin, "bea/box/a"), "");
+
+            reset("bea");
+            node.advanceClock(Duration.ofSeconds(2));
+
+            for (Map.Entry<String, Socket> download : stolen.entrySet()) {
+                assertThat(finish(download.getValue())).as(download.getKey()).isLessThan(LARGE);
+            }
+            assertThat(finish(honest)).isGreaterThan(LARGE);
+        }
+    }
+
+    /** For each way, a step that prepares a request; the request returns its status. */
+    private static Map<String, Supplier<IntSupplier>> ways(TestS3 s3) {
+        TestClient thief = s3.person();
+        String hifadhi = postParts(stranger.with("SHARD-KEY", SHARD_KEY), "/api/v1/store", "filename=a",
+                "mode=private", "secret".getBytes(UTF_8)).is(200).text();
+        String app = expect(mallory, 201, "POST /oauth2/applications/", "name", "App", "client_type", "public",
+                "redirect_uris", "https://app.example/").get("client_id");
+        String verifier = "v".repeat(43);
+        String challenge = Base64.getUrlEncoder().withoutPadding()
+                .encodeToString(Hashing.sha256().hashString(verifier, UTF_8).asBytes());
+        String policy = Base64.getEncoder().encodeToString("""
+                {"expiration": "%s", "conditions": [{"bucket": "box"}, {"key": "b"}]}"""
+                .formatted(Instant.now().plus(Duration.ofHours(1))).getBytes(UTF_8));
+        return Map.of("presigned URL", way(() -> presign(s3, "GET", "/box/a"), url -> stranger.status("GET", url)),
+                "POST form", way(() -> sign(s3, policy), signature -> postParts(stranger, "/s3/box", "key=b",
+                        "AWSAccessKeyId=" + s3.key().accessKeyId(), "policy=" + policy, "signature=" + signature,
+                        new byte[1]).status()),
+                "multipart upload", way(() -> presign(s3, "PUT", "/box/c?partNumber=1&uploadId=" + s3.client()
+                        .createMultipartUpload(request -> request.bucket("box").key("c")).uploadId()),
+                        url -> stranger.write(url, "part")),
+                "tus upload", way(() -> thief.with("Tus-Resumable", "1.0.0", "Upload-Length", "1")
+                        .post("/api/drive/upload").header("Location"), url -> stranger.call("PATCH", url, new byte[1],
+                        "Tus-Resumable", "1.0.0", "Upload-Offset", "0", "Content-Type",
+                        "application/offset+octet-stream").status()),
+                "Hifadhi grant", way(() -> share(thief, "hifadhi/" + hifadhi.replace('@', '/'), "Kind", "address",
+                        "With", "127.0.0.1"), any -> stranger.status("GET", "/api/v1/download/" + hifadhi)),
+                "zip selection", way(() -> createLink(thief, "ada/box/") + "/?" + thief.postJson(FILES
+                        + "ada/box/?zip", "{\"Names\": [\"a\"]}").ok().text("Query").orElseThrow(),
+                        url -> stranger.status("GET", url)),
+                "OAuth code", way(() -> expect(thief, 200, "POST /oauth2/authorize/", "client_id", app,
+                        "response_type", "code", "code_challenge", challenge, "code_challenge_method", "S256",
+                        "allow", "true").get("location").split("code=")[1], code -> sendForm(stranger, "POST",
+                        "/oauth2/token/", "grant_type", "authorization_code", "client_id", app, "code", code,
+                        "code_verifier", verifier, "redirect_uri", "https://app.example/").status()),
+                "join token", way(() -> thief.ok("POST", "/api/admin/join-tokens", "Role", "full").text("Token")
+                        .flatMap(JoinToken::parse).orElseThrow(), ResetProtocolsTest::join),
+                "admin link", way(() -> tokenOf(thief.ok("POST", "/api/admin/links", "Name", "a")),
+                        token -> stranger.json("POST", "/api/admin/session", "Token", token).status()));
+    }
+
+    private static <T> Supplier<IntSupplier> way(Supplier<T> prepare, Function<T, Integer> use) {
+        return () -> {
+            T prepared = prepare.get();
+            return () -> use.apply(prepared);
+        };
+    }
+
+    private static int join(JoinToken token) {
+        try {
+            ECKey own = new ECKeyGenerator(Curve.P_256).generate();
+            return stranger.json("POST", "/api/drive/join", JoinRequest.sign(NodeKey.ofEncoded(token.key().bytes()),
+                    NodeKey.generate(new SecureRandom()), own)).status();
+        } catch (JOSEException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Returns a URL with a signature of version 2. */
+    private static String presign(TestS3 s3, String method, String resource) {
+        long end = Instant.now().plus(Duration.ofHours(1)).getEpochSecond();
+        return "/s3" + resource + (resource.contains("?") ? "&" : "?") + "AWSAccessKeyId=" + s3.key().accessKeyId()
+                + "&Expires=" + end + "&Signature="
+                + URLEncoder.encode(sign(s3, method + "\n\n\n" + end + "\n" + resource), UTF_8);
+    }
+
+    private static String sign(TestS3 s3, String text) {
+        return Base64.getEncoder().encodeToString(
+                Hashing.hmacSha1(s3.key().secretAccessKey().getBytes(UTF_8)).hashString(text, UTF_8).asBytes());
+    }
+
+    /** Begins a download, and reads only its status. */
+    private static Socket begin(String path, String headers) throws IOException {
+        Socket socket = new Socket();
+        socket.setReceiveBufferSize(1 << 17);
+        socket.connect(new InetSocketAddress(node.uri("").getHost(), node.uri("").getPort()));
+        socket.getOutputStream().write(("GET " + path + " HTTP/1.1\r\nHost: " + node.uri("").getAuthority() + "\r\n"
+                + headers + "Connection: close\r\n\r\n").getBytes(UTF_8));
+        assertThat(new String(socket.getInputStream().readNBytes(12), UTF_8)).as(path).endsWith(" 200");
+        return socket;
+    }
+
+    /** Returns how many bytes arrive until the connection ends; 0 if the node resets it. */
+    private static long finish(Socket socket) {
+        try (socket) {
+            return socket.getInputStream().transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            return 0;
+        }
+    }
+
+    private static void reset(String name) {
+        stranger.ok("POST", "/api/drive/password-link", "Password", PASSWORD + "!",
+                "Token", tokenOf(admin.ok("POST", "/api/admin/accounts/" + name + "/password-link")));
+    }
+}
