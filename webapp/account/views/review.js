@@ -45,7 +45,7 @@ const KINDS = {
     'You choose a new one, and a member of each encrypted group must give you its key again.'],
   account: ({ Name }) => ['people', `Account ${Name}`, 'Was created, enabled or given a password link',
     'The account is disabled, and what it has set up is suspended. Its files stay.'],
-  administrator: ({ Name }) => ['server', `${Name} is an administrator`, 'Can read all files, and reset passwords',
+  administrator: ({ Name }) => ['server', `Administrator ${Name}`, 'Can read all files, and reset passwords',
     `${Name} is no longer an administrator, and what this account has set up is suspended.`],
   member: ({ Name, Space }) => ['people', `${Name} is a member of ${Space}`, null, `${Name} leaves the group.`],
   'join-token': ({ Details }) => ['server', 'A server was given a join token',

@@ -40,14 +40,13 @@ function changePassword(session, reload) {
     field('Current password', { name: 'old', type: 'password', required: true, autocomplete: 'current-password' }),
     newPasswordField('New password'),
     option('End everything else', { type: 'checkbox', name: 'ends' },
-      'Choose this if somebody else may have used your account. App passwords, tokens and access keys stop working. '
+      'Choose this if an intruder may have used your account. App passwords, tokens and access keys stop working. '
       + 'Links, shares and storage are suspended until you have reviewed them.'),
   ], [button('Cancel', dialog.close), submit('Save password')], async ({ old, password, ends }) => {
     await send('PUT', drive('account/password'), { OldPassword: old, Password: password, EndsEverythingElse: !!ends })
       .catch(withMessages({ 403: 'That is not your current password. Try again.', 429: LOCKED_OUT }));
-    if (ends) { // this session has ended too; if the sign-in fails, the page shows its form
-      await signIn(session.Account, password).catch(() => {});
-    }
+    // This session has ended too. If the sign-in fails, the page shows its form.
+    await signIn(session.Account, password).catch(() => {});
     await reload();
     dialog.show(el('p', { role: 'status' },
       `Your password is changed. App passwords, tokens and access keys ${ends ? 'no longer' : 'still'} work.`),

@@ -116,8 +116,8 @@ function resetPassword(account) {
   const dialog = openDialog(account.HasPassword ? 'Reset password' : 'Invite again');
   dialog.show(form([
     el('p', {}, `${account.Name} chooses a password with a link. Using it ends all other access to the account.`),
-    option('Lock everybody out now', { type: 'checkbox', name: 'lockOut' },
-      'Choose this if somebody else may be using the account. Its password, keys, links and shares stop working.'),
+    option('Lock the account now', { type: 'checkbox', name: 'lockOut' },
+      'Choose this if an intruder may be using the account. Its password, keys, links and shares stop working.'),
   ], [button('Cancel', dialog.close), submit('Create link')], async ({ lockOut }) => {
     showLink(dialog, await api.post(`accounts/${account.Name}/password-link${lockOut ? '?lockOut=true' : ''}`));
   }));

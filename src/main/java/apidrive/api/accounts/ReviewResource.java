@@ -94,7 +94,7 @@ public final class ReviewResource {
         item.details().members().forEach(details::with);
         ReviewItem.Creation creation = item.creation();
         return new Document().with("Id", Long.toString(item.number())).with("Kind", item.kind().text())
-                .with("IsSuspended", item.kind().isSuspendable()).with("Name", item.name().orElse(null))
+                .with("IsSuspended", item.isSuspended()).with("Name", item.name().orElse(null))
                 .with("Space", item.space().orElse(null)).with("Details", details).with("CreatedAt", creation.at())
                 .with("CreatedBy", creation.actor()).with("CredentialKind", creation.credentialKind())
                 .with("CredentialName", creation.credentialName()).with("Client", creation.client());

@@ -177,6 +177,7 @@ public final class Accounts {
             update(connection, account,
                     new Update(Optional.empty(), Optional.of(false), Optional.of(disables || account.isDisabled())),
                     actor);
+            Origins.delete(connection, Origins.Target.of(OriginKind.ADMINISTRATOR, account.id()));  // if suspended
             Suspension.ofAccount(connection, account.id(), false);
         });
     }
@@ -217,6 +218,7 @@ public final class Accounts {
         database.run(connection -> {
             Account account = lock(connection, name);
             setEmail(connection, account.id(), email);
+            recordSponsor(connection, account, actor);
             Origins.update(connection, Origins.Target.of(OriginKind.EMAIL, account.id()), email.isPresent(), actor);
             if (account.hasPassword()) {
                 deleteLinks(connection, account.id());
@@ -275,6 +277,13 @@ public final class Accounts {
             Audit.recordSuccess(connection, actor, isMember ? "add-member" : "remove-member",
                     group.name() + " " + member.name());
         });
+    }
+
+    /** Records that the actor can now set the password of this account, which matters for an administrator. */
+    static void recordSponsor(Connection connection, Account account, Audit.Actor actor) throws SQLException {
+        if (account.isAdministrator() && !actor.account().equals(Optional.of(account.id()))) {
+            Origins.record(connection, Origins.Target.of(OriginKind.ADMINISTRATOR, account.id()), actor);
+        }
     }
 
     /** Returns an account, and locks its row until the transaction ends. Throws NOT_FOUND. */

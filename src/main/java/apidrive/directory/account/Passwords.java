@@ -17,6 +17,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
+import apidrive.directory.origin.Suspension;
 import apidrive.directory.right.Subjects;
 import apidrive.directory.secret.Argon2Hash;
 import apidrive.directory.secret.TokenText;
@@ -43,6 +44,9 @@ public final class Passwords {
     /** An invitation, or a link that resets a password. */
     public record Link(TokenText token, Instant endsAt) {
     }
+
+    /** What a new password ends. */
+    private enum Ending { OTHER_SESSIONS, ALL_SESSIONS, EVERYTHING }
 
     private record Stored(UUID id, UUID account, String hash) {
     }
@@ -94,47 +98,62 @@ public final class Passwords {
     }
 
     /**
-     * Changes the password, and ends all other sessions. Cloud accounts no longer sign in, because an intruder may
-     * have connected them. Throws FORBIDDEN if the old password is wrong.
+     * Changes the password, and ends all sessions: also that of the caller, because an intruder may have a copy of it.
+     * Cloud accounts no longer sign in, because an intruder may have connected them. Throws FORBIDDEN if the old
+     * password is wrong.
      *
-     * @param endsEverything whether to end all other credentials, and suspend what was set up, as a reset does. The
-     *                       caller's session then ends too, because an intruder may have a copy of it
+     * @param endsEverything whether to end all other credentials, and suspend what was set up, as a reset does
      */
     public void change(Identity identity, String oldPassword, String password, boolean endsEverything, String client) {
         requireLength(password);
         confirm(identity, oldPassword, client);
-        replace(identity, password, endsEverything, client);
+        replace(identity, password, endsEverything ? Ending.EVERYTHING : Ending.ALL_SESSIONS, client);
     }
 
     /**
-     * Changes the password for clients of Cloudstrype, which do not send the old password. Throws FORBIDDEN unless the
-     * client signed in with the old password, for a {@link Sessions.Kind#KEY} session, in the last five minutes.
+     * Changes the password for clients of Cloudstrype, which expect their session to stay. Throws FORBIDDEN if the old
+     * password is wrong. It may be missing only in the first five minutes of a {@link Sessions.Kind#KEY} session.
      */
-    public void changeAfterSignIn(Identity identity, String password, String client) {
+    public void changeInSession(Identity identity, Optional<String> oldPassword, String password, String client) {
         requireLength(password);
+        oldPassword.ifPresentOrElse(old -> confirm(identity, old, client), () -> requireNewKey(identity));
+        replace(identity, password, Ending.OTHER_SESSIONS, client);
+    }
+
+    private void requireNewKey(Identity identity) {
         new Sessions(database).find(identity.requireSession())
                 .filter(session -> session.device().kind() == Sessions.Kind.KEY)
                 .filter(session -> session.createdAt().plus(RECENT_SIGN_IN).isAfter(clock.instant()))
                 .orElseThrow(() -> FORBIDDEN.because("send the current password, or sign in again first"));
-        replace(identity, password, false, client);
     }
 
-    private void replace(Identity identity, String password, boolean endsEverything, String client) {
+    private void replace(Identity identity, String password, Ending ending, String client) {
         String hash = hash(password);
         database.run(connection -> {
             Account account = Accounts.lock(connection, identity.name());
             Credentials.lockSession(connection, identity.session().orElseThrow());
             UUID id = insert(connection, account, hash);
-            Revocation revocation = new Revocation(connection, account.id(), Optional.of(id));
-            if (endsEverything) {
-                revocation.endEverything(false);
-            } else {
+            if (ending == Ending.OTHER_SESSIONS) {
                 Sql.run(connection, MOVE_SESSION, id, identity.session().orElseThrow());
+            }
+            Revocation revocation = new Revocation(connection, account.id(), Optional.of(id));
+            if (ending == Ending.EVERYTHING) {
+                revocation.endEverything(false);
+                suspendAppointees(connection, account, Optional.empty());
+            } else {
                 revocation.endSignIns();
             }
             Audit.recordSuccess(connection, Audit.Actor.of(account, client), "change-password",
-                    account.name() + (endsEverything ? " and end everything else" : ""));
+                    account.name() + (ending == Ending.EVERYTHING ? " and end everything else" : ""));
         });
+    }
+
+    /** The reset of a former administrator suspends none, because no administrator might be left to review them. */
+    private static void suspendAppointees(Connection connection, Account account, Optional<UUID> issuer)
+            throws SQLException {
+        if (account.isAdministrator()) {
+            Suspension.ofAppointees(connection, account.id(), issuer);
+        }
     }
 
     /**
@@ -149,10 +168,12 @@ public final class Passwords {
             if (account.isGroup()) {
                 throw MALFORMED.because("a group has no password");
             }
+            Accounts.recordSponsor(connection, account, actor);
             Optional<UUID> creator =
                     Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor);
             if (locksOut) {
                 new Revocation(connection, account.id(), Optional.empty()).endEverything(false);
+                Suspension.ofAppointees(connection, account.id(), creator);  // also if an intruder has demoted it
                 Audit.recordSuccess(connection, actor, "lock-out", account.name());
             }
             Link link = createLink(connection, account, account.name(), actor);
@@ -196,11 +217,13 @@ public final class Passwords {
         String hash = hash(password);
         return database.inTransaction(connection -> {
             Account account = Accounts.lock(connection, link.identity().name());
+            Optional<UUID> issuer = Origins.creator(connection, link.id());
             if (account.isDisabled() || !Credentials.consume(connection, link)) {
                 throw linkEnded();
             }
             new Revocation(connection, account.id(), Optional.empty())
                     .endEverything(link.name().equals(Credential.MAILED_LINK));
+            suspendAppointees(connection, account, issuer);
             Audit.recordSuccess(connection, Audit.Actor.of(account, device.client()), "set-password", account.name());
             return open(connection, account, hash, device);
         });

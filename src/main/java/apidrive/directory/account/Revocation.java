@@ -28,7 +28,8 @@ record Revocation(Connection connection, UUID account, Optional<UUID> password) 
     private static final String SET_RESET = """
             UPDATE directory.account SET reset_at = now()
              WHERE account = ? AND (EXISTS (SELECT FROM directory.credential WHERE account = account.account)
-                                    OR EXISTS (SELECT FROM directory.session WHERE account = account.account))""";
+                                    OR EXISTS (SELECT FROM directory.session WHERE account = account.account)
+                                    OR EXISTS (SELECT FROM directory.origin WHERE account = account.account))""";
     private static final String DELETE_LOCKS = "DELETE FROM directory.lock WHERE creator = ?";
     /** The URL of a resumable upload works without a credential. */
     private static final String END_UPLOADS = """

@@ -1,5 +1,6 @@
 package apidrive.directory.origin;
 
+import static apidrive.directory.origin.OriginKind.ADMINISTRATOR;
 import static apidrive.directory.origin.OriginKind.APPLICATION;
 import static apidrive.directory.origin.OriginKind.EMAIL;
 import static apidrive.directory.origin.OriginKind.JOIN_TOKEN;
@@ -121,7 +122,10 @@ record Effects(Map<OriginKind, String> statements) {
             UPDATE directory.account SET email = saved ->> 'Email' FROM directory.origin
              WHERE account.account = person AND number = ANY (?)
                AND NOT EXISTS (SELECT FROM directory.account AS other WHERE other.email = saved ->> 'Email')""",
-            TOKEN, setSuspended("credential", false)));
+            TOKEN, setSuspended("credential", false),
+            ADMINISTRATOR, """
+            UPDATE directory.account SET is_administrator = true
+             WHERE account IN (SELECT person FROM directory.origin WHERE number = ANY (?))"""));
 
     /** A store stays suspended while it is being removed, so that its files go on moving to the servers. */
     static final Effects REMOVE = new Effects(Map.of(

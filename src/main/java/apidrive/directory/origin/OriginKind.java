@@ -18,7 +18,7 @@ public enum OriginKind {
     ENCRYPTION_KEY(false),
     /** An account that an administrator created, enabled, or made a password link for. */
     ACCOUNT(false),
-    /** The rights of an administrator, given to an account. */
+    /** The rights of an administrator, given to an account. Only {@link Suspension#ofAppointees} suspends them. */
     ADMINISTRATOR(false),
     /** A membership in a group. */
     MEMBER(false),
@@ -31,8 +31,8 @@ public enum OriginKind {
     }
 
     /**
-     * Whether the thing stops working until it is reviewed. The others are only shown: one forgotten password must not
-     * lock out everybody whom an administrator has invited.
+     * Whether the thing always stops working until it is reviewed. The others are only shown: one forgotten password
+     * must not disable all accounts that an administrator has created.
      */
     public boolean isSuspendable() {
         return isSuspendable;

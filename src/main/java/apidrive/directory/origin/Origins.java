@@ -5,6 +5,7 @@ import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -29,15 +30,22 @@ public final class Origins {
              WHERE account = COALESCE(?::uuid, (SELECT creator FROM directory.session WHERE id = ?::uuid),
                                       (SELECT account FROM directory.origin WHERE token = ?::uuid))
                FOR SHARE""";
+    /** An appointment inherits the sponsors of its author, so deleting an administrator in between hides nothing. */
+    private static final String SPONSORS = """
+            SELECT unnest(array_remove(sponsors || account, NULL)) FROM directory.origin
+             WHERE kind = 'administrator' AND person IN (?, ?::uuid)
+             UNION SELECT account FROM directory.account WHERE account = ?::uuid""";
+    private static final String CREATOR =
+            "SELECT account FROM directory.origin WHERE token = ? AND account IS NOT NULL";
     private static final String DELETE =
             "DELETE FROM directory.origin WHERE kind = ? AND target = ? AND space IS NOT DISTINCT FROM ?::integer";
     private static final String DELETE_EARLIER =
             DELETE + " AND (? OR account IS NOT DISTINCT FROM ?::uuid) RETURNING needs_review";
     /** Inserts nothing if the credential or session has ended since the request was authenticated. */
     private static final String INSERT = """
-            INSERT INTO directory.origin (kind, target, space, account, actor, client, needs_review,
+            INSERT INTO directory.origin (kind, target, space, account, actor, client, needs_review, sponsors,
                                           credential, credential_kind, credential_name)
-            SELECT ?, ?, ?::integer, ?::uuid, ?, ?::cidr, ?, used.* FROM (
+            SELECT ?, ?, ?::integer, ?::uuid, ?, ?::cidr, ?, ?, used.* FROM (
                 SELECT id, kind, name FROM directory.credential WHERE id = ?::uuid AND NOT is_suspended
                  UNION ALL
                 SELECT credential.id,
@@ -81,11 +89,14 @@ public final class Origins {
                 actor.account().orElse(null), session, credential);
         OriginKind kind = target.kind();
         Integer space = target.space().orElse(null);
+        List<UUID> sponsors = kind != OriginKind.ADMINISTRATOR ? List.of() : Sql.rows(connection, SPONSORS,
+                row -> row.getObject(1, UUID.class), target.id(), account.orElse(null), account.orElse(null));
         boolean wasInReview = Sql.rows(connection, DELETE_EARLIER, row -> row.getBoolean(1), kind.text(), target.id(),
                 space, !kind.hasSeveralOrigins(), account.orElse(null)).contains(true);
         boolean isAllowed = Sql.first(connection, INSERT, row -> row.getBoolean(1), kind.text(), target.id(), space,
                 account.orElse(null), actor.name(), actor.client(), wasInReview && kind.hasSeveralOrigins(),
-                credential, session, actor.account().orElse(null))
+                connection.createArrayOf("uuid", sponsors.toArray()), credential, session,
+                actor.account().orElse(null))
                 .orElseThrow(() -> UNAUTHENTICATED.because("your session or credential has ended; sign in again"));
         if (!isAllowed) {
             throw FORBIDDEN.because("you no longer have the right to do this");
@@ -101,6 +112,11 @@ public final class Origins {
         } else {
             delete(connection, target);
         }
+    }
+
+    /** Returns the account that created a token of the drive or a password link; empty if no account did. */
+    public static Optional<UUID> creator(Connection connection, UUID token) throws SQLException {
+        return Sql.first(connection, CREATOR, row -> row.getObject(1, UUID.class), token);
     }
 
     /** Deletes the origins of a thing that no foreign key covers. */

@@ -21,11 +21,12 @@ import apidrive.common.wire.Format;
  * @param details what else identifies the thing, and the values that keeping it restores
  */
 public record ReviewItem(long number, OriginKind kind, UUID target, Optional<String> name, Optional<String> space,
-        Document details, Creation creation) {
+        Document details, Creation creation, boolean isSuspended) {
     /** The query that {@link #of} reads, without its WHERE clause. */
     static final String SELECT = """
             SELECT number, origin.kind, target, space.name AS space_name, actor, credential_kind, credential_name,
                    host(client) AS address, origin.created_at,
+                   origin.kind = 'administrator' AND NOT person.is_administrator AS is_demoted,
                    COALESCE(store.name, application.name, token.name, person.name COLLATE "default") AS name,
                    (saved || jsonb_strip_nulls(jsonb_build_object(
                        'Kind', COALESCE(store.kind, CASE WHEN token.account IS NOT NULL THEN 'password-link'
@@ -54,9 +55,11 @@ public record ReviewItem(long number, OriginKind kind, UUID target, Optional<Str
     static ReviewItem of(ResultSet row) throws SQLException {
         Creation creation = new Creation(Instants.instant(row, "created_at"), row.getString("actor"),
                 row.getString("credential_kind"), row.getString("credential_name"), row.getString("address"));
-        return new ReviewItem(row.getLong("number"), OriginKind.parse(row.getString("kind")),
+        OriginKind kind = OriginKind.parse(row.getString("kind"));
+        return new ReviewItem(row.getLong("number"), kind,
                 row.getObject("target", UUID.class), Optional.ofNullable(row.getString("name")),
                 Optional.ofNullable(row.getString("space_name")),
-                Format.JSON.readDocument(row.getString("details").getBytes(UTF_8)), creation);
+                Format.JSON.readDocument(row.getString("details").getBytes(UTF_8)), creation,
+                kind.isSuspendable() || row.getBoolean("is_demoted"));
     }
 }

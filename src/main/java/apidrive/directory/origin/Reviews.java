@@ -27,7 +27,7 @@ public final class Reviews {
     /** The number of items per page. */
     public static final int PAGE = 50;
 
-    /** A store that is being removed needs no decision. Nobody decides about their own appointment. */
+    /** A store that is being removed needs no decision. An account does not review its own appointment. */
     private static final String WAITING = """
             SELECT number, origin.kind FROM directory.origin, directory.account AS me
              WHERE me.account = ? AND needs_review AND (origin.account = me.account OR origin.account IS NULL)
@@ -104,14 +104,13 @@ public final class Reviews {
             audit(connection, actor, "remove", suspended);
             return rows;
         });
-        if (numbers.isPresent()) {
-            chosen.stream().filter(row -> !row.kind().isSuspendable())
-                    .forEach(row -> database.first(ITEM, ReviewItem::of, row.number())
-                            .ifPresent(item -> undo(item, actor)));
-        }
+        chosen.stream().filter(row -> !row.kind().isSuspendable())
+                .forEach(row -> database.first(ITEM, ReviewItem::of, row.number())
+                        .filter(item -> numbers.isPresent() || item.isSuspended())
+                        .ifPresent(item -> undo(item, actor)));
     }
 
-    /** Undoes what was only shown. Each of these changes also deletes the origin. */
+    /** Removes a thing that has no {@link Effects#REMOVE effect}. Each of these changes also deletes the origin. */
     private void undo(ReviewItem item, Audit.Actor actor) {
         String name = item.name().orElseThrow();
         switch (item.kind()) {

@@ -2,6 +2,8 @@ package apidrive.directory.origin;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.Sql;
@@ -32,6 +34,15 @@ public final class Suspension {
             AND NOT
             """ + Origins.MANAGES;
     private static final String MARK_LOST = MARK.formatted(IS_LOST);
+    private static final String MARK_UNMANAGED = MARK.formatted("NOT " + Origins.MANAGES);
+    private static final String DEMOTE = """
+            UPDATE directory.account SET is_administrator = false FROM directory.origin
+             WHERE is_administrator AND person = account.account AND kind = 'administrator'
+               AND ? = ANY (sponsors || origin.account) AND person <> ? AND person IS DISTINCT FROM ?::uuid
+            RETURNING person""";
+    private static final String MARK_DEMOTED = """
+            UPDATE directory.origin SET needs_review = true, account = NULL
+             WHERE kind = 'administrator' AND person = ?""";
     private static final String HAND_OVER = """
             UPDATE directory.origin SET account = NULL FROM directory.account AS me
              WHERE me.account = origin.account AND me.account = ? AND needs_review AND
@@ -52,6 +63,27 @@ public final class Suspension {
         suspend(connection, MARK_ALL, account, isAddressProven);
         Sql.run(connection, END_SESSIONS, account);
         Sql.run(connection, HAND_OVER, account);
+    }
+
+    /**
+     * Suspends the rights of the administrators that an account appointed or could take over, also through others, and
+     * what they have set up with these rights. They could otherwise undo the reset, or approve each other in the
+     * review. The remaining administrators review them.
+     *
+     * @param issuer the administrator who created the reset link, and keeps the rights
+     */
+    public static void ofAppointees(Connection connection, UUID account, Optional<UUID> issuer) throws SQLException {
+        List<UUID> demoted;
+        do {  // an appointee may have appointed another while the statement waited for its row
+            demoted = Sql.rows(connection, DEMOTE, row -> row.getObject(1, UUID.class), account, account,
+                    issuer.orElse(null));
+            for (UUID appointee : demoted) {
+                Sql.run(connection, MARK_DEMOTED, appointee);
+                suspend(connection, MARK_UNMANAGED, appointee);
+                Sql.run(connection, END_SESSIONS, appointee);
+                Sql.run(connection, HAND_OVER, appointee);
+            }
+        } while (!demoted.isEmpty());
     }
 
     /** Suspends what was set up with one credential of an account. */

@@ -37,12 +37,13 @@ public record Caller(String name, String client, boolean isAdministrator, Option
         CredentialLimit limit, Owner owner, Optional<UUID> session) {
     /**
      * A request that began before a reset, such as a slow upload, loses its rights with its session or credential.
-     * Long after a reset that is not checked, so that a long download outlasts a session that expires.
+     * Long after a reset that is not checked, so that a long download outlasts a session that expires. A request
+     * that began as an administrator's loses its rights when the account is demoted.
      */
     private static final String ACCOUNT_AND_GROUPS = """
             SELECT unnest(account || ARRAY(SELECT group_id FROM directory.membership WHERE member = account))
               FROM directory.account, (SELECT ?::uuid) AS sent (id)
-             WHERE account = ? AND NOT is_disabled
+             WHERE account = ? AND NOT is_disabled AND (is_administrator OR NOT ?)
                AND (reset_at IS NULL OR reset_at < now() - interval '30 days' OR sent.id IS NULL
                     OR EXISTS (SELECT FROM directory.session WHERE id = sent.id)
                     OR EXISTS (SELECT FROM directory.credential WHERE id = sent.id))""";
@@ -155,7 +156,7 @@ public record Caller(String name, String client, boolean isAdministrator, Option
     public List<String> accountAndGroups(Connection connection) throws SQLException {
         return account.isEmpty() || limit.isLimited() ? List.of() : Sql.rows(connection, ACCOUNT_AND_GROUPS,
                 row -> Subjects.account(row.getObject(1, UUID.class)), credential.or(this::session).orElse(null),
-                account.get());
+                account.get(), isAdministrator);
     }
 
     /**

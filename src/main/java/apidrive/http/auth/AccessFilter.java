@@ -55,6 +55,11 @@ public final class AccessFilter extends HttpFilter {
         return admin(request).actor();
     }
 
+    /** Checks the administrator again. A route that reads its body as a stream calls this before it acts. */
+    public static void recheck(HttpServletRequest request) {
+        ((Runnable) request.getAttribute(RECHECK)).run();
+    }
+
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {

@@ -10,8 +10,11 @@ import apidrive.http.form.Form;
 /** The fields of a request's body. A field can have several spellings, and counts as missing if it is empty. */
 public record Input(Form form) {
 
+    /** Reads the body. Then checks the client again, because a slow body can outlast a password reset. */
     public static Input of(Call call) {
-        return new Input(Form.read(call.request()));
+        Form form = Form.read(call.request());
+        call.recheck();
+        return new Input(form);
     }
 
     public Optional<String> text(String... names) {

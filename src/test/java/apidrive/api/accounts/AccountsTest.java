@@ -185,7 +185,7 @@ class AccountsTest {
     }
 
     @Test
-    void changing_the_password_ends_other_sessions_and_reset_links() {
+    void changing_the_password_ends_all_sessions_and_reset_links() {
         TestClient pat = invite(admin, "pat");
         TestClient elsewhere = stranger.session(signIn(stranger, "pat", PASSWORD));
         String reset = resetLink("pat");
@@ -195,8 +195,8 @@ class AccountsTest {
                 .isEqualTo(403);
         pat.ok("PUT", path, "OldPassword", PASSWORD, "Password", "a new password");
 
-        assertThat(List.of(account(pat), signIn(stranger, "pat", "a new password").status())).containsOnly(200);
-        assertThat(List.of(account(elsewhere), useLink(reset, PASSWORD),
+        assertThat(signIn(stranger, "pat", "a new password").status()).isEqualTo(200);
+        assertThat(List.of(account(pat), account(elsewhere), useLink(reset, PASSWORD),
                 signIn(stranger, "pat", PASSWORD).status())).containsOnly(401);
     }
 

@@ -4,6 +4,7 @@ import static apidrive.legacy.cloudstrype.CloudstrypeRequests.expect;
 import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAccounts.appPassword;
+import static apidrive.testing.TestAccounts.credential;
 import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestAccounts.tokenOf;
 import static apidrive.testing.TestFiles.FILES;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
@@ -297,21 +299,67 @@ class ResetTest {
     }
 
     @Test
-    void removing_an_intruders_administrator_also_suspends_its_tokens() {
+    void an_intruders_administrator_is_suspended_with_its_tokens_and_links() throws IOException {
         TestClient thief = inviteAdministrator("ida");
-        TestClient accomplice = use(tokenOf(thief.ok("POST", "/api/admin/accounts", "Name", "accomplice",
-                "IsAdministrator", true)));
+        TestClient accomplice = appoint(thief, "accomplice");
         TestClient token = newToken(accomplice);
+        String link = createLink(accomplice, "ida/");
         thief.ok("PUT", "/api/admin/accounts/" + group("board") + "/members/accomplice");
-        TestClient ida = reset("ida");
-        assertThat(kinds(ida)).containsExactly("member", "account", "administrator");
+        TestClient ida;
 
-        ida.ok("POST", REVIEW + "/remove", "Ids", ids(items(ida)));
+        try (Socket upload = begin("PUT " + FILES + "ida/late", credential(accomplice, "token"), "late")) {
+            ida = reset("ida");
+            assertThat(finish(upload, "late")).containsPattern(" 40[134]");
+        }
 
-        assertThat(List.of(accomplice.status("GET", "/api/drive/account"), token.status("GET", "/api/admin/accounts")))
-                .containsOnly(401);
-        assertThat(kinds(ida)).containsExactly("token");
+        assertThat(List.of(accomplice.status("GET", FILES + "ida/"), token.status("GET", "/api/admin/accounts"),
+                stranger.status("GET", link))).containsExactly(404, 401, 404);
+        assertThat(kinds(ida)).containsExactly("member", "token", "account", "administrator");
         ida.ok("POST", REVIEW + "/remove", "IsAll", true);
+        assertThat(kinds(ida)).containsExactly("member", "account");
+        ida.ok("POST", REVIEW + "/remove", "Ids", ids(items(ida)));
+        assertThat(accomplice.status("GET", "/api/drive/account")).isEqualTo(401);
+        assertThat(items(ida)).isEmpty();
+    }
+
+    @Test
+    void administrators_cannot_hide_by_appointing_and_approving_each_other() {
+        TestClient thief = inviteAdministrator("ned");
+        TestClient honest = inviteAdministrator("ned-honest");
+        inviteAdministrator("ned-robbed");
+        TestClient straw = appoint(thief, "ned-straw");
+        TestClient first = appoint(newToken(straw), "ned-first");
+        TestClient second = appoint(first, "ned-second");
+        TestClient robbed = use(tokenOf(straw.ok("POST", "/api/admin/accounts/ned-robbed/password-link")));
+        second.ok("PUT", "/api/admin/accounts/ned-first", "IsAdministrator", false);
+        second.ok("PUT", "/api/admin/accounts/ned-first", "IsAdministrator", true);
+        first.ok("DELETE", "/api/admin/accounts/ned-straw");
+        List.of(first, second).forEach(one -> one.ok("POST", REVIEW + "/keep", "IsAll", true));
+
+        thief.ok("PUT", "/api/drive/account/password", "OldPassword", NEW, "Password", PASSWORD,
+                "EndsEverythingElse", true);
+
+        assertThat(Stream.of(first, second, robbed).map(one -> one.status("GET", "/api/admin/accounts")))
+                .containsOnly(403);
+        assertThat(items(honest)).filteredOn(item -> item.text("Kind").orElseThrow().equals("administrator"))
+                .hasSize(3).allMatch(item -> item.get("IsSuspended").equals(Optional.of(true)));
+        honest.ok("POST", REVIEW + "/keep", "IsAll", true);
+        assertThat(robbed.status("GET", "/api/admin/accounts")).isEqualTo(200);
+    }
+
+    @Test
+    void the_administrator_who_resets_the_founder_keeps_the_rights() {
+        TestClient founder = inviteAdministrator("ola");
+        TestClient helper = appoint(founder, "ola-helper");
+        TestClient other = appoint(founder, "ola-other");
+
+        String link = tokenOf(helper.ok("POST", "/api/admin/accounts/ola/password-link?lockOut=true"));
+
+        assertThat(other.status("GET", "/api/admin/accounts")).isEqualTo(403);
+        TestClient ola = use(link);
+        assertThat(helper.status("GET", "/api/admin/accounts")).isEqualTo(200);
+        ola.ok("POST", REVIEW + "/keep", "IsAll", true);
+        assertThat(other.status("GET", "/api/admin/accounts")).isEqualTo(200);
     }
 
     @Test
@@ -344,14 +392,17 @@ class ResetTest {
         mallory.write(FILES + "mallory/" + name, "old");
         String disable = "{\"IsDisabled\":true}";
         String demote = "{\"is_admin\":false}";
+        String group = "{\"name\":\"late\"}";
 
         try (Socket accounts = begin("PUT /api/admin/accounts/" + name, token, disable);
+                Socket segment = begin("POST /api/admin/backup/segments/0", token, "raw");
+                Socket groups = begin("POST /api/auth/group", token, group);
                 Socket users = begin("PUT /api/auth/user/" + name, token, demote);
                 Socket upload = begin("PUT " + FILES + "mallory/" + name, token, "new")) {
             TestClient back = reset(name);
 
-            assertThat(List.of(finish(upload, "new"), finish(users, demote), finish(accounts, disable)))
-                    .allMatch(status -> status.matches(".* 40[134].*"));
+            assertThat(List.of(finish(upload, "new"), finish(users, demote), finish(accounts, disable),
+                    finish(segment, "raw"), finish(groups, group))).allMatch(status -> status.matches(".* 40[134].*"));
             assertThat(mallory.read(FILES + "mallory/" + name)).isEqualTo("old");
             assertThat(back.status("GET", "/api/admin/accounts")).isEqualTo(200);
         }
@@ -362,14 +413,12 @@ class ResetTest {
     void an_intruder_cannot_hide_things_behind_a_former_administrator(String way) {
         TestClient thief = inviteAdministrator("behind-" + way);
         String path = "/api/admin/accounts/straw-" + way;
-        TestClient straw = use(tokenOf(thief.ok("POST", "/api/admin/accounts", "Name", "straw-" + way,
-                "IsAdministrator", true)));
+        TestClient straw = appoint(thief, "straw-" + way);
         TestClient token = newToken(straw);
         String link = createLink(token, "mallory/");
         TestClient browser = stranger.session(stranger.json("POST", "/api/admin/session", "Token",
                 tokenOf(straw.ok("POST", "/api/admin/links", "Name", "browser"))));
-        TestClient hidden = use(tokenOf(straw.ok("POST", "/api/admin/accounts", "Name", "hidden-" + way,
-                "IsAdministrator", true)));
+        TestClient hidden = appoint(straw, "hidden-" + way);
         switch (way) {
             case "deleted" -> thief.ok("DELETE", path);
             case "demoted" -> thief.ok("PUT", path, "IsAdministrator", false);
@@ -445,7 +494,11 @@ class ResetTest {
     }
 
     private static TestClient inviteAdministrator(String name) {
-        return use(tokenOf(admin.ok("POST", "/api/admin/accounts", "Name", name, "IsAdministrator", true)));
+        return appoint(admin, name);
+    }
+
+    private static TestClient appoint(TestClient sponsor, String name) {
+        return use(tokenOf(sponsor.ok("POST", "/api/admin/accounts", "Name", name, "IsAdministrator", true)));
     }
 
     private static TestClient newToken(TestClient creator) {

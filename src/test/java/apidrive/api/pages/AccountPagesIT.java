@@ -249,6 +249,41 @@ class AccountPagesIT {
     }
 
     @Test
+    void a_stolen_app_password_is_suspended_and_an_account_is_locked() {
+        TestClient admin = administrator(node);
+        TestClient vera = TestAccounts.invite(admin, "vera");
+        admin.ok("PUT", "/api/admin/accounts/vera", "IsAdministrator", true);
+        String link = createLink(vera.signedOut().basic(TestAccounts.appPassword(vera)), "vera/");
+        TestClient walt = TestAccounts.invite(admin, "walt");
+        admin.ok("PUT", "/api/admin/accounts/walt", "IsAdministrator", true);
+        TestAccounts.invite(walt, "xena");
+        walt.ok("PUT", "/api/admin/accounts/xena", "IsAdministrator", true);
+        open("/account/#apps");
+        browser.type("name", "vera", Keys.TAB, TestAccounts.PASSWORD, Keys.ENTER);
+
+        browser.click("Delete: dav");
+        browser.clickOn("[name=suspend]");
+        browser.assertFitsAndIsAccessible("account-suspend");
+        browser.click("Delete");
+        browser.awaitText("1 thing needs your review");
+        open("/admin/#people");
+        browser.click("Edit walt");
+        browser.click("Reset password");
+        browser.clickOn("[name=lockOut]");
+        browser.assertFitsAndIsAccessible("admin-reset");
+        browser.click("Create link");
+        browser.copyFieldValue();
+        open("/account/#review");
+        browser.awaitText("Administrator xena");
+        browser.assertFitsAndIsAccessible("account-review-administrator");
+
+        assertThat(List.of(admin.signedOut().status("GET", link), walt.status("GET", "/api/drive/account")))
+                .containsExactly(404, 401);
+        List.of("walt", "xena").forEach(name -> admin.ok("DELETE", "/api/admin/accounts/" + name));
+        vera.ok("POST", "/api/drive/account/review/remove", "IsAll", true);
+    }
+
+    @Test
     void a_link_opens_a_folder_after_its_password() {
         URI link = link("'Path': 'Plans/', 'Password': '" + PASSWORD + "'");
         browser.clearLogsAndOpen(link);

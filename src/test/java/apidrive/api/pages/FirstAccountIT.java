@@ -44,6 +44,8 @@ class FirstAccountIT {
             TestClient admin = administrator(node);
             stranger.put(NOTE, "by a stranger").is(201);
             browser.open(node.uri("/admin/#" + linkToken(node)));
+            browser.awaitText("Anyone who reaches this server can store files");
+            browser.assertFitsAndIsAccessible("first-account-notice");
             browser.click("Create your account");
             browser.awaitText("So far: 1 file");
             browser.assertFitsAndIsAccessible("first-account");

@@ -230,7 +230,8 @@ class CloudAccountsIT {
         person.ok("PUT", "/api/drive/account/password", "OldPassword", PASSWORD, "Password", "a new password");
         assertThat(first.status("GET", "/api/drive/account")).isEqualTo(401);
         assertThat(signIn(visitor, DROPBOX)).isEmpty();
-        connect(person, DROPBOX, "");
+        connect(visitor.session(visitor.json("POST", "/api/drive/session", "Name", name,
+                "Password", "a new password")), DROPBOX, "");
         TestClient second = session(begin(visitor, DROPBOX, "").complete());
 
         String link = tokenOf(administrator.ok("POST", "/api/admin/accounts/" + name + "/password-link"));

@@ -84,8 +84,10 @@ public final class BackupResource {
     @POST
     @Path("segments/{number}")
     @Produces(Label.OCTETS)
-    public byte[] segment(@PathParam("number") int number, InputStream body) throws IOException {
+    public byte[] segment(@PathParam("number") int number, InputStream body, @Context HttpServletRequest request)
+            throws IOException {
         String line = new String(body.readNBytes(CatalogItem.MAX_LINE_BYTES), UTF_8);
+        AccessFilter.recheck(request);
         return segments.read(CatalogItem.parse(line), number).encode();
     }
 

@@ -75,9 +75,7 @@ record RestAuthRoutes(AuthParts parts) {
         String client = call.actor().client();
         return InvalidField.translate(Map.of(Problem.FORBIDDEN, "old_password", Problem.MALFORMED, CONFIRMATION_FIELD),
                 () -> {
-            input.text("old_password").ifPresentOrElse(
-                    old -> parts.passwords().change(call.identity(), old, password, false, client),
-                    () -> parts.passwords().changeAfterSignIn(call.identity(), password, client));
+            parts.passwords().changeInSession(call.identity(), input.text("old_password"), password, client);
             return done(call, "New password has been saved.");
         });
     }

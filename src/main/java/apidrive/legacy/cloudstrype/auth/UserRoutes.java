@@ -79,7 +79,6 @@ record UserRoutes(AuthParts parts) {
     private Answer update(Call call) {
         Account account = changeable(call);
         Input input = Input.of(call);
-        parts.authenticator().require(call.request());  // a slow body may have outlasted a password reset
         Accounts.Update update = new Accounts.Update(Users.displayName(input, account.displayName()),
                 input.flag("is_admin").filter(value -> value != account.isAdministrator()),
                 input.flag("is_active").map(value -> !value).filter(value -> value != account.isDisabled()));
