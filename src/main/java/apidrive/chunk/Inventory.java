@@ -69,6 +69,9 @@ public interface Inventory {
      */
     Map<ChunkId, Set<String>> owners(Collection<ChunkId> ids, int max);
 
+    /** Adds owners to the leases of chunks. Returns the ids that exist on this node. */
+    Set<ChunkId> addOwners(Map<ChunkId, Set<String>> owners);
+
     /** Adds pins to chunks, skipping released pins. Returns the ids that exist on this node. */
     Set<ChunkId> pin(Map<ChunkId, Set<UUID>> pins);
 }

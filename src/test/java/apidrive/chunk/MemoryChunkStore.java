@@ -200,6 +200,12 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
         return Map.of();
     }
 
+    /** Stores no owners. */
+    @Override
+    public synchronized Set<ChunkId> addOwners(Map<ChunkId, Set<String>> owners) {
+        return owners.keySet().stream().filter(chunks::containsKey).collect(Collectors.toSet());
+    }
+
     @Override
     public Map<ChunkId, StoredObject> objects(Collection<ChunkId> ids) {
         return Map.of();

@@ -2,6 +2,7 @@ package apidrive.chunk.postgres;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import apidrive.chunk.Put;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.ChunkId;
 
@@ -27,13 +27,16 @@ final class LeaseOwnerRows {
     private LeaseOwnerRows() {
     }
 
-    /** Adds the owners of puts whose chunks exist. */
-    static void insert(Connection connection, List<Put> puts) throws SQLException {
-        if (!puts.isEmpty()) {
-            List<ChunkId> chunks =
-                    puts.stream().flatMap(put -> put.owners().stream().map(owner -> put.chunk().id())).toList();
-            Sql.run(connection, INSERT, Columns.uuids(connection, chunks),
-                    puts.stream().flatMap(put -> put.owners().stream()).toArray(String[]::new));
+    /** Adds owners to chunks that exist. */
+    static void insert(Connection connection, Map<ChunkId, Set<String>> owners) throws SQLException {
+        List<ChunkId> chunks = new ArrayList<>();
+        List<String> ids = new ArrayList<>();
+        owners.forEach((chunk, ofChunk) -> ofChunk.forEach(owner -> {
+            chunks.add(chunk);
+            ids.add(owner);
+        }));
+        if (!ids.isEmpty()) {
+            Sql.run(connection, INSERT, Columns.uuids(connection, chunks), ids.toArray(String[]::new));
         }
     }
 

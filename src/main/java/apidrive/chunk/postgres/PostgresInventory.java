@@ -135,6 +135,15 @@ public final class PostgresInventory implements Inventory {
     }
 
     @Override
+    public Set<ChunkId> addOwners(Map<ChunkId, Set<String>> owners) {
+        return database.inTransactionByIndex(connection -> {
+            Set<ChunkId> known = PinRows.lock(connection, owners.keySet());  // a removal of strangers waits
+            LeaseOwnerRows.insert(connection, known.stream().collect(Collectors.toMap(id -> id, owners::get)));
+            return known;
+        });
+    }
+
+    @Override
     public Set<ChunkId> pin(Map<ChunkId, Set<UUID>> requested) {
         return database.inTransaction(connection -> {
             Set<ChunkId> known = PinRows.lock(connection, requested.keySet());

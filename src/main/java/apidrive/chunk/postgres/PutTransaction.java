@@ -235,7 +235,8 @@ final class PutTransaction {
 
     private void insertOwners(Map<ChunkId, PreparedPut> batch) throws SQLException {
         LeaseOwnerRows.insert(connection, batch.values().stream().map(PreparedPut::put)
-                .filter(put -> !put.owners().isEmpty() && result(put).refusal().isEmpty()).toList());
+                .filter(put -> !put.owners().isEmpty() && result(put).refusal().isEmpty())
+                .collect(Collectors.toMap(put -> put.chunk().id(), Put::owners, (one, other) -> one, TreeMap::new)));
     }
 
     /** Records which nodes lack a copy of the stored chunks. */

@@ -73,7 +73,7 @@ public final class HandoffJob implements Job {
         this.local = local;
         this.inventory = local.inventory();
         this.queue = queue;
-        this.pins = new PinSender(local);
+        this.pins = new PinSender(network, local);
     }
 
     @Override
@@ -181,7 +181,7 @@ public final class HandoffJob implements Job {
     }
 
     /**
-     * Brings the replica's leases and pins up to date, and returns the chunks that it now has with all their pins;
+     * Brings the replica's leases, owners and pins up to date, and returns the chunks that it now has with all these;
      * empty if it does not answer.
      */
     private Optional<Set<ChunkId>> confirmedBy(NodeId replica, Collection<InventoryEntry> chunks, Instant now) {

@@ -96,7 +96,7 @@ public final class HealJob implements Job {
         this.local = local;
         this.queue = queue;
         this.throttle = throttle;
-        this.pins = new PinSender(local);
+        this.pins = new PinSender(network, local);
         this.lease = lease;
     }
 

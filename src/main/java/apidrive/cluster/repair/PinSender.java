@@ -13,25 +13,30 @@ import java.util.stream.Collectors;
 import apidrive.chunk.InventoryEntry;
 import apidrive.chunk.LocalChunks;
 import apidrive.cluster.release.PinId;
+import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.cluster.replication.replica.LeaseInfo;
 import apidrive.cluster.replication.replica.LocalReplicaStore;
+import apidrive.cluster.replication.replica.Replica;
 import apidrive.cluster.replication.replica.ReplicaStore;
 import apidrive.common.wire.ChunkId;
 
-/** Sends the leases and pins of chunks to a peer that has the chunks as well. */
+/** Sends the leases, their owners, and the pins of chunks to a peer that has the chunks as well. */
 public final class PinSender {
     private static final int CHUNKS = 64;
     private static final int PINS = ReplicaStore.MAX_IDS / CHUNKS;  // per chunk and call
 
+    private final ClusterView network;
     private final LocalChunks local;
 
-    PinSender(LocalChunks local) {
+    PinSender(ClusterView network, LocalChunks local) {
+        this.network = network;
         this.local = local;
     }
 
     /**
-     * Brings a peer's leases, copy counts and pins up to date for the chunks that both nodes have. Returns the chunks
-     * that still lack pins there. Ignores lease differences of up to {@code tolerance}. Throws ProblemException.
+     * Brings a peer's leases, owners, copy counts and pins up to date for the chunks that both nodes have. Returns the
+     * chunks that still lack pins or owners there. Ignores lease differences of up to {@code tolerance}. Throws
+     * ProblemException.
      */
     Set<ChunkId> update(ReplicaStore replicaStore, Collection<InventoryEntry> chunks, Map<ChunkId, LeaseInfo> remote,
             Duration tolerance, Instant now) {
@@ -44,7 +49,28 @@ public final class PinSender {
         Set<ChunkId> incomplete = both.stream().filter(mine -> mine.hasOtherPins(remote.get(mine.id())))
                 .map(LeaseInfo::id).collect(Collectors.toSet());
         incomplete.removeAll(send(replicaStore, incomplete));
+        incomplete.addAll(sendOwners(replicaStore, both));
         return incomplete;
+    }
+
+    /**
+     * Sends the owners of the chunks that have a lease here. Otherwise the peer may know only an address, and delete
+     * its copy with that address's data. Returns the chunks that the peer no longer has. Throws ProblemException.
+     */
+    Set<ChunkId> sendOwners(ReplicaStore replicaStore, List<LeaseInfo> mine) {
+        Set<ChunkId> missing = new HashSet<>();
+        if (!network.isClosed()) {
+            return missing;  // there a removal applies to one node, and the other copies stay
+        }
+        List<ChunkId> leased = mine.stream().filter(one -> !one.remaining().isZero()).map(LeaseInfo::id).toList();
+        for (List<ChunkId> batch : LocalReplicaStore.batches(leased, ReplicaStore.MAX_OWNED)) {
+            Map<ChunkId, Set<String>> owners = local.inventory().owners(batch, Replica.MAX_OWNERS);
+            if (!owners.isEmpty()) {
+                missing.addAll(owners.keySet());
+                missing.removeAll(replicaStore.addOwners(owners));
+            }
+        }
+        return missing;
     }
 
     /** Sends the pins; returns the chunks that now have all unreleased pins on the peer. Throws ProblemException. */

@@ -41,8 +41,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Compares the chunks of this node with those of each peer: first the summaries of partitions, then those of smaller
  * ranges, then single ids. It adds chunks that this node lacks to the heal queue, adopts the peer's lease if it is
- * longer, sends pins, and in a closed network reads the peer's block list. Every node does this, so differences are
- * repaired on both sides. Each step handles one peer.
+ * longer, and sends pins. In a closed network it also sends the owners of leases, and reads the peer's block list.
+ * Every node does this, so differences are repaired on both sides. Each step handles one peer.
  */
 public final class SyncJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(SyncJob.class);
@@ -100,7 +100,7 @@ public final class SyncJob implements Job {
         this.lease = lease;
         this.random = random;
         this.expiringLeases = new ExpiringLeaseSync(network, peers, local);
-        this.pins = new PinSender(local);
+        this.pins = new PinSender(network, local);
     }
 
     @Override
@@ -270,6 +270,7 @@ public final class SyncJob implements Job {
             local.merge(later);
         }
         pins.send(replicaStore, pinned);
+        pins.sendOwners(replicaStore, mine.values().stream().map(entry -> LeaseInfo.of(entry, now)).toList());
         if (!missing.isEmpty()) {
             queue.add(missing, now);
         }

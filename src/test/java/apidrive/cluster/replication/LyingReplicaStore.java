@@ -81,6 +81,11 @@ final class LyingReplicaStore implements ReplicaStore {
     }
 
     @Override
+    public Set<ChunkId> addOwners(Map<ChunkId, Set<String>> owners) {
+        return owners.keySet();
+    }
+
+    @Override
     public Set<ChunkId> pin(Map<ChunkId, Set<UUID>> pins) {
         return timeline.chance(0.7) ? pins.keySet() : Set.of();
     }

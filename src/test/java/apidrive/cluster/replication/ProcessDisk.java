@@ -149,6 +149,11 @@ final class ProcessDisk implements LocalChunks {
         }
 
         @Override
+        public Set<ChunkId> addOwners(Map<ChunkId, Set<String>> owners) {
+            return disk.chunks.addOwners(owners);
+        }
+
+        @Override
         public Set<ChunkId> pin(Map<ChunkId, Set<UUID>> newPins) {
             process.requireRunning();
             Set<ChunkId> pinned = disk.chunks.pin(newPins);

@@ -149,6 +149,14 @@ public final class LocalReplicaStore implements ReplicaStore {
     }
 
     @Override
+    public Set<ChunkId> addOwners(Map<ChunkId, Set<String>> owners) {
+        if (!network.isClosed()) {
+            throw FORBIDDEN.because("in an open network, a node does not accept the owners of chunks from another");
+        }
+        return local.inventory().addOwners(owners);
+    }
+
+    @Override
     public Set<ChunkId> pin(Map<ChunkId, Set<UUID>> pins) {
         return local.inventory().pin(pins);
     }

@@ -30,6 +30,9 @@ public interface ReplicaStore {
      */
     int MAX_IDS = 4_096;
 
+    /** The largest number of chunks in one {@link #addOwners}: about 200 KB. */
+    int MAX_OWNED = 256;
+
     /**
      * Stores at most {@link #MAX_CHUNKS} copies durably. Returns an answer for each, in order: empty if it is stored,
      * otherwise the reason (NO_FREE_SLOT, ID_TAKEN, CHUNK_BLOCKED, OBJECT_DELETED).
@@ -87,6 +90,12 @@ public interface ReplicaStore {
 
     /** Raises leases and copy counts to the given values. */
     void renew(List<LeaseInfo> leases);
+
+    /**
+     * Adds at most {@link Replica#MAX_OWNERS} owners to the lease of each of at most {@link #MAX_OWNED} chunks.
+     * Returns the ids that exist on the node. A node of an open network refuses (FORBIDDEN).
+     */
+    Set<ChunkId> addOwners(Map<ChunkId, Set<String>> owners);
 
     /**
      * Adds at most {@link #MAX_IDS} pins in total to the node's chunks, skipping released pins. Returns the ids that

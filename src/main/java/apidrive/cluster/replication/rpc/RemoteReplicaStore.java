@@ -113,6 +113,13 @@ public final class RemoteReplicaStore implements ReplicaStore {
     }
 
     @Override
+    public Set<ChunkId> addOwners(Map<ChunkId, Set<String>> owners) {
+        byte[] answer = call.post(ReplicaRpc.OWNERS, new ReplicaEncoder().ownersByChunk(owners).parts(),
+                owners.size() * ENTRY + FRAME);
+        return new HashSet<>(new ReplicaDecoder(answer).ids(owners.size()));
+    }
+
+    @Override
     public Set<ChunkId> pin(Map<ChunkId, Set<UUID>> pins) {
         byte[] answer = call.post(ReplicaRpc.PIN, new ReplicaEncoder().pinsByChunk(pins).parts(),
                 pins.size() * ENTRY + FRAME);

@@ -109,6 +109,12 @@ final class ReplicaDecoder {
         return pinned;
     }
 
+    Map<ChunkId, Set<String>> ownersByChunk(int max) {
+        Map<ChunkId, Set<String>> owners = new HashMap<>();
+        items(max, reader -> owners.put(new ChunkId(reader.uuid()), reader.owners()));
+        return owners;
+    }
+
     List<UUID> pins(int max) {
         return items(max, ReplicaDecoder::uuid);
     }
@@ -154,13 +160,17 @@ final class ReplicaDecoder {
         List<NodeId> hints = items(Put.MAX_COPIES, reader -> new NodeId(reader.uuid()));
         Set<UUID> pins = new HashSet<>(pins(Replica.MAX_PINS));
         Optional<ObjectFields> object = flag() ? Optional.of(object()) : Optional.empty();
-        Set<String> owners = Set.copyOf(items(Replica.MAX_OWNERS, reader -> reader.textUpTo(Owner.MAX_LENGTH)));
+        Set<String> owners = owners();
         byte[] data = new byte[(int) numberUpTo(Math.min(Chunk.MAX_BYTES, bytes.remaining()))];
         read(buffer -> buffer.get(data));
         Chunk chunk = Chunk.of(data);
         return new Replica(chunk, copies, left, isFresh, hints, pins, object.map(fields ->
                 new StoredObject(chunk.digest(), fields.size(), fields.digests(), fields.label(), fields.uploader())),
                 owners);
+    }
+
+    private Set<String> owners() {
+        return Set.copyOf(items(Replica.MAX_OWNERS, reader -> reader.textUpTo(Owner.MAX_LENGTH)));
     }
 
     private ObjectFields object() {

@@ -100,6 +100,10 @@ final class ReplicaEncoder {
         return items(pinned.entrySet(), one -> uuid(one.getKey().uuid()).pins(one.getValue()));
     }
 
+    ReplicaEncoder ownersByChunk(Map<ChunkId, Set<String>> owners) {
+        return items(owners.entrySet(), one -> uuid(one.getKey().uuid()).items(one.getValue(), this::text));
+    }
+
     ReplicaEncoder pins(Collection<UUID> pins) {
         return items(pins, this::uuid);
     }

@@ -57,6 +57,10 @@ public enum ReplicaRpc {
         List<LeaseInfo> leases = body.leases(ReplicaStore.MAX_IDS);
         return withEmptyAnswer(replicaStore -> replicaStore.renew(leases));
     }),
+    OWNERS(256 * 1024, body -> {
+        Map<ChunkId, Set<String>> owners = body.ownersByChunk(ReplicaStore.MAX_OWNED);
+        return replicaStore -> new ReplicaEncoder().ids(replicaStore.addOwners(owners));
+    }),
     PIN(256 * 1024, body -> {
         Map<ChunkId, Set<UUID>> pins = body.pinsByChunk(ReplicaStore.MAX_IDS);
         return replicaStore -> new ReplicaEncoder().ids(replicaStore.pin(pins));
