@@ -26,7 +26,7 @@ GRANT SELECT, INSERT, UPDATE ON directory.row_usage TO "${runner}";
 GRANT USAGE ON SEQUENCE directory.entry_entry_seq TO "${runner}";
 
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.pending_release, directory.unknown_pin, directory.deletion_pause,
-      directory.released_pin, directory.running_time TO "${runner}";
+      directory.released_pin, directory.release_count, directory.running_time TO "${runner}";
 GRANT SELECT, INSERT, UPDATE ON directory.block TO "${runner}";
 GRANT EXECUTE ON FUNCTION directory.claim_pin(uuid) TO "${runner}";
 

@@ -133,6 +133,7 @@ CREATE TABLE directory.content (
     md5           bytea       CHECK (octet_length(md5) = 16),
     deflated      boolean     NOT NULL DEFAULT false,
     multipart_tag text        CHECK (multipart_tag IS NULL OR aes_key IS NOT NULL),
+    payer         text,
     CHECK ((aes_key IS NULL) = (md5 IS NULL)),
     PRIMARY KEY (space, content)
 );
@@ -151,6 +152,8 @@ COMMENT ON COLUMN directory.content.sha256 IS 'SHA-256 of the bytes';
 COMMENT ON COLUMN directory.content.sha512 IS 'SHA-512 of the bytes';
 COMMENT ON COLUMN directory.content.stored_at IS 'When the bytes were stored';
 COMMENT ON COLUMN directory.content.md5 IS 'MD5 of the bytes, for protocols that show it; null in public spaces';
+COMMENT ON COLUMN directory.content.payer IS
+    'The account or address that stored public bytes, for pending_release; null: the space';
 COMMENT ON COLUMN directory.content.deflated IS 'Whether the bytes were compressed before they were encrypted';
 COMMENT ON COLUMN directory.content.multipart_tag IS
     'ETag in S3 if the bytes were uploaded in parts; root and key are then those of the list of the parts';

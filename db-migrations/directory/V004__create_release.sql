@@ -2,7 +2,9 @@
 -- chunks still exist if the database is restored from a recent backup.
 CREATE TABLE directory.pending_release (
     pin    uuid        NOT NULL PRIMARY KEY,
-    due_at timestamptz NOT NULL
+    due_at timestamptz NOT NULL,
+    payer  text COLLATE "C",
+    size   bigint      NOT NULL DEFAULT 0
 );
 
 -- Finds the pins that are to be released now.
@@ -13,6 +15,9 @@ COMMENT ON TABLE directory.pending_release IS
 COMMENT ON COLUMN directory.pending_release.pin IS 'Id of the pin';
 COMMENT ON COLUMN directory.pending_release.due_at IS
     'When the directory releases the pin, so that all nodes delete its chunks';
+COMMENT ON COLUMN directory.pending_release.payer IS
+    'Against whose deleted data the row counts: account ID, address CIDR, operator, or space NAME; null: none';
+COMMENT ON COLUMN directory.pending_release.size IS 'Bytes that the pin keeps, as far as they count against payer';
 
 -- The clock for the periods of the next two tables. The node that runs the jobs adds the time that it has measured,
 -- about once a minute. So neither an absence nor a wrong clock shortens a period.
@@ -57,6 +62,19 @@ COMMENT ON TABLE directory.released_pin IS 'One row per released pin: all nodes 
 COMMENT ON COLUMN directory.released_pin.pin IS 'Id of the pin';
 COMMENT ON COLUMN directory.released_pin.since IS 'Running time in seconds at which the pin was released';
 COMMENT ON COLUMN directory.released_pin.is_sent IS 'False until the release was sent to the reachable nodes';
+
+-- Only the job that releases pins writes here, so no client waits for a row.
+CREATE TABLE directory.release_count (
+    payer text COLLATE "C" NOT NULL,
+    day   date             NOT NULL,
+    pins  bigint           NOT NULL,
+    PRIMARY KEY (payer, day)
+);
+
+COMMENT ON TABLE directory.release_count IS 'One row per account or address and day on which its pins were released';
+COMMENT ON COLUMN directory.release_count.payer IS 'account ID, address CIDR, or operator';
+COMMENT ON COLUMN directory.release_count.day IS 'Date of the releases; the row is deleted 60 days later';
+COMMENT ON COLUMN directory.release_count.pins IS 'Number of rows that they added to released_pin';
 
 -- The DELETE waits for a transaction that is releasing the pin as unknown, and the next statement then sees that
 -- release. Both tables are often empty, and a plan from that time would go on scanning them.

@@ -64,6 +64,7 @@ CREATE TABLE directory.part (
     md5       bytea       NOT NULL CHECK (octet_length(md5) = 16),
     checksum  jsonb       NOT NULL,
     stored_at timestamptz NOT NULL,
+    payer     text,
     CHECK (num_nulls(upload, content) = 1),
     PRIMARY KEY (space, pin),
     UNIQUE (space, upload, number),
@@ -88,4 +89,6 @@ COMMENT ON COLUMN directory.part.aes_key IS 'AES-256-CTR key of the chunks';
 COMMENT ON COLUMN directory.part.deflated IS 'Whether the bytes were compressed before they were encrypted';
 COMMENT ON COLUMN directory.part.md5 IS 'MD5 of the plain bytes: the ETag of the part';
 COMMENT ON COLUMN directory.part.checksum IS 'Checksums of the plain bytes, by their algorithms';
+COMMENT ON COLUMN directory.part.payer IS
+    'The account that stored the part, for pending_release if the part never becomes a file';
 COMMENT ON COLUMN directory.part.stored_at IS 'When the bytes were stored';

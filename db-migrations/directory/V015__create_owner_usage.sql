@@ -18,7 +18,7 @@ COMMENT ON TABLE directory.owner_usage IS
 COMMENT ON COLUMN directory.owner_usage.owner IS 'account ID, address CIDR, operator, or strangers for all addresses';
 COMMENT ON COLUMN directory.owner_usage.day IS 'For rows of the log, which count for two days: their date; else null';
 COMMENT ON COLUMN directory.owner_usage.cost IS 'Bytes that count against the quota, or the share of strangers';
-COMMENT ON COLUMN directory.owner_usage.row_bytes IS 'Bytes in the directory: 512 for each row, and its texts';
+COMMENT ON COLUMN directory.owner_usage.row_bytes IS 'Bytes in the directory, by the function row_bytes';
 COMMENT ON COLUMN directory.owner_usage.bytes IS 'Size of the versions, objects and unfinished uploads';
 COMMENT ON COLUMN directory.owner_usage.files IS 'Number of files, objects and unfinished uploads';
 
@@ -81,10 +81,15 @@ CREATE FUNCTION directory.cost(owner text, size bigint) RETURNS bigint LANGUAGE 
                 ELSE 65536 * ((size + 65535) / 65536 + 1) END
 $$;
 
+-- Twice what a row counts in the limit of a space: a public entry also has a right, and a version a content.
+CREATE FUNCTION directory.row_bytes(weight directory.weight) RETURNS bigint LANGUAGE sql IMMUTABLE AS $$
+    SELECT 512::bigint + weight.text_bytes
+$$;
+
 CREATE FUNCTION directory.add_usage(payer text, sign integer, weight directory.weight) RETURNS void
 LANGUAGE plpgsql AS $$
 DECLARE
-    row_size bigint := 512 + weight.text_bytes;
+    row_size bigint := directory.row_bytes(weight);
 BEGIN
     INSERT INTO directory.owner_usage (owner, cost, row_bytes, bytes, files)
     SELECT counted, sign * (row_size + directory.cost(payer, weight.size)), sign * row_size,

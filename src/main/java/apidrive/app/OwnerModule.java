@@ -1,6 +1,7 @@
 package apidrive.app;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 import apidrive.api.admin.drive.StrangerResource;
 import apidrive.chunk.ChunkService;
@@ -15,6 +16,7 @@ import apidrive.directory.connection.DirectoryConnection;
 import apidrive.directory.owner.StrangersRemoval;
 import apidrive.directory.policy.Policies;
 import apidrive.http.limit.ClientLimits;
+import apidrive.object.owner.DeletedDataJob;
 import apidrive.object.owner.OwnerCountJob;
 import apidrive.object.owner.OwnerLimits;
 import apidrive.object.owner.OwnerUsage;
@@ -27,6 +29,7 @@ final class OwnerModule {
     private final LeaseOwners leases;
     private final OwnerUsage usage;
     private final StrangersShare share;
+    private final DeletedDataJob deleted;
     private final OwnerLimits limits;
     private volatile long capacity;
 
@@ -41,7 +44,9 @@ final class OwnerModule {
         this.usage = new OwnerUsage(context.directoryDatabase());
         this.share = new StrangersShare(context.config().clients().anonymousShare(),
                 () -> policies.current().isClaimed(), clients::isLifted, () -> capacity);
-        this.limits = new OwnerLimits(share, leases, usage, context.directory().connection()::isUp);
+        BooleanSupplier isDirectoryUp = context.directory().connection()::isUp;
+        this.deleted = new DeletedDataJob(context.directoryDatabase(), isDirectoryUp, share, network);
+        this.limits = new OwnerLimits(share, leases, usage, deleted, isDirectoryUp);
     }
 
     OwnerLimits limits() {
@@ -63,5 +68,6 @@ final class OwnerModule {
 
     void start(JobRunner jobs) {
         jobs.start(new OwnerCountJob(limits, () -> capacity = network.get().total()));
+        jobs.start(deleted);
     }
 }

@@ -95,7 +95,7 @@ public final class Change {
 
     public void addContent(int space, VersionDraft draft) throws SQLException {
         requireContent(draft.object().label(), draft.metadata());
-        FileRows.insertContent(connection, space, draft, now);
+        FileRows.insertContent(connection, space, draft, caller.owner(), now);
         addedBytes += draft.object().size();
         rows.add(1);
     }

@@ -7,7 +7,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -81,9 +80,9 @@ public final class Directory {
         return PinId.create(id.get());
     }
 
-    /** Releases a pin that no file needs. */
-    public void release(UUID pin) {
-        PendingReleases.schedule(database, List.of(pin), clock.instant());
+    /** Releases the pin of a failed upload, which has stored about {@code size} bytes. */
+    public void release(UUID pin, Caller caller, long size) {
+        PendingReleases.add(database, new PendingReleases.Deleted(pin, caller.owner().id(), size), clock.instant());
     }
 
     /**
@@ -136,15 +135,16 @@ public final class Directory {
         return put(path, caller, condition, draft, change -> { });
     }
 
-    /** Writes a file, and runs {@code first} in the same transaction. */
-    public WrittenVersion put(FilePath path, Caller caller, Precondition condition, VersionDraft draft, Step first) {
+    /** Writes a file, and then runs {@code last} in the same transaction. */
+    public WrittenVersion put(FilePath path, Caller caller, Precondition condition, VersionDraft draft, Step last) {
         requireFile(path);
         if (path.isPublic() == draft.encrypted().isPresent()) {
             throw new IllegalArgumentException("contents have a key in private spaces, and only there");
         }
         return change(Action.WRITE, path, caller, change -> {
-            first.on(change);
-            return put(change, path, condition, draft);
+            WrittenVersion written = put(change, path, condition, draft);
+            last.on(change);
+            return written;
         });
     }
 

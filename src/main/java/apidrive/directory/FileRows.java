@@ -9,6 +9,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.cluster.release.PendingReleases;
+import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
@@ -50,8 +52,8 @@ public final class FileRows {
              WHERE space = ? AND entry = ? AND version = ?""".formatted(COLUMNS);
     private static final String INSERT_CONTENT = """
             INSERT INTO directory.content (space, content, root, size, sha1, sha256, sha512, stored_at, aes_key, md5,
-                                          deflated, multipart_tag)
-            SELECT ?, directory.claim_pin(?), ?, ?, ?, ?, ?, ?, ?, ?, ?, ?
+                                          deflated, multipart_tag, payer)
+            SELECT ?, directory.claim_pin(?), ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?
             WHERE NOT EXISTS (SELECT FROM directory.content WHERE content = ?)
                AND NOT EXISTS (SELECT FROM directory.part WHERE pin = ?)""";
     private static final String INSERT_VERSION = """
@@ -85,7 +87,8 @@ public final class FileRows {
             RETURNING content""";
     /**
      * If another transaction adds a version with the content at the same time, the deletion violates the foreign key,
-     * and {@link apidrive.common.sql.Database} retries the transaction. Returns each pin, and the bytes that it frees.
+     * and {@link apidrive.common.sql.Database} retries the transaction. Returns each pin, its payer, the bytes that it
+     * keeps, and the bytes that it frees in the quota. The last two differ for a content that lists parts.
      */
     private static final String DELETE_CONTENT = """
             WITH deleted AS (
@@ -93,12 +96,14 @@ public final class FileRows {
                  WHERE space = ? AND content = ANY (?)
                    AND NOT EXISTS (SELECT FROM directory.version
                                     WHERE version.space = content.space AND version.content = content.content)
-                RETURNING space, content, size, multipart_tag),
+                RETURNING space, content, size, multipart_tag, COALESCE(payer,
+                          (SELECT 'space ' || name FROM directory.space WHERE space.space = content.space)) AS payer),
             parts AS (
                 DELETE FROM directory.part USING deleted
                  WHERE multipart_tag IS NOT NULL AND part.space = deleted.space AND part.content = deleted.content
-                RETURNING pin)
-            SELECT content, size FROM deleted UNION ALL SELECT pin, 0 FROM parts""";
+                RETURNING pin, deleted.payer, part.size)
+            SELECT content, payer, CASE WHEN multipart_tag IS NULL THEN size ELSE 0 END, size FROM deleted
+             UNION ALL SELECT pin, payer, size, 0 FROM parts""";
 
     /** Waits for transactions that are deleting other versions that refer to these contents. */
     private static final String LOCK_CONTENT = """
@@ -138,7 +143,8 @@ public final class FileRows {
     }
 
     /** Inserts a content. Throws BUSY if its pin is already in use: among a billion random pins, two may collide. */
-    static void insertContent(Connection connection, int space, VersionDraft draft, Instant now) throws SQLException {
+    static void insertContent(Connection connection, int space, VersionDraft draft, Owner owner, Instant now)
+            throws SQLException {
         UUID pin = draft.content();
         StoredObject object = draft.object();
         HexFormat hex = HexFormat.of();
@@ -149,7 +155,8 @@ public final class FileRows {
                 encoding.map(one -> one.key().bytes()).orElse(null),
                 draft.encrypted().map(one -> hex.parseHex(one.md5())).orElse(null),
                 encoding.filter(ContentEncoding::isCompressed).isPresent(),
-                draft.encrypted().flatMap(PrivateContent::multipartTag).orElse(null), pin, pin);
+                draft.encrypted().flatMap(PrivateContent::multipartTag).orElse(null),
+                draft.encrypted().isPresent() ? null : owner.id(), pin, pin);
         if (rows == 0) {
             throw pinInUse();
         }
@@ -224,17 +231,27 @@ public final class FileRows {
             return 0;
         }
         Map<UUID, Long> released = new HashMap<>();
+        List<PendingReleases.Deleted> pins = new ArrayList<>();
         Array all = connection.createArrayOf("uuid", contents.toArray());
-        Sql.each(connection, DELETE_CONTENT, row -> released.put(content(row), row.getLong(2)), space, all);
+        pins.addAll(deleteContents(connection, space, all, released));
         if (!released.keySet().containsAll(contents)
                 && !Sql.rows(connection, LOCK_CONTENT, FileRows::content, space, all).isEmpty()) {
             // If two transactions delete the last two versions, each still sees the other's version. So the second one
             // checks again.
-            Sql.each(connection, DELETE_CONTENT, row -> released.put(content(row), row.getLong(2)), space, all);
+            pins.addAll(deleteContents(connection, space, all, released));
         }
-        PendingReleases.schedule(connection, released.keySet(), releaseAt);
+        PendingReleases.add(connection, pins, releaseAt);
         PieceSets.retire(connection, released.keySet(), releaseAt);
         return released.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Also puts the bytes that each pin frees in the quota into {@code freed}. */
+    private static List<PendingReleases.Deleted> deleteContents(Connection connection, int space, Array contents,
+            Map<UUID, Long> freed) throws SQLException {
+        return Sql.rows(connection, DELETE_CONTENT, row -> {
+            freed.put(content(row), row.getLong(4));
+            return PendingReleases.Deleted.of(row);
+        }, space, contents);
     }
 
     private static UUID content(ResultSet row) throws SQLException {

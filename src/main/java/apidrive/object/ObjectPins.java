@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 import apidrive.cluster.release.PendingReleases;
+import apidrive.cluster.release.PendingReleases.Deleted;
 import apidrive.cluster.release.PinId;
 import apidrive.common.owner.Owner;
 import apidrive.common.sql.Database;
@@ -33,7 +34,7 @@ public final class ObjectPins implements PinnedObjects {
     private static final String ROOT = "SELECT root FROM directory.object_pin WHERE pin = ?";
     private static final String DELETE = """
             DELETE FROM directory.object_pin WHERE root = ? AND (? OR uploader = ANY (?)) AND stored_at <= ?
-            RETURNING pin""";
+            RETURNING pin, owner, size""";
     private static final String STORED_AT = """
             SELECT max(stored_at) FROM directory.object_pin WHERE root = ? AND (? OR uploader = ANY (?))""";
     private static final String RETENTION = """
@@ -47,7 +48,7 @@ public final class ObjectPins implements PinnedObjects {
              WHERE pin = ANY (ARRAY(
                    SELECT pin FROM directory.object_pin WHERE ends_at <= ?
                    ORDER BY ends_at LIMIT ? FOR UPDATE SKIP LOCKED))
-            RETURNING pin""";
+            RETURNING pin, owner, size""";
 
     /** A stored object. It is deleted at {@code endsAt}; if that is empty, only when a client deletes it. */
     public record Stored(UUID pin, StoredObject object, Optional<Instant> endsAt) {
@@ -95,8 +96,8 @@ public final class ObjectPins implements PinnedObjects {
             }
 
             @Override
-            public void release(UUID pin) {
-                PendingReleases.schedule(database, List.of(pin), clock.instant());
+            public void release(UUID pin, long size) {
+                PendingReleases.add(database, new Deleted(pin, owner.id(), size), clock.instant());
             }
         };
     }
@@ -161,8 +162,8 @@ public final class ObjectPins implements PinnedObjects {
 
     private int delete(String sql, Object... values) {
         return database.inTransactionByIndex(connection -> {
-            List<UUID> pins = Sql.rows(connection, sql, row -> row.getObject(1, UUID.class), values);
-            PendingReleases.schedule(connection, pins, clock.instant());
+            List<Deleted> pins = Sql.rows(connection, sql, Deleted::of, values);
+            PendingReleases.add(connection, pins, clock.instant());
             return pins.size();
         });
     }

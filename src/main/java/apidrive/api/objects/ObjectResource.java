@@ -185,6 +185,7 @@ public final class ObjectResource {
         writer.requireAllowed(request.length(), request.condition());
         rateLimit.requireRemaining(httpRequest, ObjectWriter.chunks(Math.max(0, request.length())));
         NewUploader client = NewUploader.of(httpRequest, authenticator);
+        limits.admitPin(client.owner(), writeConcern);
         ObjectPins.Stored stored;
         try (Reservation reserved = limits.reserve(client.owner(), request.length())) {
             stored = writer.write(reserved.count(body), request.condition(), request.label(), writeConcern,

@@ -1,10 +1,13 @@
 package apidrive.cluster.release;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.TreeSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 
 import apidrive.common.sql.Database;
@@ -13,18 +16,50 @@ import apidrive.common.sql.Sql;
 /** Schedules the release of pins in the directory's database. Files and objects without a name both do this. */
 public final class PendingReleases {
     private static final String SCHEDULE = """
-            INSERT INTO directory.pending_release (pin, due_at) SELECT pin, ? FROM unnest(?) AS given (pin)
-                ON CONFLICT (pin) DO UPDATE SET due_at = least(pending_release.due_at, excluded.due_at)""";
+            INSERT INTO directory.pending_release AS old (due_at, pin, payer, size)
+            SELECT ?, * FROM unnest(?, ?::text[], ?::bigint[])
+                ON CONFLICT (pin) DO UPDATE SET due_at = least(old.due_at, excluded.due_at),
+                   payer = COALESCE(old.payer, excluded.payer), size = greatest(old.size, excluded.size)""";
     private static final String EXPEDITE = "UPDATE directory.pending_release SET due_at = ? WHERE due_at > ?";
+
+    /**
+     * The pin of data that a client has stored.
+     *
+     * @param payer the {@linkplain apidrive.common.owner.Owner#id id} against which the deleted data counts, or null
+     * @param size  the bytes that the pin keeps
+     */
+    public record Deleted(UUID pin, String payer, long size) {
+        /** Reads the first three columns. */
+        public static Deleted of(ResultSet row) throws SQLException {
+            return new Deleted(row.getObject(1, UUID.class), row.getString(2), row.getLong(3));
+        }
+    }
 
     private PendingReleases() {
     }
 
-    /** Schedules releases in the transaction that deletes the last use of the pins. An earlier time wins. */
-    public static void schedule(Connection connection, Collection<UUID> pins, Instant at) throws SQLException {
-        if (!pins.isEmpty()) {
-            Sql.run(connection, SCHEDULE, at, connection.createArrayOf("uuid", new TreeSet<>(pins).toArray()));
+    /**
+     * Schedules releases in the transaction that deletes the last use of the pins. An earlier time wins. Skips items
+     * whose pin is null.
+     */
+    public static void add(Connection connection, Collection<Deleted> deleted, Instant at) throws SQLException {
+        Map<UUID, Deleted> sorted = new TreeMap<>();  // one order avoids deadlocks
+        deleted.stream().filter(one -> one.pin() != null).forEach(one -> sorted.put(one.pin(), one));
+        if (!sorted.isEmpty()) {
+            Sql.run(connection, SCHEDULE, at, connection.createArrayOf("uuid", sorted.keySet().toArray()),
+                    sorted.values().stream().map(Deleted::payer).toArray(String[]::new),
+                    sorted.values().stream().map(Deleted::size).toArray(Long[]::new));
         }
+    }
+
+    /** Schedules the release of a failed upload, in a transaction of its own. */
+    public static void add(Database directory, Deleted failed, Instant at) {
+        directory.run(connection -> add(connection, List.of(failed), at));
+    }
+
+    /** Schedules releases like {@link #add}, for pins that count against no payer. */
+    public static void schedule(Connection connection, Collection<UUID> pins, Instant at) throws SQLException {
+        add(connection, pins.stream().map(pin -> new Deleted(pin, null, 0)).toList(), at);
     }
 
     /** Schedules the release of pins that were never committed, in a transaction of its own. */

@@ -69,6 +69,11 @@ public final class LeaseOwners {
         return table.has(owner, id);
     }
 
+    /** Whether a write that asks for this many copies gets more than the default number, with the present nodes. */
+    public boolean isAboveDefault(int requested) {
+        return Math.min(requested, network.size()) > copies;
+    }
+
     /**
      * Returns the chunks of each owner by its id, and those of {@link Owner#STRANGERS}: the copies on the nodes that
      * answer, divided by the default number of copies. So a chunk with more copies counts more.

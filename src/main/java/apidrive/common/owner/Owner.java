@@ -14,7 +14,7 @@ public record Owner(String id, boolean isLocal) {
     public static final Owner OPERATOR = new Owner("operator", false);
     /** The id under which the sum of all addresses is counted. */
     public static final String STRANGERS = "strangers";
-    /** No id has more characters. */
+    /** No id of an account or address has more characters. */
     public static final int MAX_LENGTH = 48;
 
     static final String ADDRESS = "address ";
@@ -27,6 +27,11 @@ public record Owner(String id, boolean isLocal) {
     /** {@code client} is an IPv4 address with /32, or an IPv6 /64 network. */
     public static Owner ofAddress(String client, boolean isLocal) {
         return new Owner(ADDRESS + client, isLocal);
+    }
+
+    /** A private space, against which its deleted files count. */
+    public static Owner ofSpace(String name) {
+        return new Owner("space " + name, false);
     }
 
     /** The owner with this id, apart from any request. */

@@ -1,12 +1,15 @@
 package apidrive.common.owner;
 
-/** One address or all, as an inclusive range of {@linkplain Owner#id ids} that an index can search. */
+/**
+ * One address, all addresses, or one deleted account, as an inclusive range of {@linkplain Owner#id ids} that an index
+ * can search.
+ */
 public record Strangers(String first, String last) {
     public static final Strangers ALL = new Strangers(Owner.ADDRESS, Owner.ADDRESS + "~");
 
-    /** Throws IllegalArgumentException if the range could contain an account. */
+    /** Throws IllegalArgumentException if the range could contain an account and other owners. */
     public Strangers {
-        if (!first.startsWith(Owner.ADDRESS) || !last.startsWith(Owner.ADDRESS)) {
+        if (!first.equals(last) && (!first.startsWith(Owner.ADDRESS) || !last.startsWith(Owner.ADDRESS))) {
             throw new IllegalArgumentException("not a range of addresses: " + first + " to " + last);
         }
     }

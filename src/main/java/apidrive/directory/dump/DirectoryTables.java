@@ -15,7 +15,7 @@ final class DirectoryTables {
     /** Tables whose rows lose their meaning when the directory goes back in time. No dump has them. */
     private static final Set<String> SHORT_LIVED = Set.of("copy_report", "weak_pin", "full_node",
             "heartbeat", "session", "sign_in_failure", "lock",
-            "join_token", "unknown_pin", "deletion_pause", "dump_status", "revived_pin");
+            "join_token", "unknown_pin", "deletion_pause", "dump_status", "revived_pin", "release_count");
     /** Tables that belong to the database, whichever dump is loaded into it. */
     private static final Set<String> UNTOUCHED = Set.of("flyway_schema_history", "job_lock", "running_time");
     /** Tables that triggers fill while a dump is loaded, or a job afterwards. No dump has them. */

@@ -2,9 +2,9 @@ package apidrive.directory.owner;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 
 import apidrive.cluster.release.PendingReleases;
+import apidrive.cluster.release.PendingReleases.Deleted;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.ChunkId;
@@ -15,6 +15,7 @@ import apidrive.directory.VersionDraft;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.right.Caller;
 import apidrive.object.Uploader;
+import apidrive.object.owner.OwnerUsage;
 
 /**
  * Objects that a client has uploaded only to save them as a file: its own, which end within a day. The transaction
@@ -24,8 +25,11 @@ public final class StagedObjects {
     private static final Duration MAX_LIFETIME = Duration.ofDays(1);
 
     private static final String STAGED = "directory.object_pin WHERE root = ? AND uploader = ANY (?) AND ends_at <= ?";
-    private static final String COST = "SELECT sum(size + 512) FROM " + STAGED;
-    private static final String DELETE = "DELETE FROM " + STAGED + " RETURNING pin";
+    private static final String COST =
+            "SELECT sum(size + directory.row_bytes(directory.weigh(object_pin))) FROM " + STAGED;
+    /** If the file has the same chunks, their bytes count as deleted only when the file is. */
+    private static final String DELETE =
+            "DELETE FROM " + STAGED + " RETURNING pin, owner, CASE WHEN root = ? THEN 0 ELSE size END";
 
     private final Directory directory;
     private final Database database;
@@ -45,9 +49,12 @@ public final class StagedObjects {
     /** Writes a file like {@link Directory#put}, and deletes the caller's staged objects with this root. */
     public WrittenVersion put(FilePath path, Caller caller, Precondition condition, VersionDraft draft, ChunkId root) {
         return directory.put(path, caller, condition, draft, change -> {
-            List<UUID> pins = Sql.rows(change.connection(), DELETE, row -> row.getObject(1, UUID.class), root.uuid(),
-                    proofs(root, caller), change.now().plus(MAX_LIFETIME));
-            PendingReleases.schedule(change.connection(), pins, change.releaseAt());
+            List<Deleted> pins = Sql.rows(change.connection(), DELETE, Deleted::of, root.uuid(), proofs(root, caller),
+                    change.now().plus(MAX_LIFETIME), draft.object().id().uuid());
+            PendingReleases.add(change.connection(), pins, change.releaseAt());
+            if (path.isPublic()) {  // no bytes arrive, so no reservation keeps parallel requests within the limit
+                OwnerUsage.lock(change.connection(), caller.owner());
+            }
         });
     }
 

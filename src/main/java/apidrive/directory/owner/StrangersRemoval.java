@@ -4,12 +4,12 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 
 import apidrive.cluster.release.PendingReleases;
+import apidrive.cluster.release.PendingReleases.Deleted;
 import apidrive.common.owner.Strangers;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
@@ -47,7 +47,7 @@ public final class StrangersRemoval {
     private static final String DELETE_OWNED = """
             DELETE FROM directory.%1$s
              WHERE ctid = ANY (ARRAY(SELECT ctid FROM directory.%1$s WHERE owner BETWEEN ? AND ? LIMIT ?))
-            RETURNING %2$s""";
+            RETURNING %2$s, NULL, 0""";
     /** The name of a dtfc file passes to another client that has stored these bytes under it. */
     private static final String PASS_ON_NAMES = """
             UPDATE directory.dtfc_name SET owner = version.owner
@@ -112,11 +112,9 @@ public final class StrangersRemoval {
         boolean hasMore = true;
         while (hasMore) {
             hasMore = database.inTransactionByIndex(connection -> {
-                List<Optional<UUID>> pins = Sql.rows(connection, DELETE_OWNED.formatted(table, pin),
-                        row -> Optional.ofNullable(row.getObject(1, UUID.class)), strangers.first(), strangers.last(),
-                        BATCH);
-                PendingReleases.schedule(connection, pins.stream().flatMap(Optional::stream).toList(),
-                        directory.now());
+                List<Deleted> pins = Sql.rows(connection, DELETE_OWNED.formatted(table, pin), Deleted::of,
+                        strangers.first(), strangers.last(), BATCH);
+                PendingReleases.add(connection, pins, directory.now());
                 return !pins.isEmpty();
             });
         }

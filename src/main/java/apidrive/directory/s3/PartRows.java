@@ -4,14 +4,13 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
 import apidrive.cluster.release.PendingReleases;
+import apidrive.cluster.release.PendingReleases.Deleted;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Digest;
@@ -31,17 +30,17 @@ final class PartRows {
     private static final String SIZE = "SELECT size FROM directory.part WHERE space = ? AND upload = ? AND number = ?";
     private static final String INSERT = """
             INSERT INTO directory.part
-                   (space, upload, number, root, size, aes_key, deflated, md5, checksum, stored_at, pin)
-            SELECT ?, ?, ?, ?, ?, ?, ?, decode(?, 'hex'), ?::jsonb, ?, directory.claim_pin(given.pin)
+                   (space, upload, number, root, size, aes_key, deflated, md5, checksum, stored_at, payer, pin)
+            SELECT ?, ?, ?, ?, ?, ?, ?, decode(?, 'hex'), ?::jsonb, ?, ?, directory.claim_pin(given.pin)
               FROM (SELECT ?::uuid) AS given (pin)
              WHERE NOT EXISTS (SELECT FROM directory.content WHERE content = given.pin)
                AND NOT EXISTS (SELECT FROM directory.part WHERE pin = given.pin)""";
     private static final String MOVE =
             "UPDATE directory.part SET upload = NULL, content = ? WHERE space = ? AND pin = ANY (?)";
     private static final String DELETE_ONE =
-            "DELETE FROM directory.part WHERE space = ? AND upload = ? AND number = ? RETURNING pin, size";
+            "DELETE FROM directory.part WHERE space = ? AND upload = ? AND number = ? RETURNING pin, payer, size";
     private static final String DELETE_ALL =
-            "DELETE FROM directory.part WHERE space = ? AND upload = ? RETURNING pin, size";
+            "DELETE FROM directory.part WHERE space = ? AND upload = ? RETURNING pin, payer, size";
 
     private PartRows() {
     }
@@ -67,7 +66,7 @@ final class PartRows {
         PartList.Part object = part.object();
         int rows = Sql.run(connection, INSERT, upload.space(), upload.id(), part.number(), object.root().bytes(),
                 object.size(), object.encoding().key().bytes(), object.encoding().isCompressed(), part.md5(),
-                FileRows.json(part.checksum()), part.storedAt(), part.pin());
+                FileRows.json(part.checksum()), part.storedAt(), change.caller().owner().id(), part.pin());
         if (rows == 0) {
             throw FileRows.pinInUse();
         }
@@ -95,10 +94,9 @@ final class PartRows {
 
     private static long delete(Connection connection, Instant releaseAt, String sql, Object... values)
             throws SQLException {
-        Map<UUID, Long> sizes = new HashMap<>();
-        Sql.each(connection, sql, row -> sizes.put(row.getObject(1, UUID.class), row.getLong(2)), values);
-        PendingReleases.schedule(connection, sizes.keySet(), releaseAt);
-        return sizes.values().stream().mapToLong(Long::longValue).sum();
+        List<Deleted> parts = Sql.rows(connection, sql, Deleted::of, values);
+        PendingReleases.add(connection, parts, releaseAt);
+        return parts.stream().mapToLong(Deleted::size).sum();
     }
 
     private static Multipart.Part part(ResultSet row) throws SQLException {

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.common.owner.Owner;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Digest;
 import apidrive.directory.FilePath;
@@ -46,6 +47,7 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
         long room = destination.room().getAsLong();
         requireRoom(room, upload.length());
         limit.requireRemaining().accept(ObjectWriter.chunks(Math.max(0, upload.length())));
+        admitPin(destination.space());
         InputStream bytes = new QuotaStream(upload.bytes(), room);
         if (FilePath.isPublic(destination.space())) {
             try (Reservation reserved = services.owners().reserve(caller.owner(), upload.length())) {
@@ -56,9 +58,12 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
         SpaceSettings settings = services.directory().settings(destination.space());
         ContentEncoding encoding = new ContentEncoding(ContentKey.random(), settings.isCompressed());
         MessageDigest md5 = Digest.begin("MD5");
-        return services.writer().writeEncrypted(new DigestInputStream(bytes, md5), encoding, upload.condition(),
-                upload.label(), writeConcern(settings), limit.admit(),
-                committer(destination, upload, () -> Optional.of(privateContent(encoding, md5))));
+        Owner space = Owner.ofSpace(destination.space());
+        try (Reservation reserved = services.owners().reserveIn(space, caller.owner(), room)) {
+            return services.writer().writeEncrypted(new DigestInputStream(reserved.count(bytes), md5), encoding,
+                    upload.condition(), upload.label(), writeConcern(settings), limit.admit(),
+                    committer(destination, upload, () -> Optional.of(privateContent(encoding, md5))));
+        }
     }
 
     /** Pins the chunks of an existing object; stores its bytes again only if the space needs another form. */
@@ -67,6 +72,7 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
         OpenObject stored = services.reader().open(root);
         long size = stored.object().size();
         requireRoom(destination.room().getAsLong(), size);
+        admitPin(destination.space());
         MessageDigest md5 = Digest.begin("MD5");
         OpenObject plain = services.writer().openPlaintext(stored, key, upload.condition(), data -> {
             limit.admit().run();
@@ -86,6 +92,12 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
         }
     }
 
+    /** Throws QUOTA_EXCEEDED if the caller or the space has deleted too much, or may not have this many copies. */
+    void admitPin(String space) {
+        services.owners().admitPin(caller.owner(), writeConcern);
+        services.owners().admitPin(Owner.ofSpace(space), writeConcern);
+    }
+
     /** The copies that the client asked for; otherwise those of the space; otherwise those of the node. */
     WriteConcern writeConcern(SpaceSettings settings) {
         return settings.copies().map(writeConcern::withDefault).orElse(writeConcern);
@@ -99,7 +111,7 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
             Supplier<Optional<PrivateContent>> encrypted) {
         Optional<Uploader> uploader = caller.uploaders().stream().findFirst().map(Uploader::new)
                 .filter(any -> FilePath.isPublic(destination.space()));
-        return new DirectoryCommitter<>(services.directory(), uploader, (object, pin) ->
+        return new DirectoryCommitter<>(services.directory(), caller, uploader, (object, pin) ->
                 destination.commit().apply(new VersionDraft(pin, object, encrypted.get(), upload.metadata())));
     }
 }

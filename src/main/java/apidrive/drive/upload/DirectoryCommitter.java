@@ -6,11 +6,12 @@ import java.util.function.BiFunction;
 
 import apidrive.common.tree.StoredObject;
 import apidrive.directory.Directory;
+import apidrive.directory.right.Caller;
 import apidrive.object.Uploader;
 import apidrive.object.write.ObjectCommitter;
 
 /** Gives a new object a pin of the directory, and records both with {@code transaction}. */
-record DirectoryCommitter<T>(Directory directory, Optional<Uploader> uploader,
+record DirectoryCommitter<T>(Directory directory, Caller caller, Optional<Uploader> uploader,
         BiFunction<StoredObject, UUID, T> transaction) implements ObjectCommitter<T> {
     @Override
     public UUID newPin() {
@@ -23,7 +24,7 @@ record DirectoryCommitter<T>(Directory directory, Optional<Uploader> uploader,
     }
 
     @Override
-    public void release(UUID pin) {
-        directory.release(pin);
+    public void release(UUID pin, long size) {
+        directory.release(pin, caller, size);
     }
 }

@@ -68,12 +68,13 @@ public final class PartJoiner {
     /** Stores the list of the parts; {@code commit} then runs the transaction that makes it a file. */
     public <T> T storeAndCommit(Joined joined, Function<VersionDraft, T> commit) throws IOException {
         Multipart upload = joined.chosen().upload();
+        contents.admitPin(upload.key().space());
         Multipart.Settings settings = upload.settings();
         ContentEncoding encoding = new ContentEncoding(ContentKey.random(), ContentEncoding.Layout.PART_LIST);
         String tag = Multipart.entityTag(joined.chosen().parts().stream().map(Multipart.Part::md5).toList());
         PrivateContent content = new PrivateContent(encoding, joined.md5(), Optional.of(tag));
-        ObjectCommitter<T> committer = new DirectoryCommitter<>(services.directory(), Optional.empty(),
-                (stored, pin) -> {
+        ObjectCommitter<T> committer = new DirectoryCommitter<>(services.directory(), contents.caller(),
+                Optional.empty(), (stored, pin) -> {
             StoredObject file = new StoredObject(stored.root(), joined.size(), joined.digests(), settings.label());
             return commit.apply(new VersionDraft(pin, file, Optional.of(content), settings.metadata()));
         });

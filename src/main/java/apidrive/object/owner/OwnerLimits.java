@@ -13,6 +13,7 @@ import java.util.function.Function;
 
 import apidrive.chunk.postgres.LeaseOwnerTable;
 import apidrive.cluster.replication.LeaseOwners;
+import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Chunk;
@@ -25,18 +26,57 @@ import apidrive.common.wire.ChunkId;
 public final class OwnerLimits {
     /** The bytes that one owner's rows may take in the directory: a quarter of what a public space may have. */
     private static final long MAX_ROW_BYTES = 250_000_000;
+    /** Beyond the quota, so that small uploads get the exact answer of their commit. */
+    private static final long RUNNING_TOLERANCE = 16 << 20;
 
     private final StrangersShare share;
     private final LeaseOwners leases;
+    private final DeletedDataJob deleted;
     private final Balances balances;
     private final Meter meter = new Meter();
     private final AtomicBoolean wasAsked = new AtomicBoolean();
     private final Object counting = new Object();
 
-    public OwnerLimits(StrangersShare share, LeaseOwners leases, OwnerUsage usage, BooleanSupplier isDirectoryUp) {
+    public OwnerLimits(StrangersShare share, LeaseOwners leases, OwnerUsage usage, DeletedDataJob deleted,
+            BooleanSupplier isDirectoryUp) {
         this.share = share;
         this.leases = leases;
+        this.deleted = deleted;
         this.balances = new Balances(usage, isDirectoryUp);
+    }
+
+    /**
+     * Checks an upload to any place before it gets a pin. Runs no statement. A stranger gets no extra copies: a chunk
+     * would keep them for as long as any other file contains it.
+     */
+    public void admitPin(Owner owner, WriteConcern writeConcern) {
+        if (owner.isStranger() && share.isExempt(owner)) {
+            return;
+        }
+        deleted.requireAllowed(owner);
+        if (owner.isStranger() && leases.isAboveDefault(writeConcern.copies())) {
+            throw QUOTA_EXCEEDED.because("without signing in, files and objects get at most the default number of "
+                    + "copies; ask for fewer, or sign in");
+        }
+    }
+
+    /** Begins an upload to a private space. The running uploads of one client there share its {@code room}. */
+    public Reservation reserveIn(Owner space, Owner client, long room) {
+        Owner both = Owner.of(space.id() + "/" + client.id());
+        return new Reservation(room == Long.MAX_VALUE ? Optional.empty() : Optional.of(new Reservation.Counter() {
+            @Override
+            public void add(long bytes) {
+                if (!meter.tryBegin(both, bytes, () -> meter.used(both.id()) + bytes - RUNNING_TOLERANCE <= room)) {
+                    throw QUOTA_EXCEEDED.because("your running uploads together do not fit into the quota; delete "
+                            + "files, empty the trash, or ask an administrator for more space");
+                }
+            }
+
+            @Override
+            public void subtract(long bytes) {
+                meter.end(both, bytes, false);
+            }
+        }));
     }
 
     /** Begins an upload of {@code length} bytes, or -1 if that is unknown. Refuses it now if it cannot fit. */

@@ -31,6 +31,13 @@ public final class OwnerUsage {
             SELECT owner, sum(cost), sum(bytes), sum(files) FROM directory.owner_usage
              WHERE owner LIKE 'address %' OR owner = 'strangers'
              GROUP BY owner HAVING sum(cost) > 0 ORDER BY 2 DESC LIMIT ?""";
+    private static final String DELETED_ACCOUNTS = """
+            SELECT owner, sum(cost), sum(bytes), sum(files)
+              FROM (SELECT owner, cost, bytes, files FROM directory.owner_usage WHERE owner LIKE 'account %'
+                     UNION ALL SELECT owner, 0, 0, 0 FROM directory.leased_chunks) AS stored
+             WHERE NOT EXISTS (SELECT FROM directory.account WHERE 'account ' || account = owner)
+             GROUP BY owner ORDER BY 2 DESC LIMIT ?""";
+    private static final String ACCOUNT = "SELECT FROM directory.account WHERE account = ?";
     private static final String TRY_LOCK = "SELECT pg_try_advisory_xact_lock(?, 0)";
     private static final String MERGE = """
             WITH merged AS (
@@ -72,7 +79,21 @@ public final class OwnerUsage {
 
     /** Returns what the largest addresses have stored by their ids, and the sum for {@link Owner#STRANGERS}. */
     public Map<String, Stored> ofStrangers() {
-        return database.rows(STRANGERS, row -> Map.entry(row.getString(1),
+        return stored(STRANGERS);
+    }
+
+    /** Returns what deleted accounts have left, by their ids; zeros for one that has left only single chunks. */
+    public Map<String, Stored> ofDeletedAccounts() {
+        return stored(DELETED_ACCOUNTS);
+    }
+
+    /** Whether no account or group has this id. */
+    public boolean isDeleted(UUID account) {
+        return database.first(ACCOUNT, row -> true, account).isEmpty();
+    }
+
+    private Map<String, Stored> stored(String sql) {
+        return database.rows(sql, row -> Map.entry(row.getString(1),
                 new Stored(row.getLong(2), row.getLong(3), row.getLong(4))), MAX_ADDRESSES + 1).stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
@@ -89,7 +110,7 @@ public final class OwnerUsage {
     }
 
     /** Waits until no other transaction has this lock for the owner. */
-    static void lock(Connection connection, Owner owner) throws SQLException {
+    public static void lock(Connection connection, Owner owner) throws SQLException {
         Sql.rows(connection, LOCK, row -> row, LOCK_CLASS, owner.id());
     }
 

@@ -16,7 +16,8 @@ public final class Reservation implements AutoCloseable {
         void subtract(long bytes);
 
         /** Reads again what the directory counts. */
-        void refresh();
+        default void refresh() {
+        }
     }
 
     private final Optional<Counter> counter;

@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 
 import apidrive.cluster.release.PendingReleases;
+import apidrive.cluster.release.PendingReleases.Deleted;
 import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
@@ -62,7 +63,7 @@ final class UploadTable {
     private static final String ADD_TO_OBJECT = "UPDATE directory.object_pin SET size = size + ? WHERE pin = ?";
     private static final String RELEASE =
             "UPDATE directory.upload SET writer = NULL WHERE id = ? AND writer = ?";
-    private static final String DELETE = "DELETE FROM directory.upload %s RETURNING pin";
+    private static final String DELETE = "DELETE FROM directory.upload %s RETURNING pin, owner, received + discarded";
     private static final String DELETE_ONE = DELETE.formatted("WHERE id = ? AND expires_at > ?");
     private static final String DELETE_OWN = DELETE.formatted("WHERE id = ? AND writer = ?");
     private static final String DELETE_EXPIRED = DELETE.formatted("""
@@ -187,9 +188,8 @@ final class UploadTable {
 
     private int delete(Instant now, String sql, Object... values) {
         return database.inTransaction(connection -> {
-            List<Optional<UUID>> pins =
-                    Sql.rows(connection, sql, row -> Optional.ofNullable(row.getObject(1, UUID.class)), values);
-            PendingReleases.schedule(connection, pins.stream().flatMap(Optional::stream).toList(), now);
+            List<Deleted> pins = Sql.rows(connection, sql, Deleted::of, values);
+            PendingReleases.add(connection, pins, now);
             return pins.size();
         });
     }

@@ -108,6 +108,7 @@ public final class Uploads {
             throw MALFORMED.because("the metadata has more than " + MAX_METADATA + " characters");
         }
         UploadMetadata.lifetime(metadata);  // refuses a wrong value now, not after the last byte
+        limits.admitPin(owner, writeConcern);
         byte[] random = new byte[ID_BYTES];
         RANDOM.nextBytes(random);
         String secret = HexFormat.of().formatHex(random);

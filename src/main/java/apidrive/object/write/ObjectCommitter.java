@@ -21,18 +21,18 @@ public interface ObjectCommitter<T> {
      */
     T commit(StoredObject object, UUID pin);
 
-    /** Releases a pin that no object needs. */
-    void release(UUID pin);
+    /** Releases a pin that no object needs, and under which about {@code size} bytes were stored. */
+    void release(UUID pin, long size);
 
     /**
      * Releases the pin after a failure, unless {@link #commit} may have recorded the object. In that case
      * {@link apidrive.cluster.release.PinCollectorJob} later checks whether the pin is in use.
      */
-    default void releaseAfter(Throwable failure, UUID pin, boolean isCommitting) {
+    default void releaseAfter(Throwable failure, UUID pin, long size, boolean isCommitting) {
         boolean isRefusal = failure instanceof ProblemException refused && refused.problem().isRefusal();
         if (!isCommitting || isRefusal) {
             try {
-                release(pin);
+                release(pin, size);
             } catch (RuntimeException e) {
                 failure.addSuppressed(e);
             }

@@ -57,7 +57,7 @@ public final class ObjectPinner {
             StoredObject found = object.object();
             return committer.commit(new StoredObject(found.root(), found.size(), found.digests(), label), pin);
         } catch (RuntimeException | Error e) {
-            committer.releaseAfter(e, pin, isCommitting);
+            committer.releaseAfter(e, pin, 0, isCommitting);
             throw e;
         }
     }

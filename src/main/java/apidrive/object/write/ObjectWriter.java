@@ -132,8 +132,8 @@ public final class ObjectWriter {
             return committer.commit(object, pin);
         } catch (IOException | RuntimeException | Error e) {
             uploader.abandon();  // otherwise the pin would be released before all chunks have it
-            if (uploader.sent() > 0) {  // a release is remembered for months, and only chunks have a rate limit
-                committer.releaseAfter(e, pin, isCommitting);
+            if (uploader.sent() > 0) {  // a release is remembered for months
+                committer.releaseAfter(e, pin, uploader.sent() * Chunk.MAX_BYTES, isCommitting);
             }
             throw e;
         }

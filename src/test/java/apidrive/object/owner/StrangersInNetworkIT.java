@@ -13,6 +13,7 @@ import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.testing.TestAdmin;
 import apidrive.testing.TestClient;
+import apidrive.testing.TestFiles;
 
 /** The nodes of a closed network share the limit of an address, and remove its chunks together. */
 class StrangersInNetworkIT {
@@ -42,6 +43,23 @@ class StrangersInNetworkIT {
                 assertThat(first.database().texts("SELECT owner FROM apidrive.lease_owner"))
                         .containsExactlyInAnyOrder("address 127.0.0.1/32", "address 2001:db8::/64");
             }
+        }
+    }
+
+    @Test
+    void the_files_and_objects_of_strangers_get_no_extra_copies() {
+        Map<String, String> oneCopy =
+                Map.of("copies", "1", "ack", "1", "anonymous-share", "10", "trusted-proxies", "127.0.0.1");
+        Map<String, String> settings = new HashMap<>(TestNetwork.closed(TestNode.NETWORK_KEY_FILE));
+        settings.putAll(oneCopy);
+        try (TestNode first = TestNode.start(settings); TestNode second = first.startPeer(oneCopy)) {
+            TestClient eve = TestClient.of(second).with("X-Forwarded-For", "192.0.2.1");
+
+            await().until(() -> eve.put("/api/drive/object?copies=2", "two").status() == 507);
+
+            eve.put(TestFiles.FILES + "public/two?copies=2", "two").is(507);
+            eve.post("/api/drive/upload?copies=2", "", "Tus-Resumable", "1.0.0", "Upload-Length", "1").is(507);
+            eve.put(TestFiles.FILES + "public/one", "one").is(201);
         }
     }
 }

@@ -196,6 +196,36 @@ class StrangersTest {
     }
 
     @Test
+    void parallel_files_from_one_object_stay_within_the_limit() {
+        String object = root.put("/api/drive/object", random((ADDRESS_SLOTS - 4) * SLOT)).is(201).header("Location");
+
+        List<Integer> answers = TestClient.concurrently(8,
+                i -> eve.put(FILES + "public/pinned" + i + "?root=" + object.replaceAll(".*/", ""), "").status());
+
+        assertThat(answers.stream().filter(status -> status != 507)).containsExactly(201);
+    }
+
+    @Test
+    void the_data_of_a_deleted_account_is_listed_and_stays_until_it_is_removed() {
+        TestClient tom = account("tom", null);
+        byte[] chunk = random(10);
+        tom.put(FILES + "public/tom", "tom").is(201);
+        tom.put("/api/drive/chunk", chunk).is(200);
+        String id = node.directory().texts("SELECT account FROM directory.account WHERE name = 'tom'").get(0);
+        admin.delete("strangers/" + id).is(400);
+        root.delete("/api/admin/accounts/tom").is(204);
+
+        admin.delete("strangers").is(204);
+        assertThat(admin.get("strangers").all("DeletedAccounts.Account")).containsExactly(id);
+        assertThat(bob.read(FILES + "public/tom")).isEqualTo("tom");
+
+        admin.delete("strangers/" + id).is(204);
+        assertThat(admin.get("strangers").all("DeletedAccounts.Account")).isEmpty();
+        bob.get(FILES + "public/tom").is(404);
+        assertThat(exists(chunk)).isFalse();
+    }
+
+    @Test
     void an_upload_of_unknown_length_ends_at_the_limit() {
         InputStream tooLong = new ByteArrayInputStream(random((ADDRESS_SLOTS + 1) * SLOT));
 

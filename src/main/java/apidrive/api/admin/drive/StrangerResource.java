@@ -5,7 +5,9 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import jakarta.servlet.http.HttpServletRequest;
@@ -31,11 +33,12 @@ import apidrive.object.owner.OwnerLimits;
 import apidrive.object.owner.OwnerUsage;
 import apidrive.object.owner.StrangersShare;
 
-/** Shows what clients have stored without signing in, and removes it. */
+/** Shows what clients have stored without signing in, and what deleted accounts have left, and removes it. */
 @Path("/api/admin/strangers")
 @Produces(Format.JSON_TYPE)
 public final class StrangerResource {
     private static final int MAX_ROWS = 100;
+    private static final Pattern ACCOUNT_ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     /** Deletes what strangers have stored, in the directory and on all nodes. */
     @FunctionalInterface
@@ -69,7 +72,7 @@ public final class StrangerResource {
         this.actions = new AuditedActions(audit);
     }
 
-    /** Returns the sums, the limits, and the addresses that have stored most. */
+    /** Returns the sums, the limits, and the addresses and deleted accounts that have stored most. */
     @GET
     public Document list() {
         Map<String, LeaseOwnerTable.Count> leased = limits.recount();
@@ -82,7 +85,8 @@ public final class StrangerResource {
         return holdings.apply(Owner.STRANGERS).document().with("Addresses", addresses.size())
                 .with("Limit", share.ofAll().orElse(null)).with("AddressLimit", share.ofOneAddress().orElse(null))
                 .with("Largest", addresses.stream().limit(MAX_ROWS).map(address ->
-                        address.document().with("Client", Owner.of(address.id()).address().orElseThrow())).toList());
+                        address.document().with("Client", Owner.of(address.id()).address().orElseThrow())).toList())
+                .with("DeletedAccounts", deletedAccounts(leased));
     }
 
     /** Removes what all addresses have stored. */
@@ -91,13 +95,28 @@ public final class StrangerResource {
         remove(Strangers.ALL, "all addresses", request);
     }
 
-    /** Removes what one address has stored; for IPv6, its /64 network. */
+    /** Removes what one address has stored; for IPv6, its /64 network. Also takes the id of a deleted account. */
     @DELETE
     @Path("{address}")
     public void remove(@PathParam("address") String address, @Context HttpServletRequest request) {
+        if (ACCOUNT_ID.matcher(address).matches() && usage.isDeleted(UUID.fromString(address))) {
+            String id = Owner.ofAccount(UUID.fromString(address)).id();
+            remove(new Strangers(id, id), id, request);
+            return;
+        }
         String client = ClientAddresses.canonical(address)
-                .orElseThrow(() -> MALFORMED.because("'" + address + "' is not an IPv4 or IPv6 address"));
+                .orElseThrow(() -> MALFORMED.because("'" + address + "' is not an IPv4 or IPv6 address, or the "
+                        + "id of a deleted account"));
         remove(Strangers.at(client), client, request);
+    }
+
+    private List<Document> deletedAccounts(Map<String, LeaseOwnerTable.Count> leased) {
+        return usage.ofDeletedAccounts().entrySet().stream()
+                .map(left -> new Holdings(left.getKey(), left.getValue(),
+                        leased.getOrDefault(left.getKey(), LeaseOwnerTable.Count.NONE)))
+                .filter(left -> left.used() > 0).sorted(Comparator.comparingLong(Holdings::used).reversed())
+                .limit(MAX_ROWS).map(left -> left.document()
+                        .with("Account", Owner.of(left.id()).account().orElseThrow().toString())).toList();
     }
 
     private void remove(Strangers strangers, String subject, HttpServletRequest request) {

@@ -1,0 +1,144 @@
+package apidrive.object.owner;
+
+import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+import apidrive.chunk.Slots;
+import apidrive.cluster.release.DeletionPause;
+import apidrive.cluster.status.Capacity;
+import apidrive.common.job.Job;
+import apidrive.common.owner.Owner;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.SqlFailure;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Limits what clients with a limit leave behind when they store and delete: bytes that wait for their release, and the
+ * rows of released pins. It runs on each full node. Thread-safe.
+ *
+ * <p>A payer's <i>excess</i> is its deleted bytes beyond its quota; an address has no quota. All excess together may
+ * take a tenth of the free space. Beyond that, the payer with the most loses the restore window of its oldest
+ * deletions. While deletions pause, its uploads are refused instead. Counting deleted bytes against the quota was
+ * rejected: deleting would not make room for two days.
+ */
+public final class DeletedDataJob implements Job {
+    private static final Logger LOG = LoggerFactory.getLogger(DeletedDataJob.class);
+
+    /** Releases of one account or address that are remembered: about 100 MB in the directory, and on each node. */
+    private static final long MAX_PINS = 1_000_000;
+    private static final int FREE_DIVISOR = 10;
+    private static final int MAX_PAYERS = 10_000;  // in one step
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final int PAUSE_FACTOR = 10;  // the job takes at most a tenth of the time
+
+    /** The pins of a private space do not count: the limit on its log applies to its deletions. */
+    private static final String PAYERS = """
+            WITH sums AS (
+                SELECT payer, sum(size) AS bytes, sum(pins) FILTER (WHERE payer NOT LIKE 'space %%') AS pins
+                  FROM (SELECT payer, size + %4$d AS size, 1 AS pins FROM directory.pending_release
+                         UNION ALL SELECT payer, 0, pins FROM directory.release_count) AS deleted
+                 GROUP BY payer)
+            SELECT payer, bytes, greatest(0, bytes - COALESCE(quota, 0)) AS excess, pins >= %1$d, NOT %2$s
+              FROM sums LEFT JOIN directory.space
+                ON name = CASE WHEN payer LIKE 'space %%' THEN substr(payer, 7) END
+                OR account = CASE WHEN payer LIKE 'account %%' THEN substr(payer, 9)::uuid END
+             WHERE (payer LIKE 'address %%' OR quota IS NOT NULL) AND (bytes > COALESCE(quota, 0) OR pins >= %1$d)
+             ORDER BY pins >= %1$d IS TRUE DESC, excess DESC LIMIT %3$d"""
+            .formatted(MAX_PINS, DeletionPause.IS_OVER, MAX_PAYERS, Slots.room(0));
+    /** Keeps at least a number of the newest bytes, so that several nodes can run it at once. */
+    private static final String EXPEDITE = """
+            UPDATE directory.pending_release SET due_at = ? WHERE due_at > ? AND pin IN (
+                SELECT pin FROM (SELECT pin, size + %1$d AS own,
+                                        sum(size + %1$d) OVER (ORDER BY due_at DESC, pin) AS with_newer
+                                   FROM directory.pending_release WHERE payer = ?) AS deleted
+                 WHERE with_newer - own >= ?)""".formatted(Slots.room(0));
+
+    private static final String TOO_MANY = "too many of your uploads were deleted or have failed in the last 60 days; "
+            + "try again later, or ask an administrator to lift your limit";
+    private static final String PAUSED = "much data was stored and deleted here, and its space cannot be freed while "
+            + "deletions pause for a backup or after a restore; try again later";
+
+    private record Payer(Owner owner, long bytes, long excess, boolean hasTooManyPins, boolean isPaused) {
+    }
+
+    private final Database directory;
+    private final BooleanSupplier isDirectoryUp;
+    private final StrangersShare share;
+    private final Supplier<Capacity> capacity;
+    private volatile Map<String, String> refusals = Map.of();  // by the id of the payer
+
+    public DeletedDataJob(Database directory, BooleanSupplier isDirectoryUp, StrangersShare share,
+            Supplier<Capacity> capacity) {
+        this.directory = directory;
+        this.isDirectoryUp = isDirectoryUp;
+        this.share = share;
+        this.capacity = capacity;
+    }
+
+    @Override
+    public String name() {
+        return "deleted-data";
+    }
+
+    @Override
+    public String description() {
+        return "Frees the deleted files of an account or address early if it has stored and deleted too much";
+    }
+
+    @Override
+    public Duration step(Instant now) {
+        long begin = System.nanoTime();
+        try {
+            if (isDirectoryUp.getAsBoolean()) {
+                limit(payers(), now);
+            }
+        } catch (SqlFailure | ProblemException e) {
+            LOG.debug("the last known refusals apply, because the directory failed", e);
+        }
+        return INTERVAL.plus(Duration.ofNanos(System.nanoTime() - begin).multipliedBy(PAUSE_FACTOR));
+    }
+
+    /** Throws QUOTA_EXCEEDED if the last step found that the payer may not begin another upload. */
+    void requireAllowed(Owner payer) {
+        String refusal = refusals.get(payer.id());
+        if (refusal != null) {
+            throw QUOTA_EXCEEDED.because(refusal);
+        }
+    }
+
+    /** Returns the payers that have a limit, and an excess or too many pins; the largest excess first. */
+    private List<Payer> payers() {
+        return directory.rows(PAYERS, row -> new Payer(Owner.of(row.getString(1)), row.getLong(2), row.getLong(3),
+                row.getBoolean(4), row.getBoolean(5))).stream()
+                .filter(payer -> !payer.owner().isStranger() || !share.isExempt(payer.owner()))
+                .sorted(Comparator.comparingLong(Payer::excess).reversed()).toList();
+    }
+
+    private void limit(List<Payer> payers, Instant now) {
+        Map<String, String> found = new HashMap<>();
+        long over = payers.stream().mapToLong(Payer::excess).sum() - capacity.get().free() / FREE_DIVISOR;
+        for (Payer payer : payers) {
+            long cut = Math.min(over, payer.excess());
+            over -= payer.excess();
+            if (payer.hasTooManyPins()) {
+                found.put(payer.owner().id(), TOO_MANY);
+            }
+            if (cut > 0 && payer.isPaused()) {
+                found.put(payer.owner().id(), PAUSED);
+            } else if (cut > 0) {
+                directory.update(EXPEDITE, now, now, payer.owner().id(), payer.bytes() - cut);
+            }
+        }
+        refusals = found;
+    }
+}

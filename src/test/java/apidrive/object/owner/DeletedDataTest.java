@@ -1,0 +1,171 @@
+package apidrive.object.owner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+import apidrive.app.TestNode;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.Document;
+import apidrive.testing.Reply;
+import apidrive.testing.TestAccounts;
+import apidrive.testing.TestAdmin;
+import apidrive.testing.TestClient;
+import apidrive.testing.TestFiles;
+
+/** Clients with a limit that store and delete, or never finish. The drive has 52 MB. */
+class DeletedDataTest {
+    private static final int MIB = 1 << 20;
+    private static final int SLOTS = 800;
+    private static final long TENTH = SLOTS * Chunk.MAX_BYTES / 10;
+    private static final String FILES = TestFiles.FILES;
+    private static final Random RANDOM = new Random(1);
+
+    private static TestNode node;
+    private static TestClient root;
+    private static TestClient admin;
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start(Map.of("slots", Integer.toString(SLOTS), "anonymous-share", "10", "restore-window",
+                "P2D", "trusted-proxies", "127.0.0.1"));
+        root = TestAccounts.administrator(node);
+        admin = TestAdmin.adminSession(node);
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @AfterEach
+    void releaseAll() {
+        node.directory().execute("DELETE FROM directory.deletion_pause");
+        node.directory().execute("UPDATE directory.pending_release SET due_at = 'epoch'");
+        await().until(() -> waiting("%") == 0);
+    }
+
+    @Test
+    void storing_and_deleting_ends_only_the_own_restore_window() {
+        TestClient ada = account("ada", 8 * MIB);
+        TestClient eve = from(1);
+        TestClient max = account("max", 2 * MIB);
+        storeAndDelete(ada, FILES + "ada/large", 7 * MIB);
+
+        for (int i = 0; i < 4; i++) {
+            storeAndDelete(eve, FILES + "public/eve", MIB);
+            eve.delete("/dtfc/" + eve.put("/dtfc/eve", random(MIB)).document().text("sha512").orElseThrow());
+            storeAndDelete(max, FILES + "max/file", MIB);
+            storeAndDelete(max, FILES + "max/file", MIB);
+        }
+
+        await().until(() -> waiting("address %") + waiting("space max") <= TENTH + 4 * MIB);  // of 16
+        assertThat(waiting("space max")).isGreaterThanOrEqualTo(2 * MIB);
+        assertThat(waiting("space ada")).isEqualTo(7 * MIB);
+        ada.put(FILES + "ada/next", random(2 * MIB)).is(201);
+    }
+
+    @Test
+    void while_deletions_pause_failed_uploads_stop_only_their_client() {
+        TestClient eve = from(2);
+        TestClient bob = from(3);
+        node.directory().execute(
+                "INSERT INTO directory.deletion_pause VALUES (gen_random_uuid(), 'backup', now() + '1 hour')");
+        storeAndDelete(bob, FILES + "public/bob", 100);
+        String wrong = "sha-256=:" + Base64.getEncoder().encodeToString(new byte[32]) + ":";
+
+        for (int i = 0; i < 4; i++) {
+            eve.put("/api/drive/object", random(MIB), "Repr-Digest", wrong);
+            eve.put(FILES + "public/failed", random(MIB), "Repr-Digest", wrong);
+        }
+
+        await().until(() -> eve.put("/api/drive/object", "small", "Repr-Digest", wrong).status() == 507);
+        storeAndDelete(bob, FILES + "public/bob", 100);
+        releaseAll();
+        await().until(() -> eve.put("/api/drive/object", "small").status() == 201);
+    }
+
+    @Test
+    void a_million_releases_stop_the_uploads_of_an_address() {
+        TestClient eve = from(4);
+        node.directory().execute(
+                "INSERT INTO directory.release_count VALUES ('address 192.0.2.4/32', current_date - 59, 999999)");
+
+        eve.delete(eve.put("/api/drive/object", "last").is(201).header("Location")).is(204);
+
+        await().until(() -> node.directory().number(
+                "SELECT sum(pins) FROM directory.release_count WHERE payer = 'address 192.0.2.4/32'") == 1_000_000);
+        await().until(() -> eve.put("/api/drive/object", "more").status() == 507);
+        assertThat(Stream.of(eve.put(FILES + "public/more", "more"), eve.put("/dtfc/more", "more"),
+                eve.post("/upload", "more"),
+                eve.post("/api/drive/upload", "", "Tus-Resumable", "1.0.0", "Upload-Length", "1"))
+                .map(Reply::status)).containsOnly(507);
+        from(5).put("/api/drive/object", "more").is(201);
+    }
+
+    @Test
+    void the_running_uploads_of_an_account_share_its_quota() throws Exception {
+        TestClient kim = account("kim", 20 * MIB);
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        InputStream slow = new SequenceInputStream(new ByteArrayInputStream(new byte[19 * MIB]), new InputStream() {
+            @Override
+            public int read() {
+                end.join();
+                return -1;
+            }
+        });
+        CompletableFuture<Reply> first = CompletableFuture.supplyAsync(() -> kim.stream("PUT", FILES + "kim/a", slow));
+        try {
+            await().until(() -> node.database().number(
+                    "SELECT COALESCE(max(count), 0) FROM (SELECT count(*) FROM apidrive.pin GROUP BY pin) AS pins")
+                    >= 18 * MIB / Chunk.MAX_BYTES);
+
+            kim.put(FILES + "kim/b", new byte[18 * MIB + 1]).is(507);
+        } finally {
+            end.complete(null);
+        }
+
+        first.get().is(201);
+        kim.delete(FILES + "kim/a").is(204);
+    }
+
+    private static void storeAndDelete(TestClient client, String path, int size) {
+        client.put(path, random(size)).is(201);
+        client.delete(path).is(204);
+    }
+
+    /** Returns the deleted bytes of the payers that match a LIKE pattern. */
+    private static long waiting(String payers) {
+        return node.directory().number(
+                "SELECT COALESCE(sum(size), 0) FROM directory.pending_release WHERE payer LIKE '" + payers + "'");
+    }
+
+    private static TestClient from(int address) {
+        return TestClient.of(node).with("X-Forwarded-For", "192.0.2." + address).with(TestFiles.UPLOADER);
+    }
+
+    private static TestClient account(String name, long quota) {
+        TestClient person = TestAccounts.invite(root, name);
+        admin.json("PUT", "spaces/" + name, new Document().with("Quota", quota)).is(204);
+        return person;
+    }
+
+    private static byte[] random(int size) {
+        byte[] bytes = new byte[size];
+        RANDOM.nextBytes(bytes);
+        return bytes;
+    }
+}
