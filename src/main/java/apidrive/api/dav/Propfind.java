@@ -1,7 +1,6 @@
 package apidrive.api.dav;
 
 import static apidrive.common.problem.Problem.MALFORMED;
-import static apidrive.common.problem.Problem.TOO_LARGE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -16,7 +15,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import apidrive.common.sql.PageLimit;
 import apidrive.directory.FilePath;
 import apidrive.directory.dav.Resource;
 import apidrive.directory.dav.Resources;
@@ -32,7 +30,6 @@ import org.w3c.dom.Element;
 
 /** One PROPFIND (RFC 4918 §9.1). The answer is streamed, so memory does not grow with the size of the folder. */
 final class Propfind {
-    private static final int MAX_NAME_BYTES = 64 << 10;  // the answer repeats each name with its whole namespace
     private static final String QUOTA_USED = "quota-used-bytes";
     private static final String QUOTA_AVAILABLE = "quota-available-bytes";
     private static final List<String> PROTECTED = List.of("resourcetype", "creationdate", "getlastmodified",
@@ -56,10 +53,8 @@ final class Propfind {
         this.request = request;
         this.wantsAll = Xml.child(body, "prop").isEmpty();
         this.wantsNamesOnly = Xml.child(body, "propname").isPresent();
-        this.named = Xml.child(body, wantsAll ? "include" : "prop").map(Xml::children).orElse(List.of());
-        if (named.stream().mapToInt(property -> PageLimit.bytes(Xml.name(property))).sum() > MAX_NAME_BYTES) {
-            throw TOO_LARGE.because("the names of the properties are too long; ask for fewer at a time");
-        }
+        this.named = Xml.child(body, wantsAll ? "include" : "prop").map(Xml::children).orElse(List.of())
+                .stream().map(xml::nameOnly).toList();  // the body need not stay in memory while the client reads
         supportedLock.addEntry(Type.WRITE, Scope.EXCLUSIVE);
         supportedLock.addEntry(Type.WRITE, Scope.SHARED);
     }

@@ -10,9 +10,11 @@ import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -24,6 +26,7 @@ import javax.xml.transform.TransformerFactory;
 import javax.xml.transform.dom.DOMSource;
 import javax.xml.transform.stream.StreamResult;
 
+import apidrive.common.sql.PageLimit;
 import apidrive.http.Answer;
 import apidrive.http.Bodies;
 import apidrive.http.UploadRequest;
@@ -34,6 +37,7 @@ import org.apache.jackrabbit.webdav.xml.DomUtil;
 import org.apache.jackrabbit.webdav.xml.XmlSerializable;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
+import org.w3c.dom.NamedNodeMap;
 import org.w3c.dom.Node;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
@@ -45,6 +49,7 @@ final class Xml {
     private static final int MAX_BYTES = 64 * 1024;
     private static final int MAX_DEPTH = 32;  // copying and writing elements is recursive
     private static final int MAX_ELEMENTS = 500;  // a listing repeats the requested names for each file
+    private static final int MAX_NAMESPACE_BYTES = 64 * 1024;  // written, each property declares its own again
     private static final Pattern NOT_IN_XML = Pattern.compile("[\\x00-\\x1F\\uFFFE\\uFFFF]");
 
     private final DocumentBuilder parser;
@@ -57,6 +62,8 @@ final class Xml {
             // Without a DOCTYPE there are no entities, which could read files, call URLs or fill the heap.
             factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
             factory.setAttribute("jdk.xml.maxElementDepth", MAX_DEPTH);
+            // Otherwise the parser of a listing keeps the names in the properties of all files.
+            factory.setFeature("jdk.xml.resetSymbolTable", true);
             factory.setCoalescing(true);
             parser = factory.newDocumentBuilder();
             writer = TransformerFactory.newDefaultInstance().newTransformer();
@@ -83,6 +90,9 @@ final class Xml {
         }
         if (body.getElementsByTagName("*").getLength() > MAX_ELEMENTS) {
             throw TOO_LARGE.because("the body has more than " + MAX_ELEMENTS + " elements");
+        }
+        if (namespaceBytes(body.getDocumentElement()) > MAX_NAMESPACE_BYTES) {
+            throw TOO_LARGE.because("the namespaces of the properties are too long; send fewer at a time");
         }
         refuseInstructions(body);
         return Optional.of(body.getDocumentElement());
@@ -175,6 +185,14 @@ final class Xml {
             throw MALFORMED.because("the body is not XML, has a DOCTYPE, or has more than " + MAX_DEPTH + " levels",
                     e);
         }
+    }
+
+    /** Adds up the namespace of each element and attribute. */
+    private static int namespaceBytes(Element element) {
+        NamedNodeMap attributes = element.getAttributes();
+        return Stream.concat(Stream.of(element), IntStream.range(0, attributes.getLength()).mapToObj(attributes::item))
+                .map(Node::getNamespaceURI).filter(Objects::nonNull).mapToInt(PageLimit::bytes).sum()
+                + children(element).stream().mapToInt(Xml::namespaceBytes).sum();
     }
 
     /** A processing instruction could turn off the writer's escaping, and so add any XML to a listing. */

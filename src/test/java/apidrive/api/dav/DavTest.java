@@ -266,6 +266,9 @@ class DavTest {
             assertThat(send(ada, "PROPPATCH", file, body).status()).isEqualTo(400);
         }
         assertThat(propfind(ada, folder, "1", "<a/>".repeat(1_000)).status()).isEqualTo(413);
+        String longNamespace = "<D:prop xmlns:Y='y:" + "y".repeat(900) + "'>" + "<Z:a Y:b=''/>".repeat(100);
+        assertThat(send(ada, "PROPPATCH", file, update("").replace("<D:prop>", longNamespace)).status())
+                .isEqualTo(413);
         assertThat(propfind(ada, folder, "1", " ".repeat(70_000)).status()).isEqualTo(413);
         assertThat(send(ada.with("Content-Encoding", "gzip"), "LOCK", file, LOCK).status()).isEqualTo(415);
 
