@@ -56,8 +56,9 @@ record Tagging(S3Storage storage, S3Call call) {
         try {
             XMLStreamReader xml = Xml.reader(document);
             for (String name : List.of("Tagging", "TagSet")) {
-                xml.nextTag();
-                xml.require(START_ELEMENT, null, name);
+                if (xml.nextTag() != START_ELEMENT || !Xml.name(xml).equals(name)) {
+                    throw new XMLStreamException("the element " + name + " is missing");
+                }
             }
             Map<String, String> tags = new HashMap<>();
             while (xml.nextTag() == START_ELEMENT) {

@@ -33,24 +33,36 @@ final class Xml {
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX", Locale.ROOT).withZone(ZoneOffset.UTC);
     static final String NAMESPACE = "http://s3.amazonaws.com/doc/2006-03-01/";
 
-    private static final int MAX_CHILDREN = 32;  // more than any element of S3 has
+    private static final int MAX_CHILDREN = 32;  // more than any element of S3 has; also the limit on attributes
+    private static final int MAX_DEPTH = 16;
     private static final int MAX_NAME_CHARACTERS = 8_192;  // all different names of one document together
 
     private Xml() {
     }
 
-    /** Returns a reader whose {@code nextTag} fails on a DTD. */
+    /**
+     * Returns a reader whose {@code nextTag} fails on a DTD. It reads namespaces as plain attributes, because the
+     * JDK's parser does not limit their number, and needs quadratic time for them.
+     */
     static XMLStreamReader reader(byte[] document) throws XMLStreamException {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+        factory.setProperty(XMLInputFactory.IS_NAMESPACE_AWARE, false);
+        factory.setProperty("jdk.xml.elementAttributeLimit", MAX_CHILDREN);
+        factory.setProperty("jdk.xml.maxElementDepth", MAX_DEPTH);
         return factory.createXMLStreamReader(new StringReader(new String(document, UTF_8)));
+    }
+
+    /** Returns the name of the current element, without its prefix. */
+    static String name(XMLStreamReader xml) {
+        return xml.getLocalName().substring(xml.getLocalName().indexOf(':') + 1);
     }
 
     /** Reads the current element to its end; returns the texts of its children by their names. */
     static Map<String, String> children(XMLStreamReader xml) throws XMLStreamException {
         Map<String, String> children = new HashMap<>();
         while (xml.nextTag() == START_ELEMENT) {
-            children.put(xml.getLocalName(), xml.getElementText());
+            children.put(name(xml), xml.getElementText());
             if (children.size() > MAX_CHILDREN) {
                 throw new XMLStreamException("an element has too many children");
             }
@@ -91,12 +103,11 @@ final class Xml {
         return characters <= MAX_NAME_CHARACTERS;
     }
 
-    /** Returns the names in the current start tag, and the namespaces that it declares. */
+    /** Returns the name of the current element, and its attributes. Their values may be namespaces. */
     private static List<String> names(XMLStreamReader xml) {
         List<String> names = new ArrayList<>(List.of(xml.getLocalName()));
-        IntStream.range(0, xml.getAttributeCount()).forEach(i -> names.add(xml.getAttributeLocalName(i)));
-        IntStream.range(0, xml.getNamespaceCount())
-                .forEach(i -> names.add(xml.getNamespacePrefix(i) + "=" + xml.getNamespaceURI(i)));
+        IntStream.range(0, xml.getAttributeCount()).forEach(i -> names.add(
+                xml.getAttributePrefix(i) + ":" + xml.getAttributeLocalName(i) + "=" + xml.getAttributeValue(i)));
         return names;
     }
 
