@@ -4,6 +4,7 @@ import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
+import apidrive.http.StreamWriter;
 import org.glassfish.jersey.CommonProperties;
 import org.glassfish.jersey.server.ResourceConfig;
 import org.glassfish.jersey.server.ServerProperties;
@@ -22,6 +23,7 @@ public final class DriveApplication extends ResourceConfig {
     public DriveApplication(Set<Object> resources) {
         PROVIDERS.setLevel(Level.SEVERE);
         registerInstances(resources);
+        register(new StreamWriter());
         property(ServerProperties.OUTBOUND_CONTENT_LENGTH_BUFFER, UNBUFFERED);
         property(ServerProperties.RESPONSE_SET_STATUS_OVER_SEND_ERROR, true);
         // Location stays relative, because the client may use TLS to a proxy.

@@ -41,6 +41,7 @@ import apidrive.http.AbortedResponseFilter;
 import apidrive.http.ContentNegotiation;
 import apidrive.http.DocumentWriter;
 import apidrive.http.ProblemMapper;
+import apidrive.http.RequestScope;
 import apidrive.http.auth.AccessFilter;
 import apidrive.http.auth.CorsFilter;
 import apidrive.http.connection.SlowClientFilter;
@@ -308,6 +309,7 @@ public final class Node implements AutoCloseable {
     private List<Filter> createFilters() {
         List<Filter> all = new ArrayList<>();
         all.add(new SlowClientFilter(context.config(), traffic.addresses()));
+        all.add(new RequestScope());
         all.add(new AbortedResponseFilter());
         all.add(new HostFilter(context.config(), traffic.addresses()));
         ProtocolFilter protocols = new ProtocolFilter(drive.protocols(), context.config().protocols(),

@@ -13,7 +13,6 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.StreamingOutput;
 
 /** An HTTP response: a status, header fields in the order added, and an optional body. */
 public final class Answer {
@@ -29,7 +28,6 @@ public final class Answer {
     private List<ByteBuffer> body;  // one after another, each from its first byte up to its limit
     private Stream stream;
     private Responder responder;
-    private Runnable onComplete = () -> { };
 
     /** A streamed body. */
     public interface Stream {
@@ -97,18 +95,9 @@ public final class Answer {
         return with("Content-Type", contentType).with("Content-Length", length());
     }
 
-    /**
-     * Sets a streamed body; set its length, if known, using {@link #with}. The stream is called once, even if the
-     * client has disconnected.
-     */
+    /** Sets a streamed body; set its length, if known, using {@link #with}. See {@link RequestScope} for cleanup. */
     public Answer body(Stream stream) {
         this.stream = stream;
-        return this;
-    }
-
-    /** Sets an action that runs after {@link #write} succeeds or fails. The caller must then write the answer. */
-    public Answer onComplete(Runnable onComplete) {
-        this.onComplete = onComplete;
         return this;
     }
 
@@ -121,7 +110,7 @@ public final class Answer {
     public Response toResponse() {
         Response.ResponseBuilder response = Response.status(status);
         headers.forEach(response::header);
-        return response.entity(stream == null ? null : (StreamingOutput) stream::writeTo).build();
+        return response.entity(stream).build();
     }
 
     public int status() {
@@ -152,21 +141,17 @@ public final class Answer {
     }
 
     public void write(HttpServletResponse response) throws IOException {
-        try {
-            response.setStatus(status);
-            headers.forEach(response::setHeader);
-            cookies.forEach(cookie -> response.addHeader(SET_COOKIE, cookie));
-            if (body != null) {
-                for (ByteBuffer part : body) {
-                    BufferOutput.write(part, response.getOutputStream());
-                }
-            } else if (stream != null) {
-                stream.writeTo(response.getOutputStream());
-            } else if (responder != null) {
-                responder.respond(response);
+        response.setStatus(status);
+        headers.forEach(response::setHeader);
+        cookies.forEach(cookie -> response.addHeader(SET_COOKIE, cookie));
+        if (body != null) {
+            for (ByteBuffer part : body) {
+                BufferOutput.write(part, response.getOutputStream());
             }
-        } finally {
-            onComplete.run();
+        } else if (stream != null) {
+            stream.writeTo(response.getOutputStream());
+        } else if (responder != null) {
+            responder.respond(response);
         }
     }
 

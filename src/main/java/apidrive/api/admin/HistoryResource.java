@@ -11,6 +11,7 @@ import java.util.Optional;
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.http.RequestScope;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HEAD;
 import jakarta.ws.rs.Path;
@@ -51,9 +52,9 @@ public final class HistoryResource {
     @Path("events")
     @Produces(MediaType.SERVER_SENT_EVENTS)
     public Response events() {
-        Bulkhead.Permit permit = streams.acquire();
+        RequestScope.hold(streams);
         StreamingOutput stream = out -> {
-            try (permit) {
+            try {
                 send(out);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

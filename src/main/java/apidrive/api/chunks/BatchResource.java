@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 import apidrive.chunk.ChunkProblems;
 import apidrive.chunk.ChunkStore;
@@ -37,6 +36,7 @@ import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.DriveRequest;
 import apidrive.common.wire.Format;
+import apidrive.http.RequestScope;
 import apidrive.http.limit.UploadRateLimit;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
@@ -86,50 +86,33 @@ public final class BatchResource {
     @Path("store")
     public StreamingOutput store(InputStream body, @Context HttpServletRequest httpRequest) {
         Owner owner = leases.owner(httpRequest);
-        return limited(() -> store(body, owner, httpRequest));
+        RequestScope.hold(batches);
+        return store(body, owner, httpRequest);
     }
 
     @POST
     @Path("retrieve")
     public StreamingOutput retrieve(InputStream body) {
-        return limited(() -> {
-            List<Object> wanted = ids(body);
-            return out -> {
-                for (int from = 0; from < wanted.size(); from += ChunkStore.MAX_GET) {
-                    retrieve(wanted.subList(from, Math.min(wanted.size(), from + ChunkStore.MAX_GET)), out);
-                }
-            };
-        });
+        RequestScope.hold(batches);
+        List<Object> wanted = ids(body);
+        return out -> {
+            for (int from = 0; from < wanted.size(); from += ChunkStore.MAX_GET) {
+                retrieve(wanted.subList(from, Math.min(wanted.size(), from + ChunkStore.MAX_GET)), out);
+            }
+        };
     }
 
     @POST
     @Path("renew")
     public StreamingOutput renew(InputStream body, @Context HttpServletRequest request) {
         Owner owner = leases.owner(request);
-        return limited(() -> {
-            List<Object> wanted = ids(body);
-            return out -> {
-                for (int from = 0; from < wanted.size(); from += RENEW_BATCH) {
-                    renew(wanted.subList(from, Math.min(wanted.size(), from + RENEW_BATCH)), owner, out);
-                }
-            };
-        });
-    }
-
-    /** Holds a permit from the first byte of the request to the last one of the answer. Throws BUSY. */
-    private StreamingOutput limited(Supplier<StreamingOutput> reader) {
-        Bulkhead.Permit permit = batches.acquire();
-        try {
-            StreamingOutput answer = reader.get();
-            return out -> {
-                try (permit) {
-                    answer.write(out);
-                }
-            };
-        } catch (RuntimeException | Error e) {
-            permit.close();
-            throw e;
-        }
+        RequestScope.hold(batches);
+        List<Object> wanted = ids(body);
+        return out -> {
+            for (int from = 0; from < wanted.size(); from += RENEW_BATCH) {
+                renew(wanted.subList(from, Math.min(wanted.size(), from + RENEW_BATCH)), owner, out);
+            }
+        };
     }
 
     private StreamingOutput store(InputStream body, Owner owner, HttpServletRequest httpRequest) {

@@ -5,7 +5,7 @@ import static apidrive.common.problem.Problem.NOT_FOUND;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,16 +16,15 @@ import apidrive.common.wire.Format;
 import apidrive.directory.FilePath;
 import apidrive.directory.Listing;
 import apidrive.directory.right.Right;
-import apidrive.directory.secret.Secret;
 import apidrive.drive.Drive;
 import apidrive.drive.ZipArchive;
 import apidrive.drive.ZipMemory;
 import apidrive.http.AbortedResponseFilter;
 import apidrive.http.Answer;
 import apidrive.http.LargeBodies;
+import apidrive.http.RequestScope;
 import apidrive.http.download.ObjectResponder;
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 
 /**
  * Answers with a folder, or a selection from it, as one zip file. A selection can be too long for a URL, so the client
@@ -33,9 +32,6 @@ import com.github.benmanes.caffeine.cache.Caffeine;
  */
 public final class ZipDownloads {
     private static final int MAX_SELECTION_BYTES = 1 << 20;
-    private static final int CACHE_BYTES = 16 << 20;
-    private static final int CACHE_ENTRY_BYTES = 256;
-    private static final Duration SELECTION_LIFETIME = Duration.ofMinutes(10);
 
     private final Listing listing;
     private final ObjectResponder responder;
@@ -43,10 +39,7 @@ public final class ZipDownloads {
     /** One body at a time, because hostile JSON can take 30 times its size in memory. */
     private final Bulkhead parsers = new Bulkhead(1, "too many selections are waiting");
     private final LargeBodies bodies = new LargeBodies();
-    /** The posted bodies, which take less memory than their parsed names. */
-    private final Cache<String, byte[]> selections = Caffeine.newBuilder().maximumWeight(CACHE_BYTES)
-            .weigher((String id, byte[] body) -> CACHE_ENTRY_BYTES + body.length)
-            .expireAfterWrite(SELECTION_LIFETIME).executor(Runnable::run).build();
+    private final ZipSelections selections = new ZipSelections();
 
     public ZipDownloads(Listing listing, ObjectResponder responder) {
         this.listing = listing;
@@ -56,15 +49,15 @@ public final class ZipDownloads {
     /** Saves a selection, and answers with the query that downloads it. */
     Answer select(FileRequest request, Drive drive) throws IOException {
         listing.require(request.path(), drive.caller(), Right.READ);
-        return bodies.read(request.http().getInputStream(), MAX_SELECTION_BYTES, body -> save(request, body));
+        return bodies.read(request.http().getInputStream(), MAX_SELECTION_BYTES,
+                body -> save(request, drive.caller().client(), body));
     }
 
-    private Answer save(FileRequest request, byte[] body) {
+    private Answer save(FileRequest request, String address, byte[] body) {
         if (!request.path().isFolder() || !names(body).stream().allMatch(ZipDownloads::isOneName)) {
             throw MALFORMED.because("Names must be names directly in a folder, such as a.txt and sub/");
         }
-        String id = Secret.random();
-        selections.put(id, body);
+        String id = selections.add(address, body, Instant.now());
         return request.answer(new Document().with("Query", "zip&selection=" + id));
     }
 
@@ -78,28 +71,19 @@ public final class ZipDownloads {
         if (request.http().getMethod().equals("HEAD")) {
             return answer.body(OutputStream::flush);  // otherwise the container adds Content-Length: 0
         }
-        Bulkhead.Permit permit = responder.permit();
+        responder.countDownload();
         ZipArchive archive = new ZipArchive(drive, folder, memory);
-        Runnable release = () -> {
-            archive.close();
-            permit.close();
-        };
-        try {
-            if (request.has("selection")) {
-                archive.add(selection(request.text("selection")));
-            } else {
-                archive.addAll();
-            }
-        } catch (RuntimeException e) {
-            release.run();
-            throw e;
+        RequestScope.onEnd(archive::close);
+        if (request.has("selection")) {
+            archive.add(selection(request.text("selection")));
+        } else {
+            archive.addAll();
         }
-        return answer.body(out -> AbortedResponseFilter.guard(request.http(), "zip", () -> archive.writeTo(out)))
-                .onComplete(release);
+        return answer.body(out -> AbortedResponseFilter.guard(request.http(), "zip", () -> archive.writeTo(out)));
     }
 
     private List<String> selection(String id) {
-        return Optional.ofNullable(selections.getIfPresent(id)).map(this::names)
+        return selections.find(id, Instant.now()).map(this::names)
                 .orElseThrow(() -> NOT_FOUND.because("this selection has expired; start the download again"));
     }
 

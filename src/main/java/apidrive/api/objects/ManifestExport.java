@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import apidrive.common.batch.Bulkhead;
 import apidrive.common.manifest.ManifestWriter;
 import apidrive.common.wire.ChunkId;
 import apidrive.http.AbortedResponseFilter;
@@ -19,29 +18,24 @@ final class ManifestExport implements StreamingOutput {
     private final String name;
     private final OpenObject object;
     private final Function<ChunkId, Stream<URI>> servers;
-    private final Bulkhead.Permit permit;
     private final HttpServletRequest request;
 
     /**
      * {@code servers} returns the base URLs of the servers for a chunk, best first. The answer to {@code request} is
      * aborted if the tree cannot be read completely.
      */
-    ManifestExport(String name, OpenObject object, Function<ChunkId, Stream<URI>> servers, Bulkhead.Permit permit,
+    ManifestExport(String name, OpenObject object, Function<ChunkId, Stream<URI>> servers,
             HttpServletRequest request) {
         this.name = name;
         this.object = object;
         this.servers = servers;
-        this.permit = permit;
         this.request = request;
     }
 
     @Override
     public void write(OutputStream out) {
-        AbortedResponseFilter.guard(request, "manifest of an object", () -> {
-            try (permit) {
-                ManifestWriter.write(name, object.leaves(), this::urls, out);
-            }
-        });
+        AbortedResponseFilter.guard(request, "manifest of an object",
+                () -> ManifestWriter.write(name, object.leaves(), this::urls, out));
     }
 
     private List<URI> urls(ChunkId id) {

@@ -156,8 +156,11 @@ public final class ObjectResource {
         String name = object.object().label().fileName().orElse(object.object().id().toString());
         URI self = URI.create(base(request));  // comes first, because the client may not reach the other nodes
         Function<ChunkId, Stream<URI>> servers = id -> Stream.concat(Stream.of(self), chunks.peerUrls(id));
-        boolean isHead = request.getMethod().equals("HEAD");  // writes no body, so it would never release a permit
-        return Response.ok(isHead ? null : new ManifestExport(name, object, servers, downloads.permit(), request))
+        boolean isHead = request.getMethod().equals("HEAD");
+        if (!isHead) {
+            downloads.countDownload();
+        }
+        return Response.ok(isHead ? null : new ManifestExport(name, object, servers, request))
                 .header(HttpHeaders.CONTENT_TYPE, Format.JSON_TYPE).header("X-Content-Type-Options", "nosniff")
                 .header(HttpHeaders.CONTENT_DISPOSITION, Disposition.of(true, Optional.of(name + ".apidrive")))
                 .header(HttpHeaders.CACHE_CONTROL, "no-store").build();

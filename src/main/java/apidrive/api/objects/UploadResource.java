@@ -13,6 +13,7 @@ import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.common.tree.Label;
 import apidrive.directory.right.CredentialLimit;
 import apidrive.http.HttpDate;
+import apidrive.http.PlainTypeFilter;
 import apidrive.http.UploadRequest;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Authenticator;
@@ -47,7 +48,7 @@ public final class UploadResource {
     public static final String KEY = "Apidrive-Key";
     private static final String EXTENSIONS =
             "creation,creation-with-upload,creation-defer-length,expiration,checksum,termination";
-    private static final String PART = "application/offset+octet-stream";
+    private static final String PART = PlainTypeFilter.PART_TYPE;
     private static final String OFFSET = "Upload-Offset";
     private static final String LENGTH = "Upload-Length";
     private static final String DEFER = "Upload-Defer-Length";

@@ -93,7 +93,7 @@ final class ObjectReads implements AutoCloseable {
 
     /** Waits for the first bytes, so that a failure to read them is still answered with an error. */
     private InputStream open(ObjectKey key, FileVersion file, ByteRanges.Span span) {
-        onClose.add(storage.responder().permit()::close);
+        storage.responder().countDownload();
         RangeReader bytes = call.drive().open(key.path(), file).openRange(span.first(), span.last() + 1);
         onClose.add(bytes::close);
         return bytes.await().stream();

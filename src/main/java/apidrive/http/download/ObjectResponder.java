@@ -13,6 +13,7 @@ import apidrive.directory.Precondition;
 import apidrive.http.Answer;
 import apidrive.http.Conditions;
 import apidrive.http.HttpDate;
+import apidrive.http.RequestScope;
 import apidrive.object.read.OpenObject;
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -58,9 +59,9 @@ public final class ObjectResponder {
                 ifRange == null || ifRange.strip().equals(tag), request);
     }
 
-    /** Counts a long answer that the caller writes itself as a download, until the permit is closed. Throws BUSY. */
-    public Bulkhead.Permit permit() {
-        return downloadLimit.acquire();
+    /** Counts the request as a download until it ends; for a long answer that the caller writes. Throws BUSY. */
+    public void countDownload() {
+        RequestScope.hold(downloadLimit);
     }
 
     /** Returns the conditions of a request that changes a file. They refer to its ETag and Last-Modified. */
@@ -89,23 +90,14 @@ public final class ObjectResponder {
         List<ByteRanges.Span> spans = rangeApplies ? ByteRanges.parse(request.getHeader("Range"), size) : List.of();
         // Clients would try to decode a multipart body that has a Content-Encoding.
         boolean isWhole = spans.isEmpty() || spans.size() > 1 && encoding.isPresent();
-        RangeBody body = open(object, isWhole ? List.of(new ByteRanges.Span(0, size - 1)) : spans, request);
+        countDownload();
+        RangeBody body = new RangeBody(object, isWhole ? List.of(new ByteRanges.Span(0, size - 1)) : spans, request);
         if (!isWhole) {
             boolean isOne = spans.size() == 1;
             answer.status(206).with(isOne ? "Content-Range" : "Content-Type",
                     isOne ? spans.get(0).of(size) : body.type());
         }
         return answer.with("Content-Length", body.length()).body(body::write);
-    }
-
-    private RangeBody open(OpenObject object, List<ByteRanges.Span> spans, HttpServletRequest request) {
-        Bulkhead.Permit permit = permit();
-        try {
-            return new RangeBody(object, spans, permit, request);
-        } catch (RuntimeException | Error e) {
-            permit.close();
-            throw e;
-        }
     }
 
     private static Answer withValidators(Answer answer, String tag, Instant changed) {

@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
 
-import apidrive.common.batch.Bulkhead;
 import apidrive.http.AbortedResponseFilter;
+import apidrive.http.RequestScope;
 import apidrive.object.read.OpenObject;
 import apidrive.object.read.RangeReader;
 import jakarta.servlet.http.HttpServletRequest;
@@ -18,21 +18,21 @@ import jakarta.servlet.http.HttpServletRequest;
 final class RangeBody {
     private final OpenObject object;
     private final List<ByteRanges.Span> spans;
-    private final Bulkhead.Permit permit;
     private final HttpServletRequest request;
     private final String boundary = UUID.randomUUID().toString();
     private final RangeReader first;
 
     /**
-     * Waits for the first bytes, and throws if they cannot be read. {@code permit} is released after the last byte.
+     * Waits for the first bytes, and throws if they cannot be read.
      * The answer to {@code request} is aborted if later bytes are missing.
      */
-    RangeBody(OpenObject object, List<ByteRanges.Span> spans, Bulkhead.Permit permit, HttpServletRequest request) {
+    RangeBody(OpenObject object, List<ByteRanges.Span> spans, HttpServletRequest request) {
         this.object = object;
         this.spans = spans;
-        this.permit = permit;
         this.request = request;
-        this.first = openRange(spans.get(0)).await();
+        this.first = openRange(spans.get(0));
+        RequestScope.onEnd(first::close);
+        first.await();
     }
 
     /** The Content-Type of several parts. */
@@ -51,16 +51,14 @@ final class RangeBody {
 
     void write(OutputStream out) {
         AbortedResponseFilter.guard(request, "object", () -> {
-            try (permit) {
-                for (ByteRanges.Span span : spans) {
-                    out.write(partHeader(span));
-                    try (RangeReader range = span == spans.get(0) ? first : openRange(span)) {
-                        range.writeTo(out);
-                    }
+            for (ByteRanges.Span span : spans) {
+                out.write(partHeader(span));
+                try (RangeReader range = span == spans.get(0) ? first : openRange(span)) {
+                    range.writeTo(out);
                 }
-                if (spans.size() > 1) {
-                    out.write(closingBoundary());
-                }
+            }
+            if (spans.size() > 1) {
+                out.write(closingBoundary());
             }
         });
     }

@@ -9,6 +9,7 @@ import apidrive.common.config.NodeConfig;
 import apidrive.common.config.ProtocolName;
 import apidrive.common.tree.Label;
 import apidrive.http.Answer;
+import apidrive.http.RequestScope;
 import apidrive.http.limit.ClientAddressResolver;
 import apidrive.http.limit.ClientAddresses;
 import apidrive.http.route.Protocol;
@@ -115,13 +116,12 @@ public final class DtfcProtocol implements Protocol {
         String from = ClientAddressResolver.client(addresses, request);
         String client = sessions.user(request, from).orElse(from);
         transfers.enter(client);
-        Answer answer;
+        RequestScope.onEnd(() -> transfers.leave(client));
         try {
-            answer = dispatch(method, target, request);
-        } catch (IOException | RuntimeException | Error e) {
-            answer = DtfcErrors.of(e, request);
+            return dispatch(method, target, request);
+        } catch (IOException e) {
+            return DtfcErrors.of(e, request);
         }
-        return answer.onComplete(() -> transfers.leave(client));
     }
 
     private Answer dispatch(DtfcMethod method, DtfcPath target, HttpServletRequest request) throws IOException {

@@ -44,7 +44,8 @@ final class MediaMetadata {
     private static final int MAX_PROCESSES = 2;  // each needs up to 200 MiB
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_BYTES = 64 << 10;  // of metadata
-    private static final long MAX_CACHED_FILES = 1_000;
+    private static final long CACHE_BYTES = 4 << 20;
+    private static final int ENTRY_BYTES = 256;  // the objects of one file or text, without its characters
     private static final List<String> COMMAND = List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xmx64m", "-Xss1m", "-XX:MaxMetaspaceSize=64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
@@ -58,8 +59,8 @@ final class MediaMetadata {
             "org.slf4j.Logger");
 
     private final Bulkhead probeLimit = new Bulkhead(MAX_PROCESSES, "too many media probes are waiting");
-    private final Cache<ChunkId, Optional<Map<String, Object>>> cache =
-            Caffeine.newBuilder().maximumSize(MAX_CACHED_FILES).executor(Runnable::run).build();
+    private final Cache<ChunkId, Optional<Map<String, Object>>> cache = Caffeine.newBuilder()
+            .maximumWeight(CACHE_BYTES).weigher(MediaMetadata::weigh).executor(Runnable::run).build();
 
     /**
      * Returns the metadata of a file: a text, or a list of texts, for each name. It is empty if the process needs too
@@ -84,6 +85,12 @@ final class MediaMetadata {
     /** Returns the name prefix of this process's temporary folders. */
     static String folderPrefix() {
         return "apidrive-media-" + ProcessHandle.current().pid() + "-";
+    }
+
+    private static int weigh(ChunkId root, Optional<Map<String, Object>> metadata) {
+        Map<String, Object> all = metadata.orElse(Map.of());
+        int texts = all.values().stream().mapToInt(value -> value instanceof List<?> list ? list.size() : 1).sum();
+        return ENTRY_BYTES * (1 + texts) + Character.BYTES * all.toString().length();
     }
 
     private static Optional<Map<String, Object>> probe(OpenObject object, String fileName) throws IOException {

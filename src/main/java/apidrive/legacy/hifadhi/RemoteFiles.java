@@ -6,11 +6,11 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 
-import apidrive.common.batch.Bulkhead;
 import apidrive.common.problem.ProblemException;
 import apidrive.directory.legacy.HifadhiInstances.Instance;
 import apidrive.drive.OpenFile;
 import apidrive.http.Answer;
+import apidrive.http.RequestScope;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.download.ObjectResponder;
 import apidrive.legacy.hifadhi.ShardClient.Message;
@@ -82,17 +82,10 @@ record RemoteFiles(ShardClient client, FileCache cache, ObjectResponder responde
 
     private Answer passOn(Instance owner, QueryString file, HifadhiRequest request) throws IOException {
         OwnerDownload download = downloadForClient(owner, file, request);
-        try {
-            Answer answer = download.passOn(request.http(), file.label());
-            Bulkhead.Permit permit = responder.permit();
-            return answer.onComplete(() -> {
-                permit.close();
-                download.close();
-            });
-        } catch (RuntimeException e) {
-            download.close();
-            throw e;
-        }
+        RequestScope.onEnd(download::close);
+        Answer answer = download.passOn(request.http(), file.label());
+        responder.countDownload();
+        return answer;
     }
 
     private OwnerDownload downloadForClient(Instance owner, QueryString file, HifadhiRequest request)

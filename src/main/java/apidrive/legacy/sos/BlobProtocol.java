@@ -3,10 +3,12 @@ package apidrive.legacy.sos;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import apidrive.common.config.ProtocolName;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.JsonStream;
 import apidrive.http.AbortedResponseFilter;
 import apidrive.http.Answer;
 import jakarta.servlet.http.HttpServletRequest;
@@ -93,9 +95,10 @@ public final class BlobProtocol extends SosProtocol {
 
     private Answer list(HttpServletRequest request) {
         try {
-            IdList ids = blobs.list(request);
+            Stream<String> ids = blobs.list(request);
             return Answer.of(200).with("Content-Type", SosAnswers.TYPE).with("X-Content-Type-Options", "nosniff")
-                    .body(out -> AbortedResponseFilter.guard(request, "list of blobs", () -> ids.writeTo(out)));
+                    .body(out -> AbortedResponseFilter.guard(request, "list of blobs",
+                            () -> JsonStream.write(ids, out)));
         } catch (RuntimeException e) {
             return SosAnswers.readError(e, request);
         }

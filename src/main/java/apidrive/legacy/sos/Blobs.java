@@ -7,10 +7,12 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.StoredObject;
+import apidrive.directory.Entry;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Precondition;
@@ -104,10 +106,11 @@ public final class Blobs {
         return drives.withoutUploads(administrator).deleteIfPresent(path(id), Precondition.NONE);
     }
 
-    /** Returns all ids in order. */
-    IdList list(HttpServletRequest request) {
+    /** Returns all ids in order. Reads the first page now, so that a failure still gets an error status. */
+    Stream<String> list(HttpServletRequest request) {
         Drive drive = drive(request);
-        return new IdList(() -> drive.listAll(ALL, "", false), responder.permit());
+        responder.countDownload();
+        return drive.listAll(ALL, "", false).map(Entry::name);
     }
 
     /**

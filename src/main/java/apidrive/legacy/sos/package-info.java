@@ -5,7 +5,7 @@
  * <p>SOS has three servers with a port each: {@link UploadProtocol}, {@link DownloadProtocol} and
  * {@link BlobProtocol}. All of them use {@link Blobs}: an id is the name of a file in the space {@code sos}, and a
  * SHA-1 is also the id of any public object with these bytes. {@link Metadata} selects the header fields that are
- * stored with a blob, {@link SosAnswers} creates answers, and {@link IdList} streams the list of ids.
+ * stored with a blob, and {@link SosAnswers} creates answers.
  *
  * <p>The network copies blobs between nodes, so the server lists and replication jobs of SOS are not needed. A node
  * can read {@code sos.conf} to find a network that it joins.

@@ -12,6 +12,7 @@ import apidrive.directory.FilePath;
 import apidrive.directory.Precondition;
 import apidrive.directory.legacy.EntryDetails;
 import apidrive.http.Answer;
+import apidrive.http.RequestScope;
 import apidrive.legacy.cloudstrype.Call;
 import apidrive.legacy.cloudstrype.Input;
 import apidrive.legacy.cloudstrype.InvalidField;
@@ -53,14 +54,9 @@ record FilesystemRoutes(FilesParts parts, Locator locator, FileBytes transfers, 
         if (levels <= 1) {
             return call.ok(tree(call, top, levels, PageLimit.STREAMED));
         }
-        Bulkhead.Permit permit = trees.acquire();
-        try {
-            PageLimit limit = new PageLimit(PageLimit.STREAMED.items(), PageLimit.STREAMED.bytes() / levels);
-            return call.ok(tree(call, top, levels, limit)).onComplete(permit::close);
-        } catch (RuntimeException e) {
-            permit.close();
-            throw e;
-        }
+        RequestScope.hold(trees);
+        PageLimit limit = new PageLimit(PageLimit.STREAMED.items(), PageLimit.STREAMED.bytes() / levels);
+        return call.ok(tree(call, top, levels, limit));
     }
 
     /** Describes an entry with {@code depth} levels below it. Each level keeps its pages in memory. */
