@@ -38,7 +38,7 @@ final class AccessLog extends ContainerLifeCycle implements RequestLog {
     public void log(Request request, Response response) {
         boolean isS3 = response.getHeaders().contains("x-amz-request-id");  // the path may lack /s3
         try {
-            writer.write(String.format(Locale.ROOT, "%s %s \"%s %s %s\" %d received=%d sent=%d took=%.3f",
+            writer.write(String.format(Locale.ROOT, "%s %s \"%.20s %s %s\" %d received=%d sent=%d took=%.3f",
                     Request.getRemoteAddr(request), Instant.now().truncatedTo(ChronoUnit.MILLIS),
                     request.getMethod(), isS3 ? "/s3/" + HIDDEN : route(request.getHttpURI().getPath()),
                     request.getConnectionMetaData().getHttpVersion().asString(), response.getStatus(),

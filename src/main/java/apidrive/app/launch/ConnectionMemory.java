@@ -1,5 +1,7 @@
 package apidrive.app.launch;
 
+import static apidrive.common.net.HeaderMemory.CONNECTION_BYTES;
+
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,9 +18,6 @@ import com.sun.management.UnixOperatingSystemMXBean;
  * others. Thread-safe.
  */
 final class ConnectionMemory {
-    /** Counted for each connection, in addition to its largest header. */
-    static final int CONNECTION_BYTES = 16 * 1024;
-
     private static final int HEAP_SHARE = 8;
     private static final int EVICTED_SHARE = 16;  // one at a time, each new connection would search all others
 

@@ -1,9 +1,10 @@
 package apidrive.app.launch;
 
 import java.net.InetSocketAddress;
-import java.util.HexFormat;
 import java.util.concurrent.atomic.AtomicLong;
 
+import apidrive.common.net.ClientNetwork;
+import apidrive.common.net.HeaderMemory;
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
@@ -18,28 +19,27 @@ import org.eclipse.jetty.server.internal.HttpConnection;
 /**
  * A connection of Jetty that reports to {@link ConnectionMemory}. Jetty limits only the bytes of a header, but parsed,
  * 32 KiB of short fields take 850 KB, and no filter sees a header that never ends. Only this internal class of Jetty
- * shows the fields as they arrive.
+ * shows the fields as they arrive; {@code WorstTreeIT} fails if a new release no longer reports them.
  */
 final class CountedConnection extends HttpConnection implements ConnectionMemory.Connection {
-    /** Header fields, trailer fields and query parameters together; as maxHeaderCount in ops/tomcat/server.xml. */
-    private static final int MAX_FIELDS = 1_100;
-    private static final int FIELD_BYTES = 160;  // the objects of one field
-    private static final int COPIES = 6;  // of a header's text: in the parser's buffers, and in each form of the URL
-    private static final int NETWORK_BYTES = 8;  // an IPv6 /64 is one client
+    /** Fields, cookies, trailer fields and query parameters together; as maxHeaderCount in ops/tomcat/server.xml. */
+    private static final int MAX_ITEMS = 1_100;
+    /** A connection with unread input keeps a buffer outside the heap. All of them get half as much as the heap. */
+    private static final int BUFFER_DIVISOR = 4;
 
     private final ConnectionMemory memory;
     private final String address;
     /** Never shrinks, because the parser keeps its buffers for the next request. */
     private final AtomicLong countedBytes = new AtomicLong();
-    private volatile int fields;
+    private volatile int items;
     private volatile int trailerBytes;
+    private volatile int bufferBytes;
 
     CountedConnection(HttpConfiguration http, Connector connector, EndPoint endPoint, ConnectionMemory memory) {
         super(http, connector, endPoint);
         this.memory = memory;
-        byte[] remote = endPoint.getRemoteSocketAddress() instanceof InetSocketAddress socket
-                ? socket.getAddress().getAddress() : new byte[0];
-        this.address = HexFormat.of().formatHex(remote, 0, Math.min(remote.length, NETWORK_BYTES));
+        this.address = endPoint.getRemoteSocketAddress() instanceof InetSocketAddress socket
+                ? ClientNetwork.of(socket.getAddress()) : "";
     }
 
     @Override
@@ -81,13 +81,13 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
         return new RequestHandler() {
             @Override
             public void startRequest(String method, String uri, HttpVersion version) {
-                setFields((int) uri.chars().filter(character -> character == '&').count());
+                setItems(HeaderMemory.itemsOfUrl(uri));
                 super.startRequest(method, uri, version);
             }
 
             @Override
             public void parsedHeader(HttpField field) {
-                setFields(fields + 1);
+                setItems(items + HeaderMemory.itemsOfField(field.getName(), field.getValue()));
                 if (field.getHeader() == HttpHeader.TRANSFER_ENCODING) {  // no event shows an incomplete trailer
                     trailerBytes = 2 * getHttpConfiguration().getRequestHeaderSize();
                 }
@@ -96,29 +96,32 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
 
             @Override
             public boolean headerComplete() {
+                if (getParser().hasContent() || !isRequestBufferEmpty()) {  // a body, or the next request
+                    bufferBytes = getInputBufferSize() / BUFFER_DIVISOR;
+                }
                 countBytes();
                 return super.headerComplete();
             }
 
             @Override
             public void parsedTrailer(HttpField field) {
-                setFields(fields + 1);
+                setItems(items + HeaderMemory.itemsOfField(field.getName(), field.getValue()));
                 countBytes();
                 super.parsedTrailer(field);
             }
         };
     }
 
-    private void setFields(int count) {
-        if (count > MAX_FIELDS) {
+    private void setItems(int count) {
+        if (count > MAX_ITEMS) {
             throw new HttpException.RuntimeException(HttpStatus.REQUEST_HEADER_FIELDS_TOO_LARGE_431,
-                    "a request has at most " + MAX_FIELDS + " header fields and query parameters");
+                    "a request has at most " + MAX_ITEMS + " header fields, cookies and query parameters");
         }
-        fields = count;
+        items = count;
     }
 
     private void countBytes() {
-        long bytes = (long) COPIES * getParser().getHeaderLength() + (long) FIELD_BYTES * fields + trailerBytes;
+        long bytes = HeaderMemory.bytes(getParser().getHeaderLength(), items) + trailerBytes + bufferBytes;
         long before = countedBytes.getAndAccumulate(bytes, Math::max);
         if (bytes > before) {
             memory.grow(this, bytes - before);

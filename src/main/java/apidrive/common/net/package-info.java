@@ -1,2 +1,2 @@
-/** Rules for network addresses that the settings, the node and the client share. Nothing here uses the network. */
+/** Rules for addresses and connections that the settings, the node and the client share. Nothing uses the network. */
 package apidrive.common.net;

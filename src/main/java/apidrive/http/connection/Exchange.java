@@ -6,15 +6,16 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 import apidrive.common.config.NodeConfig;
+import apidrive.common.net.HeaderMemory;
 import apidrive.common.problem.ProblemException;
 import apidrive.http.Answer;
-import apidrive.http.ProblemAnswers;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.limit.ClientAddressResolver;
 import apidrive.http.limit.ClientAddresses;
@@ -43,8 +44,6 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private static final Duration SOCKET_TIMEOUT_MARGIN = Duration.ofMinutes(1);  // the node's 408 comes first
     private static final Duration THREAD_START_TIME = Duration.ofSeconds(5);  // on an overloaded machine
     private static final Duration MAX_TURN = Duration.ofSeconds(2);  // a longer request waits for something
-    private static final int CONNECTION_BYTES = 16 * 1024;  // counted for the container's own buffers
-    private static final int FIELD_BYTES = 160;  // the objects of one header field
     private static final int DISCARD_BYTES = 16 * 1024;
     private static final Runnable NOTHING = () -> { };
 
@@ -68,6 +67,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private final ResponseBody out;
     private final BlockingRequest request;
     private final BlockingResponse response;
+    private final AnswerEnd end;
     private final CompletableFuture<Void> routeSkipped = new CompletableFuture<>();
     private final CompletableFuture<Void> turnEnded = new CompletableFuture<>();
     private State state = State.RECEIVING;
@@ -75,7 +75,6 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private Thread routeThread;
     private boolean mayBlock;
     private ProblemException cancellation;
-    private boolean isTruncated;
 
     Exchange(Shared shared, HttpServletRequest request, HttpServletResponse response, FilterChain route)
             throws IOException {
@@ -83,7 +82,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         this.row = RouteTable.ofBothPaths(request);
         this.address = ClientAddressResolver.client(shared.addresses(), request);
         this.credential = AuthHeaders.unverifiedCredential(request);
-        this.containerBytes = Math.max(CONNECTION_BYTES, headerBytes(request));
+        this.containerBytes = Math.max(HeaderMemory.CONNECTION_BYTES, headerBytes(request));
         this.route = route;
         this.async = request.startAsync();
         this.containerResponse = response;
@@ -92,6 +91,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         this.out = new ResponseBody(this, response.getOutputStream(), pace);
         this.request = new BlockingRequest(request, in);
         this.response = new BlockingResponse(this, response, out);
+        this.end = new AnswerEnd(this.request, this.response, in, out);
     }
 
     /** Registers with the container, which reports the first event after the filter has returned. */
@@ -176,7 +176,9 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
             route.doFilter(request, response);
             response.closeWriter();
         } catch (IOException | ServletException | RuntimeException | Error e) {
-            handleRouteFailure(e);
+            synchronized (this) {
+                end.fail(e);
+            }
         } finally {
             update(this::endAnswer);
         }
@@ -253,12 +255,13 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         // a request becomes asynchronous only once
     }
 
-    /** Estimates the memory of the parsed header. The container keeps the URL in several forms. */
     private static long headerBytes(HttpServletRequest request) {
-        long bytes = 4L * (request.getRequestURI().length() + String.valueOf(request.getQueryString()).length());
+        String query = Objects.requireNonNullElse(request.getQueryString(), "");
+        long bytes = HeaderMemory.bytes(request.getRequestURI().length() + query.length(),
+                HeaderMemory.itemsOfUrl(query));
         for (String name : Collections.list(request.getHeaderNames())) {
             for (String value : Collections.list(request.getHeaders(name))) {
-                bytes += FIELD_BYTES + 2L * (name.length() + value.length());
+                bytes += HeaderMemory.bytes(name.length() + value.length(), HeaderMemory.itemsOfField(name, value));
             }
         }
         return bytes;
@@ -295,8 +298,8 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         if (!out.send()) {
             return out.hasFailed() ? finish(true) : NOTHING;
         }
-        if (isTruncated || !in.isPending()) {
-            return finish(isTruncated || in.isBroken());
+        if (end.isTruncated() || !in.isPending()) {
+            return finish(end.isTruncated() || in.isBroken());
         }
         if (request.getAttribute(Answer.NO_LINGER) != null) {
             return finish(true);
@@ -347,21 +350,6 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         return Optional.empty();
     }
 
-    private synchronized void handleRouteFailure(Throwable failure) {
-        if (Container.isRecycled(containerResponse)) {
-            out.fail(failure);
-        }
-        if (failure instanceof IOException || out.hasFailed()) {
-            LOG.debug("request interrupted", failure);
-        } else {
-            LOG.error("request failed outside the error handling of its route", failure);
-        }
-        isTruncated = out.isCommitted() || out.hasFailed();
-        if (!isTruncated) {
-            response.sendError(HttpServletResponse.SC_INTERNAL_SERVER_ERROR);
-        }
-    }
-
     private void endAnswer() {
         boolean hasRouteRun = routeThread != null;
         routeThread = null;
@@ -369,45 +357,14 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
             return;
         }
         enter(State.SENDING);
-        try {
-            if (!out.isCommitted() && !out.hasFailed()) {
-                completeHeader(hasRouteRun);
-            }
-            out.commit(needsFlush());
-        } catch (IOException | RuntimeException e) {
-            out.fail(e);
-        }
-    }
-
-    /** Whether the answer must leave before the request completes. Otherwise the container sends it then. */
-    private boolean needsFlush() {
-        boolean mayAbort = isTruncated || in.isPending() || in.isBroken();
-        return mayAbort || Container.isTomcat(containerResponse)  // Tomcat would send it with a blocking write
-                || response.containsHeader("Connection");  // Jetty would add Content-Length: 0 to an answer to HEAD
-    }
-
-    private void completeHeader(boolean hasRouteRun) throws IOException {
-        if (cancellation != null && (!hasRouteRun || response.getStatus() >= HttpServletResponse.SC_BAD_REQUEST)) {
-            response.reset();  // the route only knows that the body is truncated
-            ProblemAnswers.refusal(cancellation, request).with("Connection", "close").write(response);
-        }
-        boolean hasBody = !request.getMethod().equals("HEAD")
-                && response.getStatus() != HttpServletResponse.SC_NO_CONTENT
-                && response.getStatus() != HttpServletResponse.SC_NOT_MODIFIED;
-        if (hasBody && !response.containsHeader("Content-Length")) {
-            response.setContentLengthLong(out.bufferedBytes());
-        }
+        end.commit(Optional.ofNullable(cancellation), hasRouteRun);
     }
 
     private Runnable finish(boolean shouldAbort) {
         enter(State.DONE);
         shared.open().remove(this);
-        if (shouldAbort && !Container.isRecycled(containerResponse)) {
-            try {
-                Container.abort(containerResponse);
-            } catch (IOException | RuntimeException e) {
-                LOG.warn("connection could not be closed", e);
-            }
+        if (shouldAbort) {
+            end.abort();
         }
         return this::complete;
     }

@@ -1,16 +1,15 @@
 package apidrive.http.limit;
 
 import java.net.InetAddress;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 import apidrive.common.config.AddressRange;
+import apidrive.common.net.ClientNetwork;
 
 /** Finds the client of a request: the nearest address that is not a trusted proxy. */
 public final class ClientAddresses {
-    private static final int IPV6_NETWORK_GROUPS = 4;  // of 16 bits: a /64 is one subscriber (RFC 6177)
     private static final int MAX_HOPS = 32;  // addresses to examine, starting with the nearest
 
     private final List<AddressRange> trusted;
@@ -35,7 +34,7 @@ public final class ClientAddresses {
             }
             nearest = before.get();
         }
-        return network(nearest);
+        return ClientNetwork.of(nearest);
     }
 
     /** Returns whether this literal address is a trusted proxy. */
@@ -49,7 +48,7 @@ public final class ClientAddresses {
 
     /** Converts an address or range to the form that {@link #client} returns; empty if the text is invalid. */
     public static Optional<String> canonical(String text) {
-        return AddressRange.address(text.strip().split("/", 2)[0]).map(ClientAddresses::network);
+        return AddressRange.address(text.strip().split("/", 2)[0]).map(ClientNetwork::of);
     }
 
     private boolean isTrusted(InetAddress address) {
@@ -69,22 +68,5 @@ public final class ClientAddresses {
     private static String withoutScope(String literal) {
         int scope = literal.indexOf('%');
         return (scope < 0 ? literal : literal.substring(0, scope)).replace("[", "").replace("]", "");
-    }
-
-    private static String network(InetAddress address) {
-        byte[] bytes = address.getAddress();
-        return bytes.length == 4 ? address.getHostAddress() + "/32" : ipv6Prefix(ByteBuffer.wrap(bytes)) + "/64";
-    }
-
-    /** Formats the /64 prefix of an IPv6 address (RFC 5952 §4). The zeroed half is always the longest run of zeros. */
-    private static String ipv6Prefix(ByteBuffer address) {
-        List<String> groups = new ArrayList<>();
-        for (int i = 0; i < IPV6_NETWORK_GROUPS; i++) {
-            groups.add(Integer.toHexString(Short.toUnsignedInt(address.getShort())));
-        }
-        while (!groups.isEmpty() && groups.get(groups.size() - 1).equals("0")) {
-            groups.remove(groups.size() - 1);
-        }
-        return String.join(":", groups) + "::";
     }
 }

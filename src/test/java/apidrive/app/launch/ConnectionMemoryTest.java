@@ -1,6 +1,6 @@
 package apidrive.app.launch;
 
-import static apidrive.app.launch.ConnectionMemory.CONNECTION_BYTES;
+import static apidrive.common.net.HeaderMemory.CONNECTION_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;

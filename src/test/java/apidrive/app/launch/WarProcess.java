@@ -110,6 +110,14 @@ public final class WarProcess implements AutoCloseable {
         throw new IllegalStateException("the node did not start:\n" + output());
     }
 
+    /** Counts the live objects of the classes whose names contain this text. */
+    long instances(String className) throws IOException {
+        Process jcmd = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+                Long.toString(process.pid()), "GC.class_histogram").start();
+        return new String(jcmd.getInputStream().readAllBytes()).lines().filter(line -> line.contains(className))
+                .mapToLong(line -> Long.parseLong(line.strip().split("\\s+")[1])).sum();
+    }
+
     /** Waits until the process has printed this text; returns all its output. */
     String awaitOutput(String wanted) throws Exception {
         long until = System.nanoTime() + OUTPUT_TIMEOUT.toNanos();

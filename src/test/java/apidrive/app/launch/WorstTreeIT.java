@@ -73,6 +73,7 @@ class WorstTreeIT {
     /** Containers refuse control characters in the path of a URL, so these names have none. */
     private static final String PUBLIC_FOLDER = "public/bkt/" + ("%26".repeat(1_023) + "/").repeat(3);
     private static final String MANY_VERSIONS = "ada/versions" + "%22".repeat(1_000);
+    private static final String JERSEY_CACHE_KEY = "MessageBodyFactory$ModelLookupKey";
     private static final String KEY = "the key of the shard";
 
     private static TestDatabase database;
@@ -244,6 +245,26 @@ class WorstTreeIT {
         assertThat(Raw.exchange(url.getPort(), start + "a:b\r\n".repeat(1_101) + "\r\n")).startsWith("HTTP/1.1 431");
 
         sendAndPause(500, (start + ("a:" + "b".repeat(24) + "\r\n").repeat(1_090)).getBytes(UTF_8));
+    }
+
+    @Test
+    void cookies_count_like_header_fields() throws IOException {
+        String start = "GET /health/live HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nCookie: ";
+        assertThat(Raw.exchange(url.getPort(), start + "a=b;".repeat(1_000) + "\r\n\r\n")).startsWith("HTTP/1.1 200");
+        assertThat(Raw.exchange(url.getPort(), start + "a=b;".repeat(1_101) + "\r\n\r\n")).startsWith("HTTP/1.1 431");
+    }
+
+    @Test
+    void the_media_types_of_clients_do_not_stay_in_the_heap() throws Exception {
+        long before = node.instances(JERSEY_CACHE_KEY);
+        for (int i = 0; i < 30; i++) {
+            String type = "application/type" + i;
+            stranger.post("/api/drive/join", "", "Content-Type", type).is(400);
+            String object = ada.post("/api/drive/object", type, "Content-Type", type).is(201).header("Location");
+            assertThat(stranger.get(object).is(200).header("Content-Type")).isEqualTo(type);
+        }
+
+        assertThat(node.instances(JERSEY_CACHE_KEY)).isPositive().isLessThan(before + 15);
     }
 
     @Test

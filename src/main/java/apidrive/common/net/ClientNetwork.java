@@ -1,0 +1,32 @@
+package apidrive.common.net;
+
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The addresses that count as one client: an IPv4 address, or an IPv6 /64, which is one subscriber (RFC 6177). */
+public final class ClientNetwork {
+    private static final int IPV6_NETWORK_GROUPS = 4;  // of 16 bits
+
+    private ClientNetwork() {
+    }
+
+    /** Returns the network of an address in PostgreSQL's CIDR form, such as {@code 192.0.2.7/32}. */
+    public static String of(InetAddress address) {
+        byte[] bytes = address.getAddress();
+        return bytes.length == 4 ? address.getHostAddress() + "/32" : ipv6Prefix(ByteBuffer.wrap(bytes)) + "/64";
+    }
+
+    /** Formats the /64 prefix of an IPv6 address (RFC 5952 §4). The zeroed half is always the longest run of zeros. */
+    private static String ipv6Prefix(ByteBuffer address) {
+        List<String> groups = new ArrayList<>();
+        for (int i = 0; i < IPV6_NETWORK_GROUPS; i++) {
+            groups.add(Integer.toHexString(Short.toUnsignedInt(address.getShort())));
+        }
+        while (!groups.isEmpty() && groups.get(groups.size() - 1).equals("0")) {
+            groups.remove(groups.size() - 1);
+        }
+        return String.join(":", groups) + "::";
+    }
+}
