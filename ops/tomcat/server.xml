@@ -15,11 +15,13 @@
          connectionTimeout: limits a pause in the header; after the header, APIDRIVE_TRANSFER_PAUSE applies.
          bindOnInit: the port opens only when the WAR is ready; until then nginx uses another WAR.
          maxHttp...HeaderSize, maxHeaderCount: room for a long path and all metadata of a file, percent-encoded.
+         maxConnections: with such a header a connection takes 0.5 MiB, so these fit into half of the 2 GiB of heap that
+           systemd.conf sets. Change both together. Further connections wait; only nginx gives each address a share.
          encodedSolidusHandling: file paths may contain %2F for a slash.
          continueResponseTiming: a client that expects 100-continue is refused before it sends its file. -->
     <Connector port="8080" address="127.0.0.1" protocol="org.apache.coyote.http11.Http11NioProtocol"
                maxHttpRequestHeaderSize="32768" maxHttpResponseHeaderSize="40960" maxHeaderCount="1100"
-               maxThreads="200" minSpareThreads="8" bindOnInit="false" acceptCount="1024" maxConnections="8192"
+               maxThreads="200" minSpareThreads="8" bindOnInit="false" acceptCount="1024" maxConnections="2000"
                connectionTimeout="20000" keepAliveTimeout="20000" maxKeepAliveRequests="-1" continueResponseTiming="onRead"
                URIEncoding="UTF-8" rejectIllegalHeader="true" encodedSolidusHandling="passthrough"/>
     <Engine name="Catalina" defaultHost="localhost">
