@@ -56,9 +56,9 @@ function credentialRow({ Id, Kind, Name, SetUp, CreatedAt, UsedAt, EndsAt, IsFol
 function confirmDeletion({ Id, Name, SetUp }, reload) {
   const dialog = openDialog(`Delete “${Name}”?`);
   dialog.show(form([el('p', {}, 'Programs that use it can no longer open your files. You cannot undo this.'),
-    SetUp > 0 && option(`Suspend the ${plural(SetUp, 'thing')} that it has set up`,
-      { type: 'checkbox', name: 'suspend' },
-      'Links and shares go on working otherwise. Choose this if it was stolen.'),
+    option('Suspend what it has set up', { type: 'checkbox', name: 'suspend' },
+      'Choose this if it was stolen. Its running transfers end, and its links and shares wait for your review'
+      + (SetUp > 0 ? ` (${plural(SetUp, 'item')}).` : '.')),
   ], [button('Cancel', dialog.close), submit('Delete', 'danger')], async ({ suspend }) => {
     await send('DELETE', `${CREDENTIALS}/${Id}${suspend ? '?suspend=true' : ''}`).then(reload);
     dialog.close();

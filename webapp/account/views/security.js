@@ -41,7 +41,8 @@ function changePassword(session, reload) {
     newPasswordField('New password'),
     option('End everything else', { type: 'checkbox', name: 'ends' },
       'Choose this if an intruder may have used your account. App passwords, tokens and access keys stop working. '
-      + 'Links, shares and storage are suspended until you have reviewed them.'),
+      + `Links, shares${session.IsAdministrator ? ', the administrators that you appointed,' : ''} and storage are `
+      + 'suspended until you have reviewed them.'),
   ], [button('Cancel', dialog.close), submit('Save password')], async ({ old, password, ends }) => {
     await send('PUT', drive('account/password'), { OldPassword: old, Password: password, EndsEverythingElse: !!ends })
       .catch(withMessages({ 403: 'That is not your current password. Try again.', 429: LOCKED_OUT }));

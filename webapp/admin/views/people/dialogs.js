@@ -112,14 +112,17 @@ async function saveMembers(group, accounts, values) {
   }
 }
 
-function resetPassword(account) {
+function resetPassword(account, { reload }) {
   const dialog = openDialog(account.HasPassword ? 'Reset password' : 'Invite again');
   dialog.show(form([
     el('p', {}, `${account.Name} chooses a password with a link. Using it ends all other access to the account.`),
+    account.IsAdministrator && account.HasPassword && el('p', {}, `Other administrators that ${account.Name} `
+      + 'appointed lose their rights until you keep them in the review on your account page.'),
     option('Lock the account now', { type: 'checkbox', name: 'lockOut' },
       'Choose this if an intruder may be using the account. Its password, keys, links and shares stop working.'),
   ], [button('Cancel', dialog.close), submit('Create link')], async ({ lockOut }) => {
     showLink(dialog, await api.post(`accounts/${account.Name}/password-link${lockOut ? '?lockOut=true' : ''}`));
+    await reload();
   }));
 }
 
