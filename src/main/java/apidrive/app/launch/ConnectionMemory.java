@@ -15,10 +15,12 @@ import com.sun.management.UnixOperatingSystemMXBean;
 /**
  * Limits the memory of open connections, and so their number. Over the limit, the address that has the most loses the
  * connections that have been silent longest. Refusing new connections instead would let one client lock out all
- * others. Thread-safe.
+ * others. But a connection of that address with a large header loses itself: closing others takes time, in which a
+ * burst of such headers would fill the heap. Thread-safe.
  */
 final class ConnectionMemory {
     private static final int HEAP_SHARE = 8;
+    private static final int LARGE_BYTES = 3 * CONNECTION_BYTES;  // more than a usual upload counts
     private static final int EVICTED_SHARE = 16;  // one at a time, each new connection would search all others
 
     /** An open connection. */
@@ -29,7 +31,7 @@ final class ConnectionMemory {
         /** The time since the last byte in either direction. */
         long silentMillis();
 
-        /** Closes the connection without blocking. A request that waits for a thread has the limit on slow clients. */
+        /** Stops parsing, and closes the connection without blocking. */
         void evict();
     }
 
@@ -86,13 +88,18 @@ final class ConnectionMemory {
         List<Connection> excess = new ArrayList<>();
         while (usedBytes > maxBytes) {
             Share largest = Collections.max(shares.values(), Comparator.comparingLong(each -> each.bytes));
-            List<Connection> silent = largest.connections.keySet().stream()
-                    .map(each -> Map.entry(each, -each.silentMillis())).sorted(Map.Entry.comparingByValue())
-                    .limit(1 + largest.connections.size() / EVICTED_SHARE).map(Map.Entry::getKey).toList();
-            silent.forEach(this::remove);
-            excess.addAll(silent);
+            List<Connection> chosen = largest.connections.getOrDefault(connection, 0L) > LARGE_BYTES
+                    ? List.of(connection) : mostSilent(largest);
+            chosen.forEach(this::remove);
+            excess.addAll(chosen);
         }
         return excess;
+    }
+
+    private static List<Connection> mostSilent(Share share) {
+        return share.connections.keySet().stream()
+                .map(each -> Map.entry(each, -each.silentMillis())).sorted(Map.Entry.comparingByValue())
+                .limit(1 + share.connections.size() / EVICTED_SHARE).map(Map.Entry::getKey).toList();
     }
 
     private static long maxOpenFiles() {

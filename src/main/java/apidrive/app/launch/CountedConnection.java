@@ -34,6 +34,7 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
     private volatile int items;
     private volatile int trailerBytes;
     private volatile int bufferBytes;
+    private volatile boolean isEvicted;
 
     CountedConnection(HttpConfiguration http, Connector connector, EndPoint endPoint, ConnectionMemory memory) {
         super(http, connector, endPoint);
@@ -54,6 +55,7 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
 
     @Override
     public void evict() {
+        isEvicted = true;
         // Not close(), which would read the input while another thread parses it. Callbacks may wait for a route.
         getExecutor().execute(getEndPoint()::close);
     }
@@ -106,7 +108,6 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
             @Override
             public void parsedTrailer(HttpField field) {
                 setItems(items + HeaderMemory.itemsOfField(field.getName(), field.getValue()));
-                countBytes();
                 super.parsedTrailer(field);
             }
         };
@@ -118,6 +119,10 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
                     "a request has at most " + MAX_ITEMS + " header fields, cookies and query parameters");
         }
         items = count;
+        countBytes();
+        if (isEvicted) {  // it no longer counts, and closing it waits behind the other work of the threads
+            throw new HttpException.RuntimeException(HttpStatus.SERVICE_UNAVAILABLE_503, "too many connections");
+        }
     }
 
     private void countBytes() {

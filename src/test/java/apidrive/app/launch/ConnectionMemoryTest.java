@@ -44,6 +44,14 @@ class ConnectionMemoryTest {
     }
 
     @Test
+    void a_large_header_at_the_limit_closes_its_own_connection() {
+        open("mallory", 9);
+        memory.grow(open("mallory", 0), 3 * CONNECTION_BYTES);
+
+        assertThat(evicted).containsExactly("mallory 0");
+    }
+
+    @Test
     void a_closed_connection_counts_nothing_even_if_it_grows() {
         Open closed = open("ada", 0);
         memory.grow(closed, CONNECTION_BYTES);

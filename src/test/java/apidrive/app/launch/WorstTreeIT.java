@@ -252,6 +252,9 @@ class WorstTreeIT {
         String start = "GET /health/live HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nCookie: ";
         assertThat(Raw.exchange(url.getPort(), start + "a=b;".repeat(1_000) + "\r\n\r\n")).startsWith("HTTP/1.1 200");
         assertThat(Raw.exchange(url.getPort(), start + "a=b;".repeat(1_101) + "\r\n\r\n")).startsWith("HTTP/1.1 431");
+
+        sendAndPause(800, ("GET /health/live HTTP/1.1\r\nHost: localhost\r\nCookie: " + "a=b;".repeat(1_000)
+                + "\r\n\r\n").getBytes(UTF_8));
     }
 
     @Test
