@@ -29,6 +29,7 @@ import apidrive.directory.secret.TokenText;
 public final class Passwords {
     private static final int MIN_LENGTH = 10;
     private static final int MAX_LENGTH = 256;
+    private static final int MAX_DECOMPOSED = 4 * MAX_LENGTH;  // a letter has at most three accents
     private static final Duration INVITATION_LIFETIME = Duration.ofDays(7);
     private static final Duration RESET_LIFETIME = Duration.ofDays(1);
     private static final Duration RECENT_SIGN_IN = Duration.ofMinutes(5);
@@ -265,9 +266,12 @@ public final class Passwords {
         return Argon2Hash.of(normalize(password));
     }
 
-    /** Keyboards encode letters with accents in different ways (NIST SP 800-63B §5.1.1.2). */
+    /**
+     * Keyboards encode letters with accents in different ways (NIST SP 800-63B §5.1.1.2). A text that is too long for
+     * any form of a password stays as it is, because sorting its accents would take quadratic time.
+     */
     private static String normalize(String password) {
-        return Normalizer.normalize(password, Normalizer.Form.NFKC);
+        return password.length() > MAX_DECOMPOSED ? password : Normalizer.normalize(password, Normalizer.Form.NFKC);
     }
 
     private static RuntimeException linkEnded() {
