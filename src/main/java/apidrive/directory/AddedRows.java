@@ -18,6 +18,7 @@ public final class AddedRows {
 
     private long bytes;
     private long logBytes;
+    private long rewrittenBytes;
     private boolean needsReserve;
 
     /** Counts rows, and texts in new or existing rows. */
@@ -64,6 +65,11 @@ public final class AddedRows {
         add(1, label.mediaType(), FileRows.json(label.headers()), FileRows.json(version.metadata()));
     }
 
+    /** Counts a large value that this change writes again. It costs the space nothing. */
+    public void addRewritten(long valueBytes) {
+        rewrittenBytes += valueBytes;
+    }
+
     void addLog(String path) {
         add(1, path);
         logBytes += RowUsage.ROW_BYTES + length(path);
@@ -80,6 +86,10 @@ public final class AddedRows {
 
     long bytes() {
         return bytes;
+    }
+
+    long writtenBytes() {
+        return bytes + rewrittenBytes;
     }
 
     /** Whether this change, although it deletes, could be repeated until the space is far above its limit. */

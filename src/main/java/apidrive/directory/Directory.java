@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 
 import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.release.PinId;
+import apidrive.common.batch.WriteBudget;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.PathLookup.Found;
@@ -35,6 +36,7 @@ public final class Directory {
     private final Runnable beforeChange;
     private final OwnerCheck ownerCheck;
     private final RowLimit rowLimit = new RowLimit();
+    private final WriteBudget writeBudget = new WriteBudget();
 
     /** What a transaction does. */
     @FunctionalInterface
@@ -300,12 +302,20 @@ public final class Directory {
      */
     public <T> T change(Action action, FilePath path, Caller caller, Work<T> work) {
         beforeChange.run();
+        String owner = caller.owner().id();
+        writeBudget.await(owner);
         return database.inTransaction(connection -> {
+            writeBudget.requireShortWait(owner);
             Spaces.lock(connection, path.space(), action.isExclusive(path));
             Instant now = clock.instant();
             Change change = new Change(connection, caller, now, now.plus(restoreWindow),
                     EncryptionRule.check(connection, path, caller));
-            T result = work.on(change);
+            T result;
+            try {
+                result = work.on(change);
+            } finally {
+                writeBudget.add(owner, change.rows().writtenBytes());
+            }
             change.require(action);
             if (path.isPublic()) {
                 ownerCheck.on(change, action);

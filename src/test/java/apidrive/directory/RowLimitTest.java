@@ -17,6 +17,8 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 import apidrive.cluster.replication.SmallNetwork;
+import apidrive.common.batch.FixedClient;
+import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.PageLimit;
@@ -101,6 +103,20 @@ class RowLimitTest {
         assertThat(database.number("SELECT last_value - (SELECT max(entry) FROM directory.entry) "
                 + "FROM directory.entry_entry_seq")).as("entries that were rolled back").isLessThan(2);
         assertThat(database.number("SELECT pg_database_size(current_database())") - before).isLessThan(LIMIT);
+    }
+
+    @Test
+    void rows_that_were_rolled_back_slow_down_only_their_writer() {
+        Caller guest = guest(Right.values());
+        FixedClient client = new FixedClient("127.0.0.1/32", "");
+        assertRefused(() -> client.serve(() -> directory.change(Action.COPY, path("bucket/"), guest, change -> {
+            change.rows().add(10_000_000);
+            return null;
+        })));
+
+        assertThatThrownBy(() -> client.serve(() -> directory.createFolder(path("bucket/a/"), guest)))
+                .isInstanceOfSatisfying(ProblemException.class, e -> assertThat(e.problem()).isEqualTo(Problem.BUSY));
+        client.serve(() -> put("bucket/b"));
     }
 
     @Test

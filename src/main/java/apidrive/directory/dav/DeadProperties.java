@@ -83,6 +83,7 @@ public final class DeadProperties {
             if (bytes.isEmpty()) {
                 return;  // nothing has changed
             }
+            change.rows().addRewritten(bytes.get());
             if (bytes.get() > MAX_BYTES) {
                 throw TOO_LARGE.because("the properties of a file or folder have at most " + MAX_BYTES + " bytes");
             }

@@ -139,7 +139,7 @@ public final class UploadAppend {
     private Upload save(ObjectChunker chunker, ObjectHasher hash) {
         ObjectChunker.State state = chunker.state();
         Upload upload = upload(chunker.bytes());
-        table.save(claim, upload, state);
+        table.save(claim, upload, state, chunker.bytes() - savedBytes);
         savedChunks = uploader.sent();
         reserved.settle();
         hashes.put(claim.id(), hash.copy());

@@ -17,6 +17,7 @@ import java.util.UUID;
 import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.release.PendingReleases.Deleted;
 import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.common.batch.WriteBudget;
 import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -85,6 +86,7 @@ final class UploadTable {
     }
 
     private final Database database;
+    private final WriteBudget writeBudget = new WriteBudget();
 
     UploadTable(Database database) {
         this.database = database;
@@ -130,8 +132,14 @@ final class UploadTable {
         require(database.rows(IS_CLAIMED, row -> true, claim.id().bytes(), claim.writer()).size());
     }
 
-    /** Saves the bytes received so far. Throws like {@link #requireCurrent}. */
-    void save(Claim claim, Upload upload, ObjectChunker.State state) {
+    /**
+     * Saves the bytes received so far, of which {@code newBytes} arrived since the last call. This writes the whole
+     * state again, so a client that sends very small parts must wait. Throws BUSY, and like {@link #requireCurrent}.
+     */
+    void save(Claim claim, Upload upload, ObjectChunker.State state, long newBytes) {
+        String owner = claim.row().owner().id();
+        writeBudget.await(owner);
+        writeBudget.add(owner, state.tree().length + state.tail().length - newBytes);
         require(database.update(SAVE, nullable(upload.length()), upload.received(), state.tree(), state.tail(),
                 upload.expiresAt(), claim.id().bytes(), claim.writer()));
     }

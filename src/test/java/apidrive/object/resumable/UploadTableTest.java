@@ -85,7 +85,7 @@ class UploadTableTest {
 
         UploadTable.Claim second = uploads.claim(digest(1), 0, NOON.plusSeconds(30));
         Upload further = upload(7, NOON.plus(HOUR)).upload();
-        assertThat(problem(() -> uploads.save(first, further, ObjectChunker.State.EMPTY)))
+        assertThat(problem(() -> uploads.save(first, further, ObjectChunker.State.EMPTY, 0)))
                 .isEqualTo(Problem.UPLOAD_LOCKED);
         assertThat(problem(() -> uploads.requireCurrent(first))).isEqualTo(Problem.UPLOAD_LOCKED);
         assertThat(problem(() -> uploads.finish(first, further, object(1, LABEL), NOON)))
@@ -93,7 +93,7 @@ class UploadTableTest {
         assertThat(database.number("SELECT count(*) FROM directory.object_pin")).as("objects").isZero();
         uploads.release(first);
         uploads.requireCurrent(second);
-        uploads.save(second, further, new ObjectChunker.State(new byte[] {1}, new byte[] {2, 3}));
+        uploads.save(second, further, new ObjectChunker.State(new byte[] {1}, new byte[] {2, 3}), 2);
         uploads.release(second);
 
         assertThat(problem(() -> uploads.claim(digest(1), 0, NOON))).isEqualTo(Problem.OFFSET_MISMATCH);

@@ -1,0 +1,61 @@
+package apidrive.common.batch;
+
+import static apidrive.common.problem.Problem.BUSY;
+
+import java.time.Duration;
+import java.util.Optional;
+
+import apidrive.common.job.Threads;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+
+/**
+ * Slows down an owner whose small requests write many bytes of rows, as copies of folders do. Quotas count only the
+ * rows that stay, but rows that are rolled back, replaced or deleted take room on disk until PostgreSQL vacuums them.
+ * Each owner has a token bucket. Jobs, which have no {@link Client}, are not limited. Thread-safe.
+ */
+public final class WriteBudget {
+    private static final long FREE_BYTES = 4 << 10;  // of each write, so that ordinary ones cost nothing
+    private static final long BURST_BYTES = 64 << 20;  // five copies of a folder with 10,000 files
+    private static final long NANOS_PER_BYTE = 1_000;  // 1 MB a second
+    private static final Duration MAX_WAIT = Duration.ofSeconds(20);  // clients give up after 30 s
+    private static final int MAX_OWNERS = 10_000;
+
+    /** The {@link System#nanoTime} at which the bucket of each owner is full again. */
+    private final Cache<String, Long> fullAt =
+            Caffeine.newBuilder().maximumSize(MAX_OWNERS).executor(Runnable::run).build();
+
+    /** Counts the bytes of one write, also if it is rolled back. */
+    public void add(String owner, long bytes) {
+        if (bytes > FREE_BYTES && Client.current().isPresent()) {
+            long now = System.nanoTime();
+            fullAt.asMap().compute(owner, (same, before) ->
+                    (before == null || before - now < 0 ? now : before) + (bytes - FREE_BYTES) * NANOS_PER_BYTE);
+        }
+    }
+
+    /** Waits until the owner may write again; call it outside a transaction. Throws like {@link #requireShortWait}. */
+    public void await(String owner) {
+        Duration wait = requireShortWait(owner);
+        if (!wait.isZero()) {
+            Client.current().ifPresent(Client::endTurn);
+            Threads.sleep(wait);
+        }
+    }
+
+    /**
+     * Returns how long the owner must wait, and throws BUSY if that is over 20 seconds. A transaction calls it again
+     * when it begins, because many requests can pass {@link #await} together.
+     */
+    public Duration requireShortWait(String owner) {
+        Optional<Duration> wait = Optional.ofNullable(fullAt.getIfPresent(owner))
+                .filter(any -> Client.current().isPresent())
+                .map(full -> Duration.ofNanos(full - System.nanoTime() - BURST_BYTES * NANOS_PER_BYTE))
+                .filter(time -> !time.isNegative());
+        if (wait.filter(time -> time.compareTo(MAX_WAIT) > 0).isPresent()) {
+            throw BUSY.because("you have made many large changes, such as copies of folders; try again in "
+                    + wait.get().toSeconds() + " s", wait.get());
+        }
+        return wait.orElse(Duration.ZERO);
+    }
+}
