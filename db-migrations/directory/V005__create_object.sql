@@ -49,6 +49,9 @@ CREATE TABLE directory.upload (
 -- Finds the uploads that have expired.
 CREATE INDEX upload_by_expiry ON directory.upload (expires_at);
 
+-- Finds out whether a pin is in use.
+CREATE INDEX upload_by_pin ON directory.upload (pin);
+
 COMMENT ON TABLE directory.upload IS 'One row per resumable upload';
 COMMENT ON COLUMN directory.upload.id IS 'SHA-256 of the secret in the URL of the upload';
 COMMENT ON COLUMN directory.upload.length IS 'Size of the object in bytes; null: the client has not sent it yet';

@@ -82,7 +82,7 @@ public final class Directory {
         return PinId.create(id.get());
     }
 
-    /** Releases the pin of a failed upload, which has stored about {@code size} bytes. */
+    /** Releases the pin of a failed upload, which has stored about {@code size} bytes, unless a file has that pin. */
     public void release(UUID pin, Caller caller, long size) {
         PendingReleases.add(database, new PendingReleases.Deleted(pin, caller.owner().id(), size), clock.instant());
     }

@@ -52,9 +52,17 @@ public final class PendingReleases {
         }
     }
 
-    /** Schedules the release of a failed upload, in a transaction of its own. */
+    /**
+     * Schedules the release of a failed upload, in a transaction of its own, unless its pin is in use. No transaction
+     * that records the pin may be running.
+     */
     public static void add(Database directory, Deleted failed, Instant at) {
-        directory.run(connection -> add(connection, List.of(failed), at));
+        directory.inTransactionByIndex(connection -> {
+            if (PostgresDirectoryPins.needed(connection, List.of(failed.pin())).isEmpty()) {
+                add(connection, List.of(failed), at);
+            }
+            return null;
+        });
     }
 
     /** Schedules releases like {@link #add}, for pins that count against no payer. */

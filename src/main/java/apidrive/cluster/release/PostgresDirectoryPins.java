@@ -30,10 +30,7 @@ public final class PostgresDirectoryPins implements DirectoryPins {
     /** The row may stem from a commit that no standby has yet. Writing it again makes this commit wait for one. */
     private static final String CONFIRM_RELEASED =
             "UPDATE directory.released_pin SET is_sent = is_sent WHERE pin = ANY (?) RETURNING pin";
-    /**
-     * Finds the pins still in use; a content that has moved to stores needs none. Each branch uses an index, except
-     * for the small {@code upload} table.
-     */
+    /** Finds the pins still in use; a content that has moved to stores needs none. Each branch uses an index. */
     private static final String NEEDED = """
             SELECT pin FROM (SELECT space, content AS pin FROM directory.content WHERE content = ANY (?)
                               UNION ALL SELECT space, pin FROM directory.part WHERE pin = ANY (?)) AS file
@@ -149,7 +146,7 @@ public final class PostgresDirectoryPins implements DirectoryPins {
         return Sql.run(connection, INSERT_RELEASED, array(connection, pins));
     }
 
-    private static List<UUID> needed(Connection connection, Collection<UUID> pins) throws SQLException {
+    static List<UUID> needed(Connection connection, Collection<UUID> pins) throws SQLException {
         Array all = array(connection, pins);
         return rows(connection, NEEDED, all, all, all, all, all);
     }

@@ -20,6 +20,17 @@ public interface Client {
         CURRENT.remove();
     }
 
+    /** Runs a short step outside the shares of this thread's client, because it must not fail with BUSY. */
+    static void runExempt(Runnable step) {
+        Optional<Client> client = current();
+        CURRENT.remove();
+        try {
+            step.run();
+        } finally {
+            client.ifPresent(CURRENT::set);
+        }
+    }
+
     /** The address; for IPv6 its /64 network. */
     String address();
 

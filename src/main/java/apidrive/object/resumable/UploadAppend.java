@@ -16,6 +16,7 @@ import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 
 import apidrive.cluster.replication.ReplicatedChunks;
+import apidrive.common.batch.Client;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.tree.TreeShape;
 import apidrive.common.tree.TreeWalk;
@@ -79,7 +80,7 @@ public final class UploadAppend {
             return append(in, checksum, key, saver);
         } finally {
             if (uploader.sent() > savedChunks) {
-                table.addDiscarded(claim, (uploader.sent() - savedChunks) * Chunk.MAX_BYTES);
+                Client.runExempt(() -> table.addDiscarded(claim, (uploader.sent() - savedChunks) * Chunk.MAX_BYTES));
                 reserved.settle();
             }
         }

@@ -3,7 +3,10 @@ package apidrive.object.write;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.common.batch.Client;
+import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.SqlFailure;
 import apidrive.common.tree.StoredObject;
 import apidrive.object.Uploader;
 
@@ -15,27 +18,31 @@ public interface ObjectCommitter<T> {
     /** Returns the client that stores the object; empty if it has neither an account nor a secret. */
     Optional<Uploader> uploader();
 
-    /**
-     * Records the object durably. A refusal ({@link apidrive.common.problem.Problem#isRefusal}) means that nothing was
-     * recorded; after any other failure the outcome is unknown.
-     */
+    /** Records the object durably. After a failure, it may have been recorded all the same. */
     T commit(StoredObject object, UUID pin);
 
-    /** Releases a pin that no object needs, and under which about {@code size} bytes were stored. */
+    /** Releases a pin under which about {@code size} bytes were stored, unless the directory has recorded it. */
     void release(UUID pin, long size);
 
     /**
-     * Releases the pin after a failure, unless {@link #commit} may have recorded the object. In that case
-     * {@link apidrive.cluster.release.PinCollectorJob} later checks whether the pin is in use.
+     * Releases the pin after a failure, unless the transaction of {@link #commit} may still be running. In that case
+     * {@link apidrive.cluster.release.PinCollectorJob} later checks whether the pin is in use. The release does not
+     * wait behind the client's other requests: the client could make it fail, and so keep bytes that no limit counts.
      */
     default void releaseAfter(Throwable failure, UUID pin, long size, boolean isCommitting) {
-        boolean isRefusal = failure instanceof ProblemException refused && refused.problem().isRefusal();
-        if (!isCommitting || isRefusal) {
+        if (!isCommitting || hasEnded(failure)) {
             try {
-                release(pin, size);
+                Client.runExempt(() -> release(pin, size));
             } catch (RuntimeException e) {
                 failure.addSuppressed(e);
             }
         }
+    }
+
+    /** Whether a transaction that failed in this way has certainly ended, or has never begun. */
+    private static boolean hasEnded(Throwable failure) {
+        boolean isAnswered = failure instanceof ProblemException refused
+                ? refused.problem().isRefusal() || refused.problem() == Problem.BUSY : failure instanceof SqlFailure;
+        return isAnswered && !SqlFailure.isUnavailable(failure);
     }
 }

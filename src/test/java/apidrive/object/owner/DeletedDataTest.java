@@ -6,9 +6,12 @@ import static org.awaitility.Awaitility.await;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
+import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -18,6 +21,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 import apidrive.app.TestNode;
+import apidrive.cluster.release.PendingReleases;
+import apidrive.common.sql.Database;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
 import apidrive.testing.Reply;
@@ -96,6 +101,38 @@ class DeletedDataTest {
         storeAndDelete(bob, FILES + "public/bob", 100);
         releaseAll();
         await().until(() -> eve.put("/api/drive/object", "small").status() == 201);
+    }
+
+    @Test
+    void frees_an_upload_whose_commit_timed_out() {
+        TestClient eve = from(9);
+        long pins = node.database().number("SELECT count(*) FROM apidrive.pin");
+        node.directory().execute("""
+                CREATE FUNCTION directory.time_out() RETURNS trigger LANGUAGE plpgsql
+                    AS 'BEGIN RAISE query_canceled; END';
+                CREATE TRIGGER time_out BEFORE INSERT ON directory.content EXECUTE FUNCTION directory.time_out();
+                CREATE TRIGGER time_out BEFORE INSERT ON directory.object_pin
+                    EXECUTE FUNCTION directory.time_out()""");
+
+        List<Reply> answers = List.of(eve.put(FILES + "public/late", random(200_000)),
+                eve.put("/api/drive/object", random(200_000)));
+        node.directory().execute("DROP FUNCTION directory.time_out CASCADE");
+
+        assertThat(answers).allMatch(answer -> answer.status() == 503);
+        await().until(() -> node.database().number("SELECT count(*) FROM apidrive.pin") <= pins);
+    }
+
+    @Test
+    void the_release_of_a_failed_upload_spares_a_file_with_its_pin() {
+        from(10).put(FILES + "public/committed", random(54_321)).is(201);
+        Database directory = new Database(node.directory().runner());
+        UUID pin = directory.first("SELECT content FROM directory.content WHERE size = 54321",
+                row -> row.getObject(1, UUID.class)).orElseThrow();
+
+        PendingReleases.add(directory, new PendingReleases.Deleted(pin, "operator", 1),
+                Instant.now().plusSeconds(3_600));
+
+        assertThat(waiting("operator")).isZero();
     }
 
     @Test
