@@ -35,6 +35,7 @@ import apidrive.directory.legacy.Annotations;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
+import apidrive.directory.right.Subjects;
 import apidrive.directory.s3.Buckets;
 import apidrive.directory.s3.KeyAttributes;
 import apidrive.directory.s3.KeyDeletions;
@@ -117,6 +118,29 @@ class RowLimitTest {
         assertThatThrownBy(() -> client.serve(() -> directory.createFolder(path("bucket/a/"), guest)))
                 .isInstanceOfSatisfying(ProblemException.class, e -> assertThat(e.problem()).isEqualTo(Problem.BUSY));
         client.serve(() -> put("bucket/b"));
+    }
+
+    @Test
+    void a_space_gives_one_recipient_at_most_a_thousand_shares() {
+        String ben = Subjects.account(UUID.randomUUID());
+        database.execute("""
+                WITH folders AS (
+                    INSERT INTO directory.entry (space, parent, key, modified_at, created_at)
+                    SELECT space, entry, number || '/', now(), now()
+                      FROM directory.entry, generate_series(1, 1000) AS number WHERE key = 'bucket/'
+                    RETURNING space, entry),
+                rights AS (
+                    INSERT INTO directory.right
+                           (space, entry, subject, is_recursive, may_see, may_read, may_add, may_change, may_delete)
+                    SELECT space, entry, '%s', true, true, true, false, false, false FROM folders
+                    RETURNING space, entry, subject)
+                INSERT INTO directory.share (space, entry, subject, id, created_at)
+                SELECT *, gen_random_uuid(), now() FROM rights""".formatted(ben));
+        Shares shares = new Shares(directory, runner, new MasterKey(new byte[32]));
+        Rights see = new Rights(Set.of(Right.SEE));
+
+        assertRefused(() -> shares.create(new Shares.Grant(path("bucket/"), see, Optional.empty()), ben, ada));
+        shares.create(new Shares.Grant(path("bucket/1/"), see, Optional.empty()), ben, ada);
     }
 
     @Test

@@ -42,7 +42,7 @@ record DavTree(DavQueries queries, Caller caller) {
     /** Finds a visible file or folder, or a virtual folder. */
     Optional<Resource> find(FilePath path) {
         FilePath folder = path.asFolder();
-        return findVisible(path).or(() -> folder.equals(ROOT) || ways().anyMatch(folder::contains)
+        return findVisible(path).or(() -> folder.equals(ROOT) || ways(folder).anyMatch(folder::contains)
                 ? Optional.of(virtual(folder)) : Optional.empty());
     }
 
@@ -83,27 +83,28 @@ record DavTree(DavQueries queries, Caller caller) {
 
     private Stream<FilePath> virtualChildren(FilePath folder) {
         if (folder.equals(ROOT) && caller.limit().folder().isPresent()) {
-            return ways().map(path -> FilePath.parse(path.space(), ""));
+            return ways(folder).map(path -> FilePath.parse(path.space(), ""));
         }
         if (folder.equals(ROOT)) {
             Set<String> spaces = new LinkedHashSet<>(caller.account().map(queries.spaces()::of).orElse(List.of()));
-            ways().map(FilePath::space).forEach(spaces::add);
+            ways(folder).map(FilePath::space).forEach(spaces::add);
             if (!queries.policies().current().isPrivate()) {
                 spaces.add("public");
             }
             return spaces.stream().map(space -> FilePath.parse(space, ""));
         }
-        return ways().filter(path -> folder.contains(path) && !folder.equals(path))
+        return ways(folder).filter(path -> folder.contains(path) && !folder.equals(path))
                 .map(path -> new FilePath(path.space(), path.keys().subList(0, folder.keys().size() + 1)));
     }
 
-    /** Returns the files and folders to which virtual folders lead. */
-    private Stream<FilePath> ways() {
+    /** Returns the files and folders to which virtual folders lead; at least those in the space of {@code folder}. */
+    private Stream<FilePath> ways(FilePath folder) {
         if (caller.limit().folder().isPresent()) {
             return caller.limit().path().flatMap(this::findVisible).map(Resource::path).stream();
         }
         Caller account = caller.withoutLimit();
-        return Share.stream((after, limit) -> queries.shares().received(account, after, limit)).map(Share::path);
+        return Share.stream((after, limit) ->
+                queries.shares().receivedIn(Optional.of(folder.space()), account, after, limit)).map(Share::path);
     }
 
     private static Resource virtual(FilePath folder) {

@@ -3,6 +3,7 @@ package apidrive.directory.share;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.NOT_FOUND;
+import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -42,6 +43,11 @@ public final class Shares {
     /** The limit of a page in an answer. */
     public static final PageLimit PAGE = PageLimit.ofAnswer(1_000);
 
+    /** From one space to one account or group. A recipient's search and WebDAV visit each share. */
+    private static final int MAX_PER_RECIPIENT = 1_000;
+    private static final String COUNT_OTHERS = """
+            SELECT count(*) FROM directory.share WHERE subject = ? AND space = ? AND entry <> ?
+               AND subject LIKE 'account %'""";
     /** Locks the account, so that removing it from a group cannot miss the new share. */
     private static final String LOCK_CREATOR = """
             SELECT is_administrator AND NOT is_disabled FROM directory.account WHERE account = ? FOR SHARE""";
@@ -75,6 +81,7 @@ public final class Shares {
     private static final String RECEIVED = Share.SELECT + """
             WHERE id > ? AND subject = ANY (?) AND top = '/' AND (ends_at IS NULL OR ends_at > now())
               AND (may_see OR may_add)
+              AND share.space = COALESCE((SELECT space FROM directory.space WHERE name = ?::text), share.space)
             ORDER BY id""";
     private static final String DELETE = """
             DELETE FROM directory.right AS granted USING directory.share
@@ -104,7 +111,7 @@ public final class Shares {
 
     /**
      * Grants rights to a {@linkplain Subjects subject}, replacing its existing share of this file or folder. Throws
-     * FILE_NOT_FOUND, FORBIDDEN and MALFORMED.
+     * FILE_NOT_FOUND, FORBIDDEN, MALFORMED and QUOTA_EXCEEDED.
      */
     public Share create(Grant grant, String subject, Caller caller) {
         return create(grant, subject, Optional.empty(), caller);
@@ -164,8 +171,13 @@ public final class Shares {
 
     /** Returns a page of the valid shares granted to the caller's account and groups, sorted by id. */
     public Page<Share> received(Caller caller, UUID after, PageLimit limit) {
+        return receivedIn(Optional.empty(), caller, after, limit);
+    }
+
+    /** Returns a page like {@link #received}, but only from {@code space} if there is one of that name. */
+    public Page<Share> receivedIn(Optional<String> space, Caller caller, UUID after, PageLimit limit) {
         return database.inTransactionByIndex(connection -> Share.page(connection, RECEIVED, limit, after,
-                connection.createArrayOf("text", caller.accountAndGroups(connection).toArray())));
+                connection.createArrayOf("text", caller.accountAndGroups(connection).toArray()), space.orElse(null)));
     }
 
     /** Deletes a share. Throws NOT_FOUND if it does not exist, or if the caller may not share in its space. */
@@ -224,6 +236,11 @@ public final class Shares {
         }
         if (subject.equals(owner)) {
             throw MALFORMED.because("the owner of the space has all rights already");
+        }
+        if (Sql.first(connection, COUNT_OTHERS, row -> row.getLong(1), subject, found.space(), found.last())
+                .orElseThrow() >= MAX_PER_RECIPIENT) {
+            throw QUOTA_EXCEEDED.because("this person or group has " + MAX_PER_RECIPIENT + " shares from this space "
+                    + "already; share a folder instead, or end some shares");
         }
         UUID id = UUID.randomUUID();
         Sql.run(connection, DELETE_RIGHT, found.space(), found.last(), subject);
