@@ -9,6 +9,10 @@ CREATE TABLE directory.lock (
     is_recursive boolean          NOT NULL,
     is_exclusive boolean          NOT NULL,
     creator      text             NOT NULL,
+    account      uuid,
+    sign_in      uuid,
+    address      text             NOT NULL,
+    entries      bigint[]         NOT NULL,
     owner        text,
     ends_at      timestamptz      NOT NULL,
     PRIMARY KEY (space, token)
@@ -21,6 +25,11 @@ COMMENT ON COLUMN directory.lock.path IS 'Path of the file or folder';
 COMMENT ON COLUMN directory.lock.is_recursive IS 'Whether the lock applies to everything in the folder';
 COMMENT ON COLUMN directory.lock.is_exclusive IS 'Whether the lock excludes all others; false: a shared lock';
 COMMENT ON COLUMN directory.lock.creator IS 'Client that created the lock: "account ID", or "token NAME"';
+COMMENT ON COLUMN directory.lock.account IS
+    'Account of the creator; the lock ends with its right to change; null: none';
+COMMENT ON COLUMN directory.lock.sign_in IS 'Credential or session of the creator; the lock ends with it; null: none';
+COMMENT ON COLUMN directory.lock.address IS 'Address of the creator, as the subject of a right';
+COMMENT ON COLUMN directory.lock.entries IS 'Entries along the path, whose rights apply to it';
 COMMENT ON COLUMN directory.lock.owner IS 'XML element in which the client describes its user; null: none';
 COMMENT ON COLUMN directory.lock.ends_at IS 'When the lock ends; the next lock in the space then deletes the row';
 

@@ -40,7 +40,8 @@ export const apps = {
         kind.address && copyField(...kind.address),
         el('ul', { class: 'rows' },
           all.filter((one) => one.Kind === kind.id)
-            .map((one) => credentialRow(one, reload, describeLimit(one, account))))))];
+            .map((one) => (one.IsEnded ? endedRow(one, reload)
+              : credentialRow(one, reload, describeLimit(one, account)))))))];
   },
 };
 
@@ -53,9 +54,17 @@ function credentialRow({ Id, Kind, Name, SetUp, CreatedAt, UsedAt, EndsAt, IsFol
   return row({ tile: iconTile('key'), name: Name, about }, iconButton('delete', 'Delete', Name, remove));
 }
 
-function confirmDeletion({ Id, Name, SetUp }, reload) {
+function endedRow(ended, reload) {
+  const about = `Signed out or expired. What it has set up still works (${plural(ended.SetUp, 'item')}).`;
+  return row({ tile: iconTile('key'), name: ended.Name, about },
+    iconButton('delete', 'Delete', ended.Name, () => confirmDeletion(ended, reload)));
+}
+
+function confirmDeletion({ Id, Name, SetUp, IsEnded }, reload) {
   const dialog = openDialog(`Delete “${Name}”?`);
-  dialog.show(form([el('p', {}, 'Programs that use it can no longer open your files. You cannot undo this.'),
+  const effect = IsEnded ? 'It no longer works. Its links and shares keep working, unless you suspend them now.'
+    : 'Programs that use it can no longer open your files. You cannot undo this.';
+  dialog.show(form([el('p', {}, effect),
     option('Suspend what it has set up', { type: 'checkbox', name: 'suspend' },
       'Choose this if it was stolen. Its running transfers end, and its links and shares wait for your review'
       + (SetUp > 0 ? ` (${plural(SetUp, 'item')}).` : '.')),

@@ -15,10 +15,27 @@ import apidrive.directory.right.Caller;
 
 /** Reads WebDAV locks, and enforces them for all protocols. The calling method owns the transaction. */
 public final class LockRows {
+    /**
+     * The condition that the row {@code lock} applies: its creator is still signed in, and may still change the path.
+     * Checking this at each use covers all ways of losing a right, also while the lock is being created.
+     */
+    public static final String IS_VALID = """
+            lock.ends_at > now()
+            AND (sign_in IS NULL OR EXISTS (SELECT FROM directory.credential WHERE id = sign_in AND NOT is_suspended)
+                 OR EXISTS (SELECT FROM directory.session WHERE id = sign_in))
+            AND (lock.account IS NULL OR EXISTS (
+                SELECT FROM directory.account AS me
+                 WHERE me.account = lock.account AND NOT is_disabled AND (is_administrator OR EXISTS (
+                    SELECT FROM directory.right AS granted
+                     WHERE granted.space = lock.space AND granted.entry = ANY (lock.entries) AND may_change
+                       AND (granted.ends_at IS NULL OR granted.ends_at > now())
+                       AND subject = ANY (ARRAY[lock.creator, lock.address, 'everybody'] || ARRAY(
+                           SELECT 'account ' || group_id FROM directory.membership WHERE member = me.account))))))""";
     private static final String ABOVE_OR_BELOW = """
             SELECT token, path, is_recursive, is_exclusive, creator, owner, ceil(extract(epoch FROM ends_at - now()))
               FROM directory.lock
-             WHERE space = ? AND ends_at > now() AND (starts_with(?, path) OR ? AND starts_with(path, ?))""";
+             WHERE space = ? AND (starts_with(?, path) OR ? AND starts_with(path, ?)) AND
+            """ + IS_VALID;
     private static final String DELETE = "DELETE FROM directory.lock WHERE space = ? AND token = ?";
 
     private LockRows() {

@@ -75,7 +75,7 @@ public final class PathLookup {
             return new Found(0, path, List.of(0L), Rights.NONE, Rights.NONE);
         }
         int last = steps.get(steps.size() - 1).depth();
-        Rights inherited = caller.isStillAdministrator(connection, subjects) ? Rights.ALL : Rights.NONE;
+        Rights inherited = caller.isStillAdministrator(subjects) ? Rights.ALL : Rights.NONE;
         Rights own = Rights.NONE;
         for (Step step : steps) {
             if (step.isRecursive()) {

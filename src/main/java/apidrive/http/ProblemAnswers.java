@@ -68,6 +68,11 @@ public final class ProblemAnswers {
             }
             return of(NOT_READY.because("the database cannot be used now", Outage.RETRY), request);
         }
+        Optional<SqlFailure> lostRace = SqlFailure.findIn(thrown).filter(SqlFailure::isWorthRetrying);
+        if (lostRace.isPresent()) {
+            LOG.warn("request refused: {}", lostRace.get().getMessage());
+            return of(Problem.BUSY.because("other requests are changing the same thing; try again"), request);
+        }
         if (thrown instanceof IOException) {
             LOG.debug("request interrupted", thrown);
             return of(MALFORMED.because("the request was interrupted"), request);

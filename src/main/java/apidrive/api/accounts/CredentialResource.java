@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -57,8 +58,13 @@ public final class CredentialResource {
         Identity identity = authenticator.requireSession(request);
         Caller owner = owner(identity, request);
         Map<UUID, Long> setUp = credentials.countSetUp(identity.requireAccount());
-        return credentials.list(identity.account()).stream()
-                .map(one -> describe(one, owner).with("SetUp", setUp.getOrDefault(one.id(), 0L))).toList();
+        Stream<Document> working = credentials.list(identity.account()).stream()
+                .map(one -> describe(one, owner).with("SetUp", setUp.getOrDefault(one.id(), 0L)));
+        Stream<Document> ended = credentials.listEnded(identity.requireAccount()).stream()
+                .map(one -> new Document().with("Id", one.id().toString()).with("Kind", one.kind())
+                        .with("Name", one.name()).with("IsEnded", true)
+                        .with("SetUp", setUp.getOrDefault(one.id(), 0L)));
+        return Stream.concat(working, ended).toList();
     }
 
     /** Creates a token, an app password or an access key. Only this answer contains the secret. */
@@ -86,12 +92,7 @@ public final class CredentialResource {
     public void revoke(@PathParam("id") String id, @QueryParam("suspend") boolean suspends,
             @Context HttpServletRequest request) {
         Identity identity = authenticator.requireSession(request);
-        Audit.Actor actor = authenticator.actor(identity, request);
-        if (suspends) {
-            credentials.revokeAndSuspend(identity.requireAccount(), Fields.id(id), actor);
-        } else {
-            credentials.revoke(identity.account(), Fields.id(id), actor);
-        }
+        credentials.remove(identity.requireAccount(), Fields.id(id), suspends, authenticator.actor(identity, request));
     }
 
     private CredentialLimit limit(Fields fields, Credential.Kind kind, Caller owner) {
@@ -113,7 +114,7 @@ public final class CredentialResource {
     private Document describe(Credential credential, Caller owner) {
         CredentialLimit limit = credential.identity().limit();
         return new Document().with("Id", credential.id().toString()).with("Kind", credential.kind().text())
-                .with("Name", credential.name()).with("CreatedAt", credential.createdAt())
+                .with("Name", credential.name()).with("IsEnded", false).with("CreatedAt", credential.createdAt())
                 .with("UsedAt", credential.usedAt().orElse(null)).with("EndsAt", credential.endsAt().orElse(null))
                 .with("Access", limit.access().text()).with("Space", limit.path().map(FilePath::space).orElse(null))
                 .with("Path", limit.path().map(FilePath::toString).orElse(null))

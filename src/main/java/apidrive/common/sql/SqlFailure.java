@@ -84,7 +84,7 @@ public final class SqlFailure extends RuntimeException {
     }
 
     /** Whether a retry may succeed: the transaction lost a deadlock, or raced with an insert or delete. */
-    boolean isWorthRetrying() {
+    public boolean isWorthRetrying() {
         return is(SERIALIZATION_FAILURE) || is(DEADLOCK_DETECTED) || is(FOREIGN_KEY_VIOLATION) || is(UNIQUE_VIOLATION);
     }
 

@@ -49,13 +49,36 @@ public final class Credentials {
     private static final String DELETE = """
             DELETE FROM directory.credential
             WHERE id = ? AND account IS NOT DISTINCT FROM ?::uuid AND kind <> 'password'
-            RETURNING name""";
+            RETURNING name, administers""";
     private static final String DELETE_ENDED = "DELETE FROM directory.credential WHERE ends_at <= now()";
     /** Locks the account, and makes its running requests check their credentials again. */
     private static final String SET_RESET = "UPDATE directory.account SET reset_at = now() WHERE account = ?";
     private static final String COUNT_SET_UP = """
             SELECT credential, count(*) FROM directory.origin WHERE account = ? AND NOT needs_review GROUP BY 1""";
+    private static final String ENDED = """
+            SELECT credential, credential_kind, credential_name FROM directory.origin
+             WHERE account = ? AND NOT needs_review AND credential_kind IN ('token', 'app-password', 'access-key')
+               AND credential IS NOT NULL AND NOT EXISTS (
+                   SELECT FROM directory.credential AS used
+                    WHERE used.id = origin.credential AND (ends_at IS NULL OR ends_at > now()))
+            """;
+    private static final String LIST_ENDED =
+            ENDED + "GROUP BY 1, 2, 3 ORDER BY max(number) DESC LIMIT " + MAX_PER_ACCOUNT;
+    private static final String FIND_ENDED = "SELECT credential_name, credential_kind = 'token' FROM (" + ENDED
+            + "AND credential = ? LIMIT 1) AS ended";
+    private static final String FORGET =
+            "UPDATE directory.origin SET credential = NULL WHERE account = ? AND credential = ?";
     private static final String LOCK_SESSION = "SELECT id FROM directory.session WHERE id = ? FOR KEY SHARE";
+
+    /** A credential that has expired or was revoked, but not {@linkplain #remove removed} by its owner. */
+    public record Ended(UUID id, String kind, String name) {
+    }
+
+    private record Deleted(String name, boolean mayAdminister) {
+        static Deleted of(ResultSet row) throws SQLException {
+            return new Deleted(row.getString(1), row.getBoolean(2));
+        }
+    }
 
     private final Database database;
 
@@ -118,15 +141,37 @@ public final class Credentials {
 
     /** Deletes a credential of this account, or of the node, and ends its sessions. Throws NOT_FOUND. */
     public void revoke(Optional<UUID> account, UUID id, Audit.Actor actor) {
-        database.run(connection -> revoke(connection, account, id, actor));
+        database.run(connection -> Audit.recordSuccess(connection, actor, "revoke-token",
+                delete(connection, account, id).orElseThrow(() -> unknown(id)).name()));
     }
 
-    /** Deletes a credential of this account, and suspends what was set up with it. Throws NOT_FOUND. */
-    public void revokeAndSuspend(UUID account, UUID id, Audit.Actor actor) {
+    /**
+     * Returns the newest ended credentials of an account whose shares or other things still work. Without this list, a
+     * thief could hide these by revoking the stolen credential, or by waiting until it expires.
+     */
+    public List<Ended> listEnded(UUID account) {
+        return database.rows(LIST_ENDED,
+                row -> new Ended(row.getObject(1, UUID.class), row.getString(2), row.getString(3)), account);
+    }
+
+    /**
+     * Deletes a working or {@linkplain #listEnded ended} credential for its owner, who decides whether to suspend what
+     * was set up with it. Suspending also ends the account's resumable uploads. Throws NOT_FOUND.
+     */
+    public void remove(UUID account, UUID id, boolean suspends, Audit.Actor actor) {
         database.run(connection -> {
-            Sql.run(connection, SET_RESET, account);
-            revoke(connection, Optional.of(account), id, actor);
-            Suspension.ofCredential(connection, account, id);
+            if (suspends) {
+                Sql.run(connection, SET_RESET, account);
+            }
+            Optional<Deleted> working = delete(connection, Optional.of(account), id);
+            Deleted deleted = working.isPresent() ? working.get()
+                    : Sql.first(connection, FIND_ENDED, Deleted::of, account, id).orElseThrow(() -> unknown(id));
+            if (suspends) {
+                Revocation.endUploads(connection, account);
+                Suspension.ofCredential(connection, account, id, deleted.mayAdminister());
+            }
+            Sql.run(connection, FORGET, account, id);
+            Audit.recordSuccess(connection, actor, "revoke-token", deleted.name());
         });
     }
 
@@ -138,10 +183,8 @@ public final class Credentials {
         return counts;
     }
 
-    private static void revoke(Connection connection, Optional<UUID> account, UUID id, Audit.Actor actor)
-            throws SQLException {
-        Audit.recordSuccess(connection, actor, "revoke-token",
-                delete(connection, account, id).orElseThrow(() -> NOT_FOUND.because("there is no token " + id)));
+    private static RuntimeException unknown(UUID id) {
+        return NOT_FOUND.because("there is no token " + id);
     }
 
     /** Deletes a link; returns false if another request has used it meanwhile. */
@@ -153,9 +196,9 @@ public final class Credentials {
         database.update(DELETE_ENDED);
     }
 
-    private static Optional<String> delete(Connection connection, Optional<UUID> account, UUID id)
+    private static Optional<Deleted> delete(Connection connection, Optional<UUID> account, UUID id)
             throws SQLException {
-        return Sql.first(connection, DELETE, row -> row.getString(1), id, account.orElse(null));
+        return Sql.first(connection, DELETE, Deleted::of, id, account.orElse(null));
     }
 
     /** Keeps a session from being ended before this transaction commits. Throws UNAUTHENTICATED if it has ended. */

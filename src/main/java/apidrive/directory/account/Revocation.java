@@ -30,7 +30,6 @@ record Revocation(Connection connection, UUID account, Optional<UUID> password) 
              WHERE account = ? AND (EXISTS (SELECT FROM directory.credential WHERE account = account.account)
                                     OR EXISTS (SELECT FROM directory.session WHERE account = account.account)
                                     OR EXISTS (SELECT FROM directory.origin WHERE account = account.account))""";
-    private static final String DELETE_LOCKS = "DELETE FROM directory.lock WHERE creator = ?";
     /** The URL of a resumable upload works without a credential. */
     private static final String END_UPLOADS = """
             UPDATE directory.upload SET expires_at = 'epoch', writer = NULL WHERE uploader = ? AND root IS NULL""";
@@ -43,15 +42,19 @@ record Revocation(Connection connection, UUID account, Optional<UUID> password) 
     }
 
     /**
-     * Also ends all other credentials, WebDAV locks and resumable uploads, and suspends what the account has set up.
+     * Also ends all other credentials and resumable uploads, and suspends what the account has set up.
      * For {@code isAddressProven} see {@link Suspension#ofAccount}.
      */
     void endEverything(boolean isAddressProven) throws SQLException {
         Sql.run(connection, SET_RESET, account);
         endSignIns();  // waits until the tokens that the sessions are creating are committed, so they are found next
         Sql.run(connection, DELETE_ALL, account, password.orElse(null));
-        Sql.run(connection, DELETE_LOCKS, Subjects.account(account));
-        Sql.run(connection, END_UPLOADS, Subjects.account(account));
+        endUploads(connection, account);
         Suspension.ofAccount(connection, account, isAddressProven);
+    }
+
+    /** Ends all unfinished resumable uploads of an account. */
+    static void endUploads(Connection connection, UUID account) throws SQLException {
+        Sql.run(connection, END_UPLOADS, Subjects.account(account));
     }
 }

@@ -26,6 +26,7 @@ import apidrive.directory.VersionDraft;
 import apidrive.directory.WrittenVersion;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
+import apidrive.directory.right.Subjects;
 
 /**
  * Creates, refreshes and releases WebDAV locks. Each method is one transaction, and throws FILE_NOT_FOUND and
@@ -36,10 +37,12 @@ public final class Locks {
     private static final int MAX_OF_CREATOR = 1_000;  // in one space, where each write scans the locks
     private static final int MAX_SHARED = 32;  // a listing repeats a folder's locks for each file
 
-    private static final String DELETE_ENDED = "DELETE FROM directory.lock WHERE space = ? AND ends_at <= now()";
+    private static final String DELETE_ENDED =
+            "DELETE FROM directory.lock WHERE space = ? AND NOT (" + LockRows.IS_VALID + ")";
     private static final String INSERT = """
-            INSERT INTO directory.lock (space, token, path, is_recursive, is_exclusive, creator, owner, ends_at)
-            SELECT ?, ?, ?, ?, ?, ?, ?, now() + ? * interval '1 second'
+            INSERT INTO directory.lock (space, token, path, is_recursive, is_exclusive, creator, account, sign_in,
+                                        address, entries, owner, ends_at)
+            SELECT ?, ?, ?, ?, ?, ?, ?::uuid, ?::uuid, ?, ?, ?, now() + ? * interval '1 second'
              WHERE (SELECT count(*) FROM directory.lock WHERE space = ? AND creator = ?) < ?""";
     private static final String REFRESH = """
             UPDATE directory.lock SET ends_at = now() + ? * interval '1 second' WHERE space = ? AND token = ?""";
@@ -55,7 +58,7 @@ public final class Locks {
         directory.run(Action.LOCK, lock.path(), caller, change -> {
             Found found = requireChange(change, lock.path(), caller);
             condition.require(Resources.version(change.connection(), found));
-            insert(change.connection(), found.space(), lock);
+            insert(change, found, lock);
         });
     }
 
@@ -66,7 +69,7 @@ public final class Locks {
             if (!written.isNew()) {
                 throw FILE_EXISTS.because("another client has just created the file; try again");
             }
-            insert(change.connection(), requireChange(change, lock.path(), caller).space(), lock);
+            insert(change, requireChange(change, lock.path(), caller), lock);
             return written;
         });
     }
@@ -115,7 +118,10 @@ public final class Locks {
         return found;
     }
 
-    private static void insert(Connection connection, int space, Lock lock) throws SQLException {
+    private static void insert(Change change, Found found, Lock lock) throws SQLException {
+        Connection connection = change.connection();
+        Caller caller = change.caller();
+        int space = found.space();
         Sql.run(connection, DELETE_ENDED, space);
         List<Lock> others = LockRows.around(connection, space, lock.path());
         Optional<Lock> conflict = others.stream().filter(lock::conflictsWith).findFirst();
@@ -126,8 +132,10 @@ public final class Locks {
             throw FILE_LOCKED.because("the lock would overlap " + MAX_SHARED + " other shared locks");
         }
         if (Sql.run(connection, INSERT, space, lock.token(), lock.path().toString(), lock.isRecursive(),
-                lock.isExclusive(), lock.creator(), lock.owner().orElse(null), lock.timeout().toSeconds(), space,
-                lock.creator(), MAX_OF_CREATOR) == 0) {
+                lock.isExclusive(), lock.creator(), caller.account().orElse(null),
+                caller.credential().or(caller::session).orElse(null), Subjects.address(caller.client()),
+                connection.createArrayOf("bigint", found.entries().toArray()), lock.owner().orElse(null),
+                lock.timeout().toSeconds(), space, lock.creator(), MAX_OF_CREATOR) == 0) {
             throw FORBIDDEN.because("you have " + MAX_OF_CREATOR + " locks in this space; close some files");
         }
     }

@@ -42,8 +42,9 @@ public final class Reviews {
     /** Makes a reset wait. Comes first, because a reset locks the account before its sessions. */
     private static final String LOCK_ACCOUNT = "SELECT FROM directory.account WHERE account = ? FOR SHARE";
     private static final String LOCK = WAITING + "AND (? OR number = ANY (?)) ORDER BY number FOR UPDATE OF origin";
-    private static final String KEEP =
-            "UPDATE directory.origin SET needs_review = false, account = ? WHERE number = ANY (?)";
+    /** The person now vouches for the thing, so it no longer keeps an ended credential in their list. */
+    private static final String KEEP = """
+            UPDATE directory.origin SET needs_review = false, account = ?, credential = NULL WHERE number = ANY (?)""";
     private static final String SHARES =
             "SELECT share FROM directory.origin WHERE number = ANY (?) AND kind = 'share'";
     private static final String DELETE = "DELETE FROM directory.origin WHERE number = ANY (?)";

@@ -21,12 +21,14 @@ public final class Suspension {
                AND NOT (kind IN ('account', 'administrator') AND target = me.account)
             RETURNING number, kind""";
     private static final String MARK_ALL = MARK.formatted("NOT (? AND kind = 'email' AND target = me.account)");
-    /** Includes what was set up with the tokens that this credential created, and so on. */
+    /**
+     * An administrator's token can create tokens and links of the drive, use them, and delete them to cover its
+     * tracks. So it also stands for all tokens and links of that administrator, except the account's working tokens.
+     */
     private static final String MARK_OF_CREDENTIAL = MARK.formatted("""
-            credential IN (
-                WITH RECURSIVE used (id) AS (
-                    SELECT ?::uuid UNION SELECT token FROM directory.origin JOIN used ON credential = id)
-                SELECT id FROM used)""");
+            (credential = ? OR ? AND me.is_administrator AND credential_kind IN ('token', 'link') AND NOT EXISTS (
+                SELECT FROM directory.credential AS own
+                 WHERE own.id = origin.credential AND own.account = me.account))""");
     /** A share stays with its creator, who could read the secret of its link again. That of a token has none. */
     private static final String IS_LOST = """
             NOT EXISTS (SELECT FROM directory.share
@@ -86,9 +88,14 @@ public final class Suspension {
         } while (!demoted.isEmpty());
     }
 
-    /** Suspends what was set up with one credential of an account. */
-    public static void ofCredential(Connection connection, UUID account, UUID credential) throws SQLException {
-        suspend(connection, MARK_OF_CREDENTIAL, account, credential);
+    /**
+     * Suspends what was set up with one credential of an account.
+     *
+     * @param mayAdminister whether it could use any administrator's rights of the account
+     */
+    public static void ofCredential(Connection connection, UUID account, UUID credential, boolean mayAdminister)
+            throws SQLException {
+        suspend(connection, MARK_OF_CREDENTIAL, account, credential, mayAdminister);
         Sql.run(connection, END_SESSIONS, account);
         Sql.run(connection, HAND_OVER, account);
     }

@@ -36,17 +36,17 @@ public record Caller(String name, String client, boolean isAdministrator, Option
         Optional<String> secret, List<String> otherSubjects, Set<UUID> lockTokens, Optional<UUID> credential,
         CredentialLimit limit, Owner owner, Optional<UUID> session) {
     /**
-     * A request that began before a reset, such as a slow upload, loses its rights with its session or credential.
-     * Long after a reset that is not checked, so that a long download outlasts a session that expires. A request
-     * that began as an administrator's loses its rights when the account is demoted.
+     * A running request, such as a slow upload, loses its rights with its credential. It loses them with its session
+     * only after a reset, so that a long download outlasts a session that expires. A request that began as an
+     * administrator's loses its rights when the account is demoted.
      */
     private static final String ACCOUNT_AND_GROUPS = """
             SELECT unnest(account || ARRAY(SELECT group_id FROM directory.membership WHERE member = account))
-              FROM directory.account, (SELECT ?::uuid) AS sent (id)
+              FROM directory.account, (SELECT ?::uuid, ?::uuid) AS sent (credential, session)
              WHERE account = ? AND NOT is_disabled AND (is_administrator OR NOT ?)
-               AND (reset_at IS NULL OR reset_at < now() - interval '30 days' OR sent.id IS NULL
-                    OR EXISTS (SELECT FROM directory.session WHERE id = sent.id)
-                    OR EXISTS (SELECT FROM directory.credential WHERE id = sent.id))""";
+               AND (sent.credential IS NULL OR EXISTS (SELECT FROM directory.credential WHERE id = sent.credential))
+               AND (sent.session IS NULL OR reset_at IS NULL OR reset_at < now() - interval '30 days'
+                    OR EXISTS (SELECT FROM directory.session WHERE id = sent.session))""";
     private static final String IS_VALID = """
             SELECT FROM directory.credential WHERE id = ?::uuid AND NOT is_suspended
              UNION ALL SELECT FROM directory.session WHERE id = ?::uuid""";
@@ -127,35 +127,35 @@ public record Caller(String name, String client, boolean isAdministrator, Option
         return connection.createArrayOf("text", subjectList(connection).toArray());
     }
 
-    /** Returns the {@link #subjects} as a list. */
+    /** Returns the {@link #subjects} as a list; none at all if the access has ended since the request began. */
     public List<String> subjectList(Connection connection) throws SQLException {
         if (limit.isLimited()) {
             return List.of();
         }
+        List<String> own = accountAndGroups(connection);
+        if (own.isEmpty() && isSignedIn() && (account.isPresent() || Sql.first(connection, IS_VALID, row -> true,
+                credential.orElse(null), session.orElse(null)).isEmpty())) {
+            return List.of();
+        }
         List<String> subjects = new ArrayList<>(otherSubjects);
         secret.ifPresent(subjects::add);
-        subjects.addAll(accountAndGroups(connection));
+        subjects.addAll(own);
         return subjects;
     }
 
-    /**
-     * Whether the caller is an administrator whose access has not ended since the request began.
-     *
-     * @param subjects its {@link #subjectList}, which shows this for an account without a further statement
-     */
-    public boolean isStillAdministrator(Connection connection, List<String> subjects) throws SQLException {
-        if (!isAdministrator || credential.isEmpty() && session.isEmpty()) {
-            return isAdministrator;
-        }
-        return account.isPresent() ? subjects.contains(Subjects.account(account.get()))
-                : Sql.first(connection, IS_VALID, row -> true, credential.orElse(null), session.orElse(null))
-                        .isPresent();
+    /** Whether the caller is an administrator whose access has not ended, given its {@link #subjectList}. */
+    public boolean isStillAdministrator(List<String> subjects) {
+        return isAdministrator && !(isSignedIn() && subjects.isEmpty());
+    }
+
+    private boolean isSignedIn() {
+        return credential.isPresent() || session.isPresent();
     }
 
     /** Returns the subjects of the caller's account and its groups; none if it is disabled, or if limited. */
     public List<String> accountAndGroups(Connection connection) throws SQLException {
         return account.isEmpty() || limit.isLimited() ? List.of() : Sql.rows(connection, ACCOUNT_AND_GROUPS,
-                row -> Subjects.account(row.getObject(1, UUID.class)), credential.or(this::session).orElse(null),
+                row -> Subjects.account(row.getObject(1, UUID.class)), credential.orElse(null), session.orElse(null),
                 account.get(), isAdministrator);
     }
 

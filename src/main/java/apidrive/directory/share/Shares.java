@@ -52,6 +52,9 @@ public final class Shares {
     private static final String LOCK_CREATOR = """
             SELECT is_administrator AND NOT is_disabled FROM directory.account WHERE account = ? FOR SHARE""";
     private static final String OWNER = "SELECT account FROM directory.space WHERE name = ? AND account IS NOT NULL";
+    /** Concurrent shares of an entry run one at a time, so that each finds the one that it replaces. */
+    private static final String LOCK_ENTRY =
+            "SELECT FROM directory.entry WHERE space = ? AND entry = ? FOR NO KEY UPDATE";
     private static final String DELETE_RIGHT = """
             DELETE FROM directory.right WHERE space = ? AND entry = ? AND subject = ?""";
     private static final String INSERT = """
@@ -243,6 +246,8 @@ public final class Shares {
                     + "already; share a folder instead, or end some shares");
         }
         UUID id = UUID.randomUUID();
+        Sql.first(connection, LOCK_ENTRY, row -> true, found.space(), found.last())
+                .orElseThrow(() -> PathLookup.notFound(grant.path()));
         Sql.run(connection, DELETE_RIGHT, found.space(), found.last(), subject);
         Sql.run(connection, INSERT, found.space(), found.last(), subject, rights.has(Right.SEE),
                 rights.has(Right.READ), rights.has(Right.ADD), rights.has(Right.CHANGE), rights.has(Right.DELETE),

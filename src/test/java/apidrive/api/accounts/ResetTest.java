@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
 import apidrive.directory.origin.Reviews;
+import apidrive.directory.secret.TokenText;
 import apidrive.piece.cloud.TestBucket;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
@@ -40,6 +41,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ResetTest {
     private static final String REVIEW = "/api/drive/account/review";
     private static final String STORAGE = "/api/drive/storage/spaces/";
+    private static final String CREDENTIALS = "/api/drive/account/credentials";
+    private static final byte[] LOCK = ("<lockinfo xmlns='DAV:'><lockscope><exclusive/></lockscope>"
+            + "<locktype><write/></locktype></lockinfo>").getBytes(StandardCharsets.UTF_8);
     private static final String NEW = "a new password";
 
     private static TestNode node;
@@ -236,8 +240,7 @@ class ResetTest {
         String app = expect(thief, 201, "POST /oauth2/applications/", "name", "Backup", "redirect_uris",
                 "https://app.example/").get("client_id");
         program.write("/dav/fay/locked", "old");
-        program.call("LOCK", "/dav/fay/locked", ("<lockinfo xmlns='DAV:'><lockscope><exclusive/></lockscope>"
-                + "<locktype><write/></locktype></lockinfo>").getBytes(StandardCharsets.UTF_8)).is(200);
+        program.call("LOCK", "/dav/fay/locked", LOCK).is(200);
         String upload = program.with("Tus-Resumable", "1.0.0", "Upload-Length", "9").post("/api/drive/upload").is(201)
                 .header("Location");
 
@@ -460,6 +463,113 @@ class ResetTest {
 
         assertThat(List.of(stranger.status("GET", own), stranger.status("GET", stolen))).containsExactly(200, 404);
         assertThat(kinds(kim)).containsExactly("share");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sign-out", "logout", "expiry"})
+    void a_credential_that_has_ended_stays_listed_and_can_be_suspended(String way) {
+        TestClient owner = invite(admin, way);
+        TestClient thief = stranger.basic(appPassword(owner));
+        String link = createLink(thief, way + "/");
+        String id = ids(owner.get(CREDENTIALS).documents()).get(0);
+        switch (way) {
+            case "sign-out" -> thief.ok("DELETE", "/api/drive/session");
+            case "logout" -> thief.post("/api/auth/logout").is(204);
+            default -> node.database().execute("UPDATE directory.credential SET ends_at = now() WHERE id = '" + id
+                    + "'");
+        }
+        assertThat(stranger.status("GET", link)).as("an honest logout breaks no link").isEqualTo(200);
+        assertThat(owner.documented().get(CREDENTIALS).documents()).singleElement().satisfies(ended ->
+                assertThat(ended.members()).containsAllEntriesOf(Map.of("Id", id, "Name", "dav", "IsEnded", true)));
+        assertThat(mallory.status("DELETE", CREDENTIALS + "/" + id)).isEqualTo(404);
+
+        owner.ok("DELETE", CREDENTIALS + "/" + id + "?suspend=true");
+
+        assertThat(stranger.status("GET", link)).isEqualTo(404);
+        owner.ok("POST", REVIEW + "/keep", "IsAll", true);
+        assertThat(owner.get(CREDENTIALS).documents()).isEmpty();
+    }
+
+    @Test
+    void deleting_an_ended_credential_without_suspending_keeps_its_links() {
+        TestClient nils = invite(admin, "nils");
+        TestClient program = stranger.basic(appPassword(nils));
+        String link = createLink(program, "nils/");
+        program.ok("DELETE", "/api/drive/session");
+
+        nils.ok("DELETE", CREDENTIALS + "/" + ids(nils.get(CREDENTIALS).documents()).get(0));
+
+        assertThat(nils.get(CREDENTIALS).documents()).isEmpty();
+        assertThat(stranger.status("GET", link)).isEqualTo(200);
+    }
+
+    @Test
+    void a_stolen_token_cannot_hide_things_behind_a_token_that_it_deletes() {
+        TestClient oda = inviteAdministrator("oda");
+        TestClient own = newToken(oda);
+        TestClient thief = stranger.bearer(credential(oda, "token"));
+        String id = ids(oda.get(CREDENTIALS).documents()).get(0);
+        String between = thief.ok("POST", "/api/admin/tokens", "Name", "between").text("Token").orElseThrow();
+        TestClient hidden = newToken(stranger.bearer(between));
+        thief.ok("DELETE", "/api/admin/tokens/" + TokenText.parse(between).orElseThrow().id());
+
+        oda.ok("DELETE", CREDENTIALS + "/" + id + "?suspend=true");
+
+        assertThat(Stream.of(own, hidden).map(token -> token.status("GET", "/api/admin/accounts")))
+                .containsExactly(200, 401);
+    }
+
+    @Test
+    void a_slow_upload_stores_nothing_once_its_credential_has_revoked_itself() throws IOException {
+        String password = appPassword(invite(admin, "pia"));
+
+        try (Socket upload = begin("PUT " + FILES + "pia/late", password, "late")) {
+            stranger.basic(password).ok("DELETE", "/api/drive/session");
+
+            assertThat(finish(upload, "late")).containsPattern(" 40[134]");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"account", "drive"})
+    void a_slow_upload_to_the_public_space_stores_nothing_after_the_reset(String holder) throws IOException {
+        String name = "public-" + holder;
+        TestClient thief = inviteAdministrator(name);
+        String token = holder.equals("account") ? appPassword(thief)
+                : thief.ok("POST", "/api/admin/tokens", "Name", "a", "Kind", "writer").text("Token").orElseThrow();
+
+        try (Socket upload = begin("PUT " + FILES + "public/" + name, token, "late")) {
+            reset(name);
+
+            assertThat(finish(upload, "late")).containsPattern(" 40[134]");
+            assertThat(admin.status("GET", FILES + "public/" + name)).isEqualTo(404);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"reset", "unshare", "leave", "disable", "revoke"})
+    void a_lock_ends_when_its_creator_loses_the_right_to_change(String way) {
+        String name = "locked-" + way;
+        TestClient owner = invite(admin, name);
+        String guest = name + "-guest";
+        TestClient program = stranger.basic(appPassword(invite(admin, guest)));
+        String team = group(name + "-team", guest);
+        List<String> rights = List.of("read", "change");
+        owner.write(FILES + name + "/other", "old");
+        Document share = share(owner, name + "/", "With", team, "Rights", rights);
+        program.call("LOCK", "/dav/" + name + "/", LOCK).is(200);
+        assertThat(owner.write(FILES + name + "/new", "new")).isEqualTo(423);
+
+        switch (way) {
+            case "reset" -> owner = reset(name);
+            case "unshare" -> owner.ok("DELETE", "/api/drive/shares/" + share.text("Id").orElseThrow());
+            case "leave" -> admin.ok("DELETE", "/api/admin/accounts/" + team + "/members/" + guest);
+            case "disable" -> admin.ok("PUT", "/api/admin/accounts/" + guest, "IsDisabled", true);
+            default -> program.ok("DELETE", "/api/drive/session");
+        }
+        share(owner, name + "/other", "With", guest, "Rights", rights);  // a right to another path does not count
+
+        assertThat(owner.write(FILES + name + "/new", "new")).isEqualTo(201);
     }
 
     @Test

@@ -43,6 +43,34 @@ class LinksTest {
     }
 
     @Test
+    void concurrent_identical_shares_all_succeed_and_leave_one() {
+        TestClient quin = invite(admin, "quin");
+        admin.ok("POST", "/api/admin/accounts", "Name", "quins-friend");
+
+        for (int round = 0; round < 4; round++) {
+            assertThat(concurrently(12, i -> quin.json("POST", "/api/drive/shares", "Space", "quin", "Path", "",
+                    "With", "quins-friend").status())).allMatch(status -> status < 300);
+        }
+
+        assertThat(node.database().texts("SELECT id::text FROM directory.share JOIN directory.space USING (space) "
+                + "WHERE name = 'quin'")).hasSize(1);
+    }
+
+    @Test
+    void a_change_that_loses_every_race_is_told_to_try_again() {
+        TestClient rae = invite(admin, "rae");
+        node.database().execute("""
+                CREATE FUNCTION directory.lose_race() RETURNS trigger LANGUAGE plpgsql
+                    AS 'BEGIN RAISE unique_violation; END';
+                CREATE TRIGGER lose_race BEFORE INSERT ON directory.share EXECUTE FUNCTION directory.lose_race()""");
+        try {
+            assertThat(rae.json("POST", "/api/drive/shares", "Space", "rae", "Path", "").status()).isEqualTo(503);
+        } finally {
+            node.database().execute("DROP FUNCTION directory.lose_race CASCADE");
+        }
+    }
+
+    @Test
     void a_link_follows_its_file_and_is_suspended_while_it_is_trashed() {
         ada.write(FILES + "ada/follow/a", "old");
         ada.write(FILES + "ada/follow/a", "new");

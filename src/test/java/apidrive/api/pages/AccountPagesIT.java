@@ -22,6 +22,7 @@ import apidrive.testing.Ports;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
+import apidrive.testing.TestFiles;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -170,6 +171,24 @@ class AccountPagesIT {
         browser.assertFitsAndIsAccessible("account-sign-in");
         browser.type("password", "!", Keys.ENTER);
         browser.awaitText("My files");
+    }
+
+    @Test
+    void an_app_password_that_has_signed_out_can_still_be_suspended() {
+        TestClient owner = TestClient.of(node).bearer(register("enzo"));
+        TestClient thief = TestClient.of(node).basic(TestAccounts.appPassword(owner));
+        String link = TestFiles.createLink(thief, "enzo/");
+        thief.ok("DELETE", "/api/drive/session");
+        open("/account/#apps");
+        signIn("enzo");
+        browser.awaitText("What it has set up still works (1 item)");
+        browser.assertFitsAndIsAccessible("account-ended");
+
+        browser.click("Delete: dav");
+        browser.clickOn("[name=suspend]");
+        browser.click("Delete");
+
+        browser.await("a suspended link", () -> TestClient.of(node).status("GET", link) == 404);
     }
 
     @Test
