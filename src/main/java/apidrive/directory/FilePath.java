@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 
 import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.PageLimit;
 import apidrive.common.wire.EncryptedForm;
 
 /**
@@ -170,6 +171,11 @@ public record FilePath(String space, List<String> keys) {
     /** This path with a slash at its end. */
     public FilePath asFolder() {
         return isFolder() ? this : parent().child(key() + "/");
+    }
+
+    /** What the path counts in a page: the {@linkplain PageLimit#bytes(String) bytes} of its text, and its objects. */
+    public int pageBytes() {
+        return PageLimit.bytes(toString()) + keys.size() * PageLimit.STRING_BYTES;
     }
 
     /** The path without the space, such as {@code a/b.txt}. */

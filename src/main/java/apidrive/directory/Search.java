@@ -104,7 +104,7 @@ public final class Search {
         return database.inTransaction(connection -> {
             Sql.first(connection, SETTINGS, row -> row.getString(1));
             PageBuilder<Match> page = new PageBuilder<>(PageLimit.ofAnswer(limit),
-                    match -> PageLimit.bytes(match.path().toString()) + match.entry().textBytes());
+                    match -> match.path().pageBytes() + match.entry().textBytes());
             Set<FilePath> seen = new HashSet<>();  // shares can overlap
             Iterator<FilePath> places = places(connection, caller).iterator();
             while (!page.isComplete() && places.hasNext()) {

@@ -88,7 +88,7 @@ public final class Trash {
         caller.limit().requireNone();
         return database.inSnapshot(connection -> {
             Found top = PathLookup.find(connection, FilePath.parse(space, ""), caller);
-            PageBuilder<Item> page = new PageBuilder<>(limit, item -> PageLimit.bytes(item.path().toString()));
+            PageBuilder<Item> page = new PageBuilder<>(limit, item -> item.path().pageBytes());
             return page.read(connection, ITEMS, row -> item(space, row), top.space(), directory.now(), after,
                     top.inherited().has(Right.DELETE), VisibleHistory.start(connection, top, caller, Right.DELETE),
                     caller.subjects(connection), page.wanted());

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 import apidrive.common.batch.Bulkhead;
+import apidrive.common.batch.Client;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -21,6 +22,7 @@ public final class RequestScope implements Filter {
     /** Takes a permit until this thread's request ends. Throws BUSY. */
     public static void hold(Bulkhead bulkhead) {
         onEnd(bulkhead.acquire()::close);
+        Client.current().ifPresent(Client::notePermit);
     }
 
     /** Runs {@code release} when this thread's request ends, the latest first. It must not throw. */

@@ -46,6 +46,9 @@ public interface Client {
      */
     void endTurn();
 
+    /** Notes that the request holds a permit until it ends, which limits the memory of such requests. */
+    void notePermit();
+
     /** How long the request may wait in a queue. */
     Duration maxWait();
 

@@ -6,6 +6,9 @@ public record PageLimit(int items, int bytes) {
     public static final int ANSWER_BYTES = 1 << 20;
     /** For an answer that streams all pages. It is smaller, because each slow client keeps a page in memory. */
     public static final PageLimit STREAMED = new PageLimit(500, 256 << 10);
+    /** The heap that each string in a list or map takes apart from its text. */
+    public static final int STRING_BYTES = 60;
+
     /** What an item takes apart from its texts: member names, numbers, times and hashes. */
     static final int ITEM_BYTES = 300;
 

@@ -25,7 +25,8 @@ public record Resource(FilePath path, Instant createdAt, Optional<FileVersion> v
 
     /** The {@linkplain PageLimit#bytes(String) bytes} of the name, the properties and the locks. */
     int textBytes() {
-        return PageLimit.bytes(path.key() + properties)
-                + locks.stream().mapToInt(lock -> PageLimit.bytes(lock.path() + lock.owner().orElse(""))).sum();
+        return PageLimit.bytes(path.key() + properties) + 2 * properties.size() * PageLimit.STRING_BYTES
+                + locks.stream().mapToInt(lock -> lock.path().pageBytes() + PageLimit.bytes(lock.owner().orElse("")))
+                        .sum();
     }
 }

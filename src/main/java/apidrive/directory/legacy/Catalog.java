@@ -181,7 +181,8 @@ public final class Catalog {
     }
 
     private static int bytes(EntryDetails entry) {
-        return PageLimit.bytes(entry.path().toString() + entry.tags() + entry.sharedWith())
+        return entry.path().pageBytes() + PageLimit.bytes(entry.tags().toString() + entry.sharedWith())
+                + (entry.tags().size() + entry.sharedWith().size()) * PageLimit.STRING_BYTES
                 + PARSED_JSON_FACTOR * Format.JSON.write(entry.attributes()).length;
     }
 

@@ -70,7 +70,7 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
     public static Page<Share> page(Connection connection, String query, PageLimit limit, Object... values)
             throws SQLException {
         PageBuilder<Share> page = new PageBuilder<>(limit,
-                share -> PageLimit.bytes(share.path.toString()) + PageLimit.bytes(share.createdBy));
+                share -> share.path.pageBytes() + PageLimit.bytes(share.createdBy));
         return page.read(connection, query + " LIMIT " + page.wanted(), Share::of, values);
     }
 

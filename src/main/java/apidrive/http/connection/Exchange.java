@@ -44,6 +44,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private static final Duration SOCKET_TIMEOUT_MARGIN = Duration.ofMinutes(1);  // the node's 408 comes first
     private static final Duration THREAD_START_TIME = Duration.ofSeconds(5);  // on an overloaded machine
     private static final Duration MAX_TURN = Duration.ofSeconds(2);  // a longer request waits for something
+    private static final int WAITING_ROUTE_BYTES = 1 << 20;  // the parsed request, and a page of a streamed list
     private static final int DISCARD_BYTES = 16 * 1024;
     private static final Runnable NOTHING = () -> { };
 
@@ -74,6 +75,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private long stateSince;
     private Thread routeThread;
     private boolean mayBlock;
+    private boolean hasPermit;
     private ProblemException cancellation;
 
     Exchange(Shared shared, HttpServletRequest request, HttpServletResponse response, FilterChain route)
@@ -145,9 +147,18 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         return state == State.DONE;
     }
 
-    /** The memory that the exchange uses while it has no thread. */
+    @Override
+    public synchronized void notePermit() {
+        hasPermit = true;
+    }
+
+    /** The memory that the exchange uses without a thread, or while a route without a permit waits to write. */
     synchronized long idleBytes() {
-        return state == State.RUNNING ? 0 : containerBytes + in.bufferedBytes() + out.bufferedBytes();
+        long buffers = containerBytes + in.bufferedBytes() + out.bufferedBytes();
+        if (state != State.RUNNING) {
+            return buffers;
+        }
+        return out.isFull() && !hasPermit ? buffers + WAITING_ROUTE_BYTES : 0;
     }
 
     @Override

@@ -102,6 +102,11 @@ final class ResponseBody extends ServletOutputStream implements WriteListener, B
         return isCommitted;
     }
 
+    /** Whether the route's next write waits for the client. */
+    boolean isFull() {
+        return failure == null && isCommitted && queuedBytes > MAX_QUEUED_BYTES && exchange.mayBlock();
+    }
+
     long bufferedBytes() {
         return queuedBytes + sendingBytes;
     }
@@ -189,7 +194,7 @@ final class ResponseBody extends ServletOutputStream implements WriteListener, B
     }
 
     private void awaitRoom() throws IOException {
-        while (failure == null && isCommitted && queuedBytes > MAX_QUEUED_BYTES && exchange.mayBlock()) {
+        while (isFull()) {
             exchange.awaitEvent();
         }
     }

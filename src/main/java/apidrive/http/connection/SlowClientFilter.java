@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class SlowClientFilter implements Filter {
     private static final Logger LOG = LoggerFactory.getLogger(SlowClientFilter.class);
-    /** The memory for all exchanges that wait without a thread. */
+    /** The memory for all exchanges that wait, except those that a bulkhead limits. */
     private static final long MAX_IDLE_BYTES = Math.min(96 << 20, Runtime.getRuntime().maxMemory() / 4);
     private static final long STOP_SECONDS = 2;
 

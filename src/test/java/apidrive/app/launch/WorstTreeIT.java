@@ -19,6 +19,7 @@ import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -195,25 +196,25 @@ class WorstTreeIT {
 
     @Test
     void many_clients_that_never_read_do_not_fill_the_heap() throws IOException {
-        List<Socket> sockets = new ArrayList<>();
-        try {
-            for (int i = 0; i < 12; i++) {
-                for (String request : List.of("GET /api/drive/shares", "GET " + FILES + "ada/bkt/?recursive",
-                        "GET /api/v1/me/shares/", "PROPFIND /dav/" + PUBLIC_FOLDER)) {
-                    Socket socket = new Socket();
-                    sockets.add(socket);
-                    socket.setReceiveBufferSize(1_024);
-                    socket.connect(new InetSocketAddress(url.getHost(), url.getPort()));
-                    socket.getOutputStream().write(("%s HTTP/1.1\r\nHost: %s\r\nDepth: 1\r\nAuthorization: Bearer %s"
-                            + "\r\n\r\n").formatted(request, url.getAuthority(), adasPassword).getBytes(UTF_8));
-                }
-            }
-            assertThat(sockets.stream().map(WorstTreeIT::status).toList()).contains("HTTP/1.1 200", "HTTP/1.1 207");
-        } finally {
-            for (Socket socket : sockets) {
-                socket.close();
-            }
-        }
+        List<String> requests = Stream.of("GET /api/drive/shares", "GET " + FILES + "ada/bkt/?recursive",
+                        "GET /api/v1/me/shares/", "PROPFIND /dav/" + PUBLIC_FOLDER)
+                .map(line -> "%s HTTP/1.1\r\nHost: %s\r\nDepth: 1\r\nAuthorization: Bearer %s\r\n\r\n"
+                        .formatted(line, url.getAuthority(), adasPassword)).toList();
+
+        assertThat(sendWithoutReading(Collections.nCopies(12, requests).stream().flatMap(List::stream).toList()))
+                .contains("HTTP/1.1 200", "HTTP/1.1 207");
+    }
+
+    @Test
+    void hundreds_of_lists_that_wait_for_their_client_do_not_fill_the_heap() throws IOException {
+        // Each file's part of the answer repeats these names.
+        String body = IntStream.range(0, 60).mapToObj(number -> "<p" + number + " xmlns='" + "u".repeat(900) + "'/>")
+                .collect(joining("", "<propfind xmlns='DAV:'><prop>", "</prop></propfind>"));
+        String request = ("PROPFIND /dav/%s HTTP/1.1\r\nHost: %s\r\nDepth: 1\r\nAuthorization: Bearer %s\r\n"
+                + "Content-Length: %d\r\n\r\n%s")
+                .formatted(PUBLIC_FOLDER, url.getAuthority(), adasPassword, body.length(), body);
+
+        assertThat(sendWithoutReading(Collections.nCopies(200, request))).contains("HTTP/1.1 207");
     }
 
     @Test
@@ -365,6 +366,25 @@ class WorstTreeIT {
 
     private static List<String> items(Reply reply) {
         return ITEM.matcher(new String(reply.bytes(), ISO_8859_1)).results().map(MatchResult::group).toList();
+    }
+
+    /** Sends each request on a connection of its own, and returns the status lines. */
+    private static List<String> sendWithoutReading(List<String> requests) throws IOException {
+        List<Socket> sockets = new ArrayList<>();
+        try {
+            for (String request : requests) {
+                Socket socket = new Socket();
+                sockets.add(socket);
+                socket.setReceiveBufferSize(1_024);
+                socket.connect(new InetSocketAddress(url.getHost(), url.getPort()));
+                socket.getOutputStream().write(request.getBytes(UTF_8));
+            }
+            return sockets.stream().map(WorstTreeIT::status).toList();
+        } finally {
+            for (Socket socket : sockets) {
+                socket.close();
+            }
+        }
     }
 
     /** Waits for the start of the answer. The node may end connections whose answers it cannot keep. */

@@ -29,6 +29,11 @@ public record FixedClient(String address, String credential, Duration lag, Set<S
     }
 
     @Override
+    public void notePermit() {
+        // its memory is not counted
+    }
+
+    @Override
     public Duration maxWait() {
         return Duration.ofHours(1);
     }

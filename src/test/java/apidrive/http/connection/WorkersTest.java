@@ -41,6 +41,11 @@ class WorkersTest {
         }
 
         @Override
+        public void notePermit() {
+            // its memory is not counted
+        }
+
+        @Override
         public void endTurn() {
             turnEnded.complete(null);
         }
