@@ -1,6 +1,7 @@
 package apidrive.directory.owner;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 
 import apidrive.cluster.release.PendingReleases;
@@ -23,13 +24,13 @@ import apidrive.object.owner.OwnerUsage;
  */
 public final class StagedObjects {
     private static final Duration MAX_LIFETIME = Duration.ofDays(1);
+    /** For a client that repeats its request. The file's own pin keeps the chunks for the restore window. */
+    private static final Duration RETRY_TIME = Duration.ofMinutes(5);
 
     private static final String STAGED = "directory.object_pin WHERE root = ? AND uploader = ANY (?) AND ends_at <= ?";
     private static final String COST =
             "SELECT sum(size + directory.row_bytes(directory.weigh(object_pin))) FROM " + STAGED;
-    /** If the file has the same chunks, their bytes count as deleted only when the file is. */
-    private static final String DELETE =
-            "DELETE FROM " + STAGED + " RETURNING pin, owner, CASE WHEN root = ? THEN 0 ELSE size END";
+    private static final String DELETE = "DELETE FROM " + STAGED + " RETURNING pin, owner, size";
 
     private final Directory directory;
     private final Database database;
@@ -50,8 +51,9 @@ public final class StagedObjects {
     public WrittenVersion put(FilePath path, Caller caller, Precondition condition, VersionDraft draft, ChunkId root) {
         return directory.put(path, caller, condition, draft, change -> {
             List<Deleted> pins = Sql.rows(change.connection(), DELETE, Deleted::of, root.uuid(), proofs(root, caller),
-                    change.now().plus(MAX_LIFETIME), draft.object().id().uuid());
-            PendingReleases.add(change.connection(), pins, change.releaseAt());
+                    change.now().plus(MAX_LIFETIME));
+            PendingReleases.add(change.connection(), pins,
+                    Collections.min(List.of(change.releaseAt(), change.now().plus(RETRY_TIME))));
             if (path.isPublic()) {  // no bytes arrive, so no reservation keeps parallel requests within the limit
                 OwnerUsage.lock(change.connection(), caller.owner());
             }

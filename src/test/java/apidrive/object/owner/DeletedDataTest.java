@@ -104,6 +104,16 @@ class DeletedDataTest {
     }
 
     @Test
+    void an_object_that_became_a_file_counts_as_deleted_until_its_release() {
+        TestClient eve = from(11).with("Apidrive-Secret", "s".repeat(48));
+        String location = eve.put("/api/drive/object?lifetime=PT1H", random(100_000)).is(201).header("Location");
+
+        eve.put(FILES + "public/staged?root=" + location.substring(location.lastIndexOf('/') + 1), "").is(201);
+
+        assertThat(waiting("address 192.0.2.11/32")).isEqualTo(100_000);
+    }
+
+    @Test
     void frees_an_upload_whose_commit_timed_out() {
         TestClient eve = from(9);
         long pins = node.database().number("SELECT count(*) FROM apidrive.pin");
