@@ -93,8 +93,9 @@ public final class ZipArchive implements AutoCloseable {
 
     private void add(Entry entry) {
         String path = entry.path();
-        reserve(1 + path.length() / PATH_CHARACTERS_PER_KIB);
-        items.add(new Item(path, names.assign(path, suffix(entry)), entry.modifiedAt()));
+        String name = names.assign(path, suffix(entry));  // numbers for equal names can make it much longer
+        reserve(1 + Math.max(path.length(), name.length()) / PATH_CHARACTERS_PER_KIB);
+        items.add(new Item(path, name, entry.modifiedAt()));
     }
 
     private void reserve(int kib) {

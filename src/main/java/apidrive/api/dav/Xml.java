@@ -49,6 +49,7 @@ final class Xml {
     private static final int MAX_BYTES = 64 * 1024;
     private static final int MAX_DEPTH = 32;  // copying and writing elements is recursive
     private static final int MAX_ELEMENTS = 500;  // a listing repeats the requested names for each file
+    private static final int MAX_ATTRIBUTES = 1_000;  // parsed, each takes 300 bytes until the request ends
     private static final int MAX_NAMESPACE_BYTES = 64 * 1024;  // written, each property declares its own again
     private static final Pattern NOT_IN_XML = Pattern.compile("[\\x00-\\x1F\\uFFFE\\uFFFF]");
 
@@ -65,6 +66,7 @@ final class Xml {
             // Otherwise the parser of a listing keeps the names in the properties of all files.
             factory.setFeature("jdk.xml.resetSymbolTable", true);
             factory.setCoalescing(true);
+            factory.setIgnoringComments(true);
             parser = factory.newDocumentBuilder();
             writer = TransformerFactory.newDefaultInstance().newTransformer();
         } catch (ParserConfigurationException | TransformerException e) {
@@ -88,8 +90,10 @@ final class Xml {
         if (!body.getXmlVersion().equals("1.0") || !is(body.getDocumentElement(), root)) {
             throw MALFORMED.because("the body must be XML 1.0 with the root DAV:" + root);
         }
-        if (body.getElementsByTagName("*").getLength() > MAX_ELEMENTS) {
-            throw TOO_LARGE.because("the body has more than " + MAX_ELEMENTS + " elements");
+        if (body.getElementsByTagName("*").getLength() > MAX_ELEMENTS
+                || attributes(body.getDocumentElement()) > MAX_ATTRIBUTES) {
+            throw TOO_LARGE.because("the body has more than " + MAX_ELEMENTS + " elements, or more than "
+                    + MAX_ATTRIBUTES + " attributes");
         }
         if (namespaceBytes(body.getDocumentElement()) > MAX_NAMESPACE_BYTES) {
             throw TOO_LARGE.because("the namespaces of the properties are too long; send fewer at a time");
@@ -185,6 +189,10 @@ final class Xml {
             throw MALFORMED.because("the body is not XML, has a DOCTYPE, or has more than " + MAX_DEPTH + " levels",
                     e);
         }
+    }
+
+    private static int attributes(Element element) {
+        return element.getAttributes().getLength() + children(element).stream().mapToInt(Xml::attributes).sum();
     }
 
     /** Adds up the namespace of each element and attribute. */

@@ -31,12 +31,14 @@ record MultipartRoutes(S3Storage storage, S3Call call, String objectUrl, Handler
     }
 
     void answer(HttpServletRequest http, LargeBodies bodies) throws IOException {
-        List<ListedPart> listed = bodies.read(call.request().body(), Handler.MAX_XML_BYTES,
-                body -> call.request().method().equals("POST") ? ListedPart.parse(body) : List.of());
-        new SlowAnswer(http, response).send(onProgress -> switch (call.request().method()) {
-            case "GET" -> listParts();
-            case "PUT" -> copyPart(onProgress);
-            default -> complete(listed, onProgress);
+        bodies.read(call.request().body(), Handler.MAX_XML_BYTES, body -> {
+            List<ListedPart> listed = call.request().method().equals("POST") ? ListedPart.parse(body) : List.of();
+            new SlowAnswer(http, response).send(onProgress -> switch (call.request().method()) {
+                case "GET" -> listParts();
+                case "PUT" -> copyPart(onProgress);
+                default -> complete(listed, onProgress);
+            });
+            return null;
         });
     }
 

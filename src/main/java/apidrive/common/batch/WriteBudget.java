@@ -4,6 +4,7 @@ import static apidrive.common.problem.Problem.BUSY;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 
 import apidrive.common.job.Threads;
 import com.github.benmanes.caffeine.cache.Cache;
@@ -20,10 +21,12 @@ public final class WriteBudget {
     private static final long NANOS_PER_BYTE = 1_000;  // 1 MB a second
     private static final Duration MAX_WAIT = Duration.ofSeconds(20);  // clients give up after 30 s
     private static final int MAX_OWNERS = 10_000;
+    private static final int MAX_WAITERS = 16;  // each holds a thread and its parsed request
 
     /** The {@link System#nanoTime} at which the bucket of each owner is full again. */
     private final Cache<String, Long> fullAt =
             Caffeine.newBuilder().maximumSize(MAX_OWNERS).executor(Runnable::run).build();
+    private final Semaphore waiters = new Semaphore(MAX_WAITERS);
 
     /** Counts the bytes of one write, also if it is rolled back. */
     public void add(String owner, long bytes) {
@@ -34,12 +37,19 @@ public final class WriteBudget {
         }
     }
 
-    /** Waits until the owner may write again; call it outside a transaction. Throws like {@link #requireShortWait}. */
+    /** Waits until the owner may write again; call it outside a transaction. Throws BUSY. */
     public void await(String owner) {
         Duration wait = requireShortWait(owner);
-        if (!wait.isZero()) {
-            Client.current().ifPresent(Client::endTurn);
+        if (wait.isZero()) {
+            return;
+        }
+        if (!waiters.tryAcquire()) {
+            throw busy(wait);
+        }
+        try {
             Threads.sleep(wait);
+        } finally {
+            waiters.release();
         }
     }
 
@@ -53,9 +63,14 @@ public final class WriteBudget {
                 .map(full -> Duration.ofNanos(full - System.nanoTime() - BURST_BYTES * NANOS_PER_BYTE))
                 .filter(time -> !time.isNegative());
         if (wait.filter(time -> time.compareTo(MAX_WAIT) > 0).isPresent()) {
-            throw BUSY.because("you have made many large changes, such as copies of folders; try again in "
-                    + wait.get().toSeconds() + " s", wait.get());
+            throw busy(wait.get());
         }
         return wait.orElse(Duration.ZERO);
+    }
+
+    private static RuntimeException busy(Duration wait) {
+        Duration retry = Duration.ofSeconds(wait.toSeconds() + 1);
+        return BUSY.because("you have made many large changes, such as copies of folders; try again in "
+                + retry.toSeconds() + " s", retry);
     }
 }

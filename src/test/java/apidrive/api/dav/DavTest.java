@@ -266,6 +266,7 @@ class DavTest {
             assertThat(send(ada, "PROPPATCH", file, body).status()).isEqualTo(400);
         }
         assertThat(propfind(ada, folder, "1", "<a/>".repeat(1_000)).status()).isEqualTo(413);
+        assertThat(propfind(ada, folder, "1", "<a b='' c='' d=''/>".repeat(400)).status()).isEqualTo(413);
         String longNamespace = "<D:prop xmlns:Y='y:" + "y".repeat(900) + "'>" + "<Z:a Y:b=''/>".repeat(100);
         assertThat(send(ada, "PROPPATCH", file, update("").replace("<D:prop>", longNamespace)).status())
                 .isEqualTo(413);
