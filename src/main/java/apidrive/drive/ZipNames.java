@@ -44,9 +44,16 @@ final class ZipNames {
     }
 
     private String unused(String folder, String name) {
-        String key = Normalizer.normalize(folder + name, Normalizer.Form.NFC)
-                .toLowerCase(Locale.ROOT).toUpperCase(Locale.ROOT);  // some letters have two lower-case forms
+        String key = key(folder + name);
         int number = uses.merge(key, 1, Integer::sum);
-        return number == 1 ? folder + name : unused(folder, FilePath.numbered(name, number));
+        while (number > 1 && uses.putIfAbsent(key(folder + FilePath.numbered(name, number)), 1) != null) {
+            number = uses.merge(key, 1, Integer::sum);
+        }
+        return folder + (number == 1 ? name : FilePath.numbered(name, number));
+    }
+
+    private static String key(String path) {
+        return Normalizer.normalize(path, Normalizer.Form.NFC)
+                .toLowerCase(Locale.ROOT).toUpperCase(Locale.ROOT);  // some letters have two lower-case forms
     }
 }

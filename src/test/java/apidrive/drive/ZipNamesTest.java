@@ -25,6 +25,6 @@ class ZipNamesTest {
     @Test
     void names_that_would_collide_get_a_number() {
         assertThat(Stream.of("A.txt", "a (2).txt", "a.txt", "b", "b/", "b/c?", "b/c*").map(names::assign))
-                .containsExactly("A.txt", "a (2).txt", "a (2) (2).txt", "b", "b (2)/", "b (2)/c_", "b (2)/c_ (2)");
+                .containsExactly("A.txt", "a (2).txt", "a (3).txt", "b", "b (2)/", "b (2)/c_", "b (2)/c_ (2)");
     }
 }
