@@ -56,6 +56,10 @@ CREATE FUNCTION directory.weigh(directory.version) RETURNS directory.weight LANG
            (SELECT size FROM directory.content WHERE space = $1.space AND content = $1.content), 0
 $$;
 
+CREATE FUNCTION directory.weigh(directory.dead_properties) RETURNS directory.weight LANGUAGE sql AS $$
+    SELECT octet_length($1.properties::text), NULL::bigint, 0
+$$;
+
 CREATE FUNCTION directory.weigh(directory.object_pin) RETURNS directory.weight LANGUAGE sql AS $$
     SELECT 0, $1.size, 1
 $$;
@@ -119,6 +123,7 @@ DECLARE
 BEGIN
     FOR owned IN SELECT * FROM (VALUES ('entry', 'key'), ('version', 'media_type, headers, metadata'),
                                        ('object_pin', 'size'), ('upload', 'received, discarded, root'),
+                                       ('dead_properties', 'properties'),
                                        ('dtfc_name', 'name'), ('dtfc_tombstone', 'sha512')) AS tables (name, weighed)
     LOOP
         EXECUTE format($sql$

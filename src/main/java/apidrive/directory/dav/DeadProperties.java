@@ -32,8 +32,10 @@ public final class DeadProperties {
     private static final String LOCK_ENTRY = """
             SELECT entry FROM directory.entry WHERE space = ? AND entry = ? FOR NO KEY UPDATE""";
     private static final String PATCH = """
-            INSERT INTO directory.dead_properties AS saved (space, entry, properties) VALUES (?, ?, ?::jsonb)
-            ON CONFLICT (space, entry) DO UPDATE SET properties = (saved.properties - ?::text[]) || excluded.properties
+            INSERT INTO directory.dead_properties AS saved (space, entry, owner, properties)
+            VALUES (?, ?, ?, ?::jsonb)
+            ON CONFLICT (space, entry) DO UPDATE
+               SET properties = (saved.properties - ?::text[]) || excluded.properties, owner = excluded.owner
              WHERE saved.properties <> (saved.properties - ?::text[]) || excluded.properties
             RETURNING octet_length(properties::text)""";
     private static final String DELETE = "DELETE FROM directory.dead_properties WHERE space = ? AND entry = ?";
@@ -51,8 +53,8 @@ public final class DeadProperties {
             SELECT count(*), sum(pg_column_size(properties))
               FROM pair JOIN directory.dead_properties USING (space, entry) HAVING count(*) > 0""";
     private static final String COPY = PAIRS + """
-            INSERT INTO directory.dead_properties (space, entry, properties)
-            SELECT copy_space, copy, properties FROM pair JOIN directory.dead_properties USING (space, entry)
+            INSERT INTO directory.dead_properties (space, entry, properties, owner)
+            SELECT copy_space, copy, properties, ? FROM pair JOIN directory.dead_properties USING (space, entry)
             ON CONFLICT DO NOTHING""";
 
     private record Size(long rows, long bytes) {
@@ -79,7 +81,7 @@ public final class DeadProperties {
             change.requireUnlocked(found.space(), path);
             Array names = connection.createArrayOf("text", removed.toArray());
             Optional<Integer> bytes = Sql.first(connection, PATCH, row -> row.getInt(1), found.space(), found.last(),
-                    FileRows.json(set), names, names);
+                    caller.ownerId(path), FileRows.json(set), names, names);
             if (bytes.isEmpty()) {
                 return;  // nothing has changed
             }
@@ -116,7 +118,8 @@ public final class DeadProperties {
         Optional<Size> size = Sql.first(connection, SIZE, row -> new Size(row.getLong(1), row.getLong(2)), pair);
         if (size.isPresent()) {
             change.rows().requireRoom(connection, to.space(), change.caller(), size.get().rows(), size.get().bytes());
-            Sql.run(connection, COPY, pair);
+            Sql.run(connection, COPY, original.space(), original.last(), copy.space(), copy.last(),
+                    change.caller().ownerId(to));
         }
     }
 }

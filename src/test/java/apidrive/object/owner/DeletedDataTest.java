@@ -1,5 +1,6 @@
 package apidrive.object.owner;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -111,6 +112,18 @@ class DeletedDataTest {
         eve.put(FILES + "public/staged?root=" + location.substring(location.lastIndexOf('/') + 1), "").is(201);
 
         assertThat(waiting("address 192.0.2.11/32")).isEqualTo(100_000);
+    }
+
+    @Test
+    void properties_in_a_public_space_count_against_the_quota() {
+        TestClient ida = account("ida", 20_000);
+        TestClient dav = ida.bearer(TestAccounts.appPassword(ida));
+        byte[] update = ("<propertyupdate xmlns='DAV:'><set><prop><a xmlns='a:'>" + "a".repeat(15_000)
+                + "</a></prop></set></propertyupdate>").getBytes(UTF_8);
+        dav.call("MKCOL", "/dav/public/ida/", null).is(201);
+        dav.call("PROPPATCH", "/dav/public/ida/", update).is(207);
+
+        dav.call("COPY", "/dav/public/ida/", null, "Destination", "/dav/public/ida2/").is(507);
     }
 
     @Test
