@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
@@ -58,6 +59,8 @@ class RowLimitTest {
     private static final long LIMIT = 16_000_000;
     private static final long STEP = 65_536;
     private static final Audit.Actor ADMIN = new Audit.Actor("test", null);
+    private static final Caller ROOT =
+            new Caller("root", "127.0.0.1/32", true, Optional.empty(), Optional.empty(), List.of());
     private static final ObjectKey KEY = new ObjectKey("ada", "bucket", "key");
     private static final KeyAttributes NO_TAGS = new KeyAttributes(Map.of(), Map.of());
     private static final String BYTES = "SELECT counted + added FROM directory.row_usage";
@@ -118,6 +121,30 @@ class RowLimitTest {
         assertThatThrownBy(() -> client.serve(() -> directory.createFolder(path("bucket/a/"), guest)))
                 .isInstanceOfSatisfying(ProblemException.class, e -> assertThat(e.problem()).isEqualTo(Problem.BUSY));
         client.serve(() -> put("bucket/b"));
+    }
+
+    @Test
+    void public_files_get_no_tags() {
+        FilePath folder = FilePath.parse("public", "a/");
+        directory.createFolder(folder, ROOT);
+
+        assertThatThrownBy(() -> annotations.edit(folder, ROOT, (tags, attributes) -> tags.add("a")))
+                .hasMessageContaining("public files have no tags");
+    }
+
+    @Test
+    void renaming_a_tag_counts_the_rows_of_its_entries_as_written() {
+        AtomicLong written = new AtomicLong();
+        Directory watched = new Directory(runner, () -> null, () -> now, Duration.ZERO, () -> { },
+                (change, action) -> written.set(change.rows().writtenBytes()));  // runs only in public spaces
+        IntStream.range(0, 10).forEach(i -> directory.createFolder(FilePath.parse("public", i + "/"), ROOT));
+        annotations.createTag("public", "old", ROOT);
+        database.execute("INSERT INTO directory.entry_tag (space, entry, tag) "
+                + "SELECT space, entry, tag FROM directory.entry JOIN directory.tag USING (space)");
+
+        new Annotations(watched, runner).renameTag("public", "old", "new", ROOT);
+
+        assertThat(written.get()).isGreaterThan(10 * RowUsage.ROW_BYTES);
     }
 
     @Test

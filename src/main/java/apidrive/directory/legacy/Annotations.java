@@ -1,5 +1,6 @@
 package apidrive.directory.legacy;
 
+import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -25,6 +26,7 @@ import apidrive.directory.Change;
 import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.PathLookup;
+import apidrive.directory.RowUsage;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import com.google.common.collect.Sets;
@@ -56,6 +58,7 @@ public final class Annotations {
     private static final String CREATE = """
             INSERT INTO directory.tag (space, tag) SELECT ?, unnest(?::text[]) ON CONFLICT DO NOTHING""";
     private static final String RENAME = "UPDATE directory.tag SET tag = ? WHERE space = ? AND tag = ?";
+    private static final String COUNT_TAGGED = "SELECT count(*) FROM directory.entry_tag WHERE space = ? AND tag = ?";
     private static final String DELETE = "DELETE FROM directory.tag WHERE space = ? AND tag = ?";
 
     /** Changes the tags and attributes of an entry in place. Runs again if the transaction is retried. */
@@ -72,7 +75,10 @@ public final class Annotations {
         this.database = database;
     }
 
-    /** Changes a file or folder, and adds new tags to the list of its space. Concurrent edits run one at a time. */
+    /**
+     * Changes a file or folder, and adds new tags to the list of its space. Concurrent edits run one at a time. Throws
+     * FORBIDDEN in a public space, where no owner's limit would count these rows.
+     */
     public void edit(FilePath path, Caller caller, Edit edit) {
         directory.run(Action.ANNOTATE, path, caller, change -> {
             Connection connection = change.connection();
@@ -94,6 +100,9 @@ public final class Annotations {
             Sql.run(connection, ATTACH, found.space(), found.last(), connection.createArrayOf("text", tags.toArray()));
             String json = json(attributes);
             if (!tags.equals(oldTags) || !Objects.equals(json, oldJson)) {
+                if (path.isPublic()) {
+                    throw FORBIDDEN.because("public files have no tags or attributes; copy the file to your space");
+                }
                 Sql.run(connection, SET_ATTRIBUTES, json, found.space(), found.last());
                 change.rows().add(2 * Sets.difference(tags, oldTags).size(), Objects.toString(json, ""));
                 change.log(found.space(), Action.ANNOTATE, path.toString());
@@ -130,6 +139,9 @@ public final class Annotations {
                 throw MALFORMED.because("the tag '" + to + "' exists already");
             }
             if (!from.equals(to) && Sql.run(change.connection(), RENAME, to, spaceId, from) > 0) {
+                long rewritten =
+                        Sql.first(change.connection(), COUNT_TAGGED, row -> row.getLong(1), spaceId, to).orElseThrow();
+                change.rows().addRewritten(rewritten * RowUsage.ROW_BYTES);
                 change.log(spaceId, Action.TAG, from + " → " + to);
             }
         });
