@@ -41,7 +41,7 @@ public record FilePath(String space, List<String> keys) {
     public static FilePath parse(String space, String path) {
         List<String> keys = new ArrayList<>();
         int from = 0;
-        while (from < path.length()) {
+        while (from < path.length() && keys.size() <= MAX_NAMES) {  // a megabyte of slashes would take 50 MB
             int slash = path.indexOf('/', from);
             int to = slash < 0 ? path.length() : slash;
             requireName(path.substring(from, to));

@@ -300,6 +300,12 @@ class WorstTreeIT {
     }
 
     @Test
+    void paths_of_a_million_slashes_do_not_fill_the_heap() {
+        assertThat(concurrently(12, number -> stranger.postJson(FILES + PUBLIC_FOLDER + "?zip",
+                "{\"Names\":[\"" + "/".repeat(number < 4 ? 1_000_000 : 250_000) + "\"]}").status())).containsOnly(400);
+    }
+
+    @Test
     void no_protocol_makes_the_longest_path_longer() {
         TestClient dav = stranger.basic(adasPassword).under("/dav/");
         String link = TestFiles.createLink(ada, "ada/bkt/", "Rights", List.of("add"));
