@@ -36,9 +36,9 @@ public record Caller(String name, String client, boolean isAdministrator, Option
         Optional<String> secret, List<String> otherSubjects, Set<UUID> lockTokens, Optional<UUID> credential,
         CredentialLimit limit, Owner owner, Optional<UUID> session) {
     /**
-     * A running request, such as a slow upload, loses its rights with its credential. It loses them with its session
-     * only after a reset, so that a long download outlasts a session that expires. A request that began as an
-     * administrator's loses its rights when the account is demoted.
+     * A running request, such as a slow upload, loses its rights when its credential is revoked, and some minutes
+     * after it has expired. It loses them with its session only after a reset, so that a long download outlasts a
+     * session that expires. A request that began as an administrator's loses its rights when the account is demoted.
      */
     private static final String ACCOUNT_AND_GROUPS = """
             SELECT unnest(account || ARRAY(SELECT group_id FROM directory.membership WHERE member = account))
