@@ -65,6 +65,8 @@ final class Xml {
             factory.setAttribute("jdk.xml.maxElementDepth", MAX_DEPTH);
             // Otherwise the parser of a listing keeps the names in the properties of all files.
             factory.setFeature("jdk.xml.resetSymbolTable", true);
+            // Otherwise each entity in a text takes a node, and a body 33 times its size.
+            factory.setFeature("http://apache.org/xml/features/dom/defer-node-expansion", false);
             factory.setCoalescing(true);
             factory.setIgnoringComments(true);
             parser = factory.newDocumentBuilder();

@@ -302,7 +302,8 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
         }
         enter(State.QUEUED);
         boolean isBodyPending = in.isPending();
-        return () -> shared.workers().run(this, row.threads(), isBodyPending);
+        long bodyBytes = in.bufferedBytes();
+        return () -> shared.workers().run(this, row.threads(), bodyBytes, isBodyPending);
     }
 
     private Runnable advanceSending() {

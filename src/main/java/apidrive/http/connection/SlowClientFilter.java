@@ -52,7 +52,8 @@ public final class SlowClientFilter implements Filter {
 
     public SlowClientFilter(NodeConfig config, ClientAddresses addresses) {
         this.shared = new Exchange.Shared(config.clients().transfers(), addresses,
-                new Workers(threads, config.objects()), discarder, ConcurrentHashMap.newKeySet());
+                new Workers(threads, config.objects(), Runtime.getRuntime().maxMemory()), discarder,
+                ConcurrentHashMap.newKeySet());
     }
 
     @Override

@@ -18,6 +18,7 @@ import apidrive.common.batch.FairQueue;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.problem.ProblemException;
 import apidrive.http.route.Route.Threads;
+import com.google.common.primitives.Ints;
 
 /**
  * Chooses the thread that runs a route. Administrators, peers, chunks, uploads and all other requests have separate
@@ -33,8 +34,12 @@ import apidrive.http.route.Route.Threads;
 final class Workers {
     /** Of usually 200. Chunk requests wait for peers, so two nodes without a free thread would wait for each other. */
     private static final int CONTAINER_THREADS_FOR_CHUNKS = 64;
-    private static final int THREADS = 96;  // for each group, in addition to those for uploads and downloads
-    private static final int WAITING_THREADS = 128;  // for requests that wait in a bulkhead
+    private static final int THREADS = 96;  // for administrators, for peers and for chunks
+    /** In addition to those for uploads. A route may wait with a parsed document of a few MB. */
+    private static final Reserve WITH_BODY = new Reserve(16 << 20, 8, 96);
+    /** In addition to those for downloads. A route may wait with a page of a list. */
+    private static final Reserve WITHOUT_BODY = new Reserve(8 << 20, 32, 224);
+    private static final int SMALL_BODY_BYTES = 4_096;  // counts as none
     /** For each address. Fewer would slow down clients whose requests wait for commits. */
     private static final int TURNS = Math.max(24, 4 * Runtime.getRuntime().availableProcessors());
     private static final Duration RETRY = Duration.ofSeconds(5);
@@ -51,6 +56,13 @@ final class Workers {
         CompletableFuture<Void> turnEnded();
     }
 
+    /** Threads for clients. Any route may have to wait, so only their number limits the memory of waiting routes. */
+    private record Reserve(long heapEach, int min, int max) {
+        int threads(long heapBytes) {
+            return Ints.constrainToRange((int) (heapBytes / heapEach), min, max);
+        }
+    }
+
     private final Executor threads;
     private final Semaphore containerThreads = new Semaphore(CONTAINER_THREADS_FOR_CHUNKS);
     private final FairQueue admin = new FairQueue(THREADS, FairQueue.UNLIMITED);
@@ -62,19 +74,19 @@ final class Workers {
             .collect(Collectors.toUnmodifiableMap(group -> group, group -> FairQueue.perAddress(TURNS)));
 
     /** {@code threads} must start each task at once. */
-    Workers(Executor threads, NodeConfig.Objects limits) {
+    Workers(Executor threads, NodeConfig.Objects limits, long heapBytes) {
         this.threads = threads;
-        this.uploads = new FairQueue(THREADS + limits.uploads(), FairQueue.UNLIMITED);
-        this.others = new FairQueue(THREADS + limits.downloads() + WAITING_THREADS, FairQueue.UNLIMITED);
+        this.uploads = new FairQueue(limits.uploads() + WITH_BODY.threads(heapBytes), FairQueue.UNLIMITED);
+        this.others = new FairQueue(limits.downloads() + WITHOUT_BODY.threads(heapBytes), FairQueue.UNLIMITED);
     }
 
     static ProblemException busy() {
         return BUSY.because("too many requests are waiting", RETRY);
     }
 
-    /** Runs the route now or later. */
-    void run(Task exchange, Threads group, boolean isBodyPending) {
-        if (isBodyPending) {
+    /** Runs the route now or later. {@code bodyBytes} have arrived, and more follow if {@code isBodyPending}. */
+    void run(Task exchange, Threads group, long bodyBytes, boolean isBodyPending) {
+        if (isBodyPending || group == Threads.CLIENT && bodyBytes > SMALL_BODY_BYTES) {
             enqueue(exchange, group, group == Threads.PEER ? peers : uploads);
         } else if (!runOnThisThread(exchange, group)) {
             enqueue(exchange, group, switch (group) {

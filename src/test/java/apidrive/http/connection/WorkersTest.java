@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
@@ -18,8 +19,11 @@ import org.junit.jupiter.api.Test;
 
 /** One address has sent more requests than it has turns. No thread runs unless a test runs it. */
 class WorkersTest {
+    private static final long HEAP_BYTES = 512 << 20;
+
     private final List<Runnable> started = new ArrayList<>();
-    private final Workers workers = new Workers(started::add, new NodeConfig.Objects(1, 1, 32, 10_000, Duration.ZERO));
+    private final Workers workers =
+            new Workers(started::add, new NodeConfig.Objects(1, 1, 32, 10_000, Duration.ZERO), HEAP_BYTES);
     private final List<Request> flood = Stream.generate(() -> new Request("a")).limit(1_000).toList();
     private int turns;
 
@@ -58,7 +62,7 @@ class WorkersTest {
 
     @BeforeEach
     void sendFlood() {
-        flood.forEach(request -> workers.run(request, Threads.CLIENT, false));
+        flood.forEach(request -> workers.run(request, Threads.CLIENT, 0, false));
         turns = started.size();
     }
 
@@ -69,8 +73,8 @@ class WorkersTest {
 
     @Test
     void another_address_and_the_admin_page_start_at_once() {
-        workers.run(new Request("b"), Threads.CLIENT, false);
-        workers.run(new Request("a"), Threads.ADMIN, false);
+        workers.run(new Request("b"), Threads.CLIENT, 0, false);
+        workers.run(new Request("a"), Threads.ADMIN, 0, false);
 
         assertThat(started).hasSize(turns + 2);
     }
@@ -88,10 +92,10 @@ class WorkersTest {
         Runnable[] next = new Runnable[1];
         next[0] = () -> {  // each route stays in its turn while the next request arrives
             running.incrementAndGet();
-            workers.run(new Request("a", next[0]), Threads.HEALTH, false);
+            workers.run(new Request("a", next[0]), Threads.HEALTH, 0, false);
         };
 
-        workers.run(new Request("a", next[0]), Threads.HEALTH, false);
+        workers.run(new Request("a", next[0]), Threads.HEALTH, 0, false);
 
         assertThat(running).hasValue(turns);
     }
@@ -103,12 +107,36 @@ class WorkersTest {
         next[0] = () -> {
             Client.exemptCurrent();
             if (running.incrementAndGet() <= turns) {
-                workers.run(new Request("a", next[0]), Threads.PEER, false);
+                workers.run(new Request("a", next[0]), Threads.PEER, 0, false);
             }
         };
 
-        workers.run(new Request("a", next[0]), Threads.PEER, false);
+        workers.run(new Request("a", next[0]), Threads.PEER, 0, false);
 
         assertThat(running).hasValue(turns + 1);
+    }
+
+    @Test
+    void the_heap_limits_the_routes_that_wait() {
+        assertThat(countWaitingRoutes(0)).isEqualTo(85);  // two thirds of 64 for downloads and 64 more
+        assertThat(countWaitingRoutes(65_536)).isEqualTo(42);  // of 32 for uploads and 32 more
+    }
+
+    /** Each route gives up its turn, and stays on the stack while the next request arrives. */
+    private static int countWaitingRoutes(int bodyBytes) {
+        Workers workers = new Workers(Runnable::run, new NodeConfig.Objects(1, 1, 32, 64, Duration.ZERO), HEAP_BYTES);
+        AtomicInteger waiting = new AtomicInteger();
+        AtomicBoolean isFull = new AtomicBoolean();
+        Runnable[] route = new Runnable[1];
+        route[0] = () -> {
+            if (!isFull.get()) {
+                waiting.incrementAndGet();
+                Client.current().orElseThrow().endTurn();
+                workers.run(new Request("a", route[0]), Threads.CLIENT, bodyBytes, false);
+                isFull.set(true);
+            }
+        };
+        workers.run(new Request("a", route[0]), Threads.CLIENT, bodyBytes, false);
+        return waiting.get();
     }
 }
