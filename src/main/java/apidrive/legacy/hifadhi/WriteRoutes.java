@@ -89,7 +89,6 @@ record WriteRoutes(LocalFiles files, FileCache cache, Shard shard, Supplier<Capa
         return shard.broadcast(Message.form("delete_cache", "query_string=" + file.encoded(), ShardClient.SHORT));
     }
 
-    /** Throws only MALFORMED: after other exceptions the drive would not free the stored bytes at once. */
     private static HifadhiSpace.Target target(HifadhiRequest request) {
         QueryString file = newFile(request);
         String mode = request.form().text("mode").orElse("public").toLowerCase(Locale.ROOT);

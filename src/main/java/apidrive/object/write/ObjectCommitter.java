@@ -39,10 +39,14 @@ public interface ObjectCommitter<T> {
         }
     }
 
-    /** Whether a transaction that failed in this way has certainly ended, or has never begun. */
+    /**
+     * Whether a transaction that failed in this way has certainly ended, or has never begun. That includes a
+     * protocol's own exceptions, and bugs: a client that can cause one must not keep its bytes.
+     */
     private static boolean hasEnded(Throwable failure) {
         boolean isAnswered = failure instanceof ProblemException refused
-                ? refused.problem().isRefusal() || refused.problem() == Problem.BUSY : failure instanceof SqlFailure;
+                ? refused.problem().isRefusal() || refused.problem() == Problem.BUSY
+                : failure instanceof RuntimeException;
         return isAnswered && !SqlFailure.isUnavailable(failure);
     }
 }

@@ -26,6 +26,7 @@ import apidrive.cluster.release.PendingReleases;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
+import apidrive.legacy.cloudstrype.CloudstrypeRequests;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestAdmin;
@@ -142,6 +143,17 @@ class DeletedDataTest {
         node.directory().execute("DROP FUNCTION directory.time_out CASCADE");
 
         assertThat(answers).allMatch(answer -> answer.status() == 503);
+        await().until(() -> node.database().number("SELECT count(*) FROM apidrive.pin") <= pins);
+    }
+
+    @Test
+    void frees_an_upload_that_its_protocol_refuses_at_the_commit() {
+        TestClient eve = CloudstrypeRequests.inviteWithJwt(node, "forms");
+        long pins = node.database().number("SELECT count(*) FROM apidrive.pin");
+
+        CloudstrypeRequests.postParts(eve, "/api/filesystem/data", "name=no path", random(200_000)).is(400);
+        CloudstrypeRequests.postParts(eve, "/api/chunk", random(200_000), "encryption=late and wrong").is(400);
+
         await().until(() -> node.database().number("SELECT count(*) FROM apidrive.pin") <= pins);
     }
 
