@@ -82,7 +82,7 @@ final class Documentation {
     }
 
     private static Optional<String> resource(String name) {
-        try (InputStream in = Documentation.class.getResourceAsStream("/apidrive/docs/" + name)) {
+        try (InputStream in = OwnResources.open("apidrive/docs/" + name)) {
             return in == null ? Optional.empty() : Optional.of(new String(in.readAllBytes(), UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

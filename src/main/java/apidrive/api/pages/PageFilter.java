@@ -161,12 +161,11 @@ public final class PageFilter extends HttpFilter {
 
     /** Opens a file in a WebJar. The version is read from the jar, so only the pom has to name it. */
     private static InputStream library(String name, String file) throws IOException {
-        ClassLoader loader = PageFilter.class.getClassLoader();
         Properties jar = new Properties();
-        try (InputStream in = loader.getResourceAsStream(JAR.formatted(name))) {
+        try (InputStream in = OwnResources.open(JAR.formatted(name))) {
             jar.load(in);
         }
-        return loader.getResourceAsStream(FILE.formatted(name, jar.getProperty("version"), file));
+        return OwnResources.open(FILE.formatted(name, jar.getProperty("version"), file));
     }
 
     /**

@@ -5,20 +5,32 @@ import java.util.regex.Pattern;
 
 import apidrive.common.tree.Label;
 import org.apache.tika.Tika;
+import org.apache.tika.exception.TikaException;
 import org.apache.tika.mime.MimeTypes;
 import org.apache.tika.parser.EmptyParser;
+import org.apache.tika.utils.XMLReaderUtils;
 
 /** Guesses the media type of a file whose client sent none. An unknown type is {@link Label#OCTETS}. */
 public final class MediaTypes {
     private static final Tika TIKA = new Tika(MimeTypes.getDefaultMimeTypes(), EmptyParser.INSTANCE);
     private static final Pattern EXTENSIONS = Pattern.compile("\\.[\\w.+-]++$");
+    private static final int MAX_SEARCHED = 255;  // characters at the end of a name; the search takes quadratic time
+
+    static {
+        try {
+            XMLReaderUtils.setPoolSize(0);  // a reused parser keeps the names of all documents that it has read
+        } catch (TikaException e) {
+            throw new IllegalStateException(e);
+        }
+    }
 
     private MediaTypes() {
     }
 
     /** Returns the type of a file name's extension, without parameters. */
     public static String ofName(String name) {
-        Matcher extensions = EXTENSIONS.matcher(name);  // Tika would read a whole name as a URL
+        Matcher extensions = EXTENSIONS.matcher(name)  // Tika would read a whole name as a URL
+                .region(Math.max(0, name.length() - MAX_SEARCHED), name.length());
         return extensions.find() ? TIKA.detect("file" + extensions.group()).split(";")[0] : Label.OCTETS;
     }
 

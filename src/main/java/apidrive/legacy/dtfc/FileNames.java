@@ -27,7 +27,8 @@ final class FileNames {
         for (Map.Entry<String, String> letter : LETTERS.entrySet()) {
             text = text.replace(letter.getKey(), letter.getValue());
         }
-        return Normalizer.normalize(text, Normalizer.Form.NFD).replaceAll("\\p{M}", "").replaceAll("[ &_=+:]", "-")
+        String unmarked = text.replaceAll("\\p{M}", "");  // sorting thousands of accents would take quadratic time
+        return Normalizer.normalize(unmarked, Normalizer.Form.NFD).replaceAll("[ &_=+:]", "-")
                 .replaceAll("[^a-z0-9~./-]", "").replaceAll("-+", "-");
     }
 

@@ -1,0 +1,24 @@
+package apidrive.drive.upload;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import apidrive.common.tree.Label;
+import org.apache.tika.utils.XMLReaderUtils;
+import org.junit.jupiter.api.Test;
+
+class MediaTypesTest {
+    @Test
+    void reads_only_the_end_of_a_long_name() {
+        String dots = ".".repeat(10_000_000);  // a search through all of them would take days
+
+        assertThat(MediaTypes.ofName(dots + "!")).isEqualTo(Label.OCTETS);
+        assertThat(MediaTypes.ofName(dots + "a.png")).isEqualTo("image/png");
+    }
+
+    @Test
+    void keeps_no_parser_with_the_names_of_a_document() {
+        assertThat(MediaTypes.ofBytes("<?xml version='1.0'?><a b=''/>".getBytes(UTF_8))).isEqualTo("text/plain");
+        assertThat(XMLReaderUtils.getPoolSize()).isZero();
+    }
+}
