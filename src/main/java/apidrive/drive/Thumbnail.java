@@ -3,6 +3,7 @@ package apidrive.drive;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,9 @@ public record Thumbnail(String mediaType, byte[] bytes) {
     private static final int MAX_SIDE = 30_000;  // decoders keep whole rows
     private static final int MAX_DECODED_SIDE = 1_280;  // decoders skip pixels to stay below this
     private static final int MAX_PASSES = 16;  // a usual progressive JPEG has 10
+    private static final int PNG_SIGNATURE_BYTES = 8;
+    private static final int PNG_FRAME_BYTES = 12;  // the length, type and checksum of a block
+    private static final int SUGGESTED_PALETTE = 0x73504c54;
 
     static {
         System.getProperties().putIfAbsent("java.awt.headless", "true");  // otherwise scaling opens the display
@@ -35,7 +39,7 @@ public record Thumbnail(String mediaType, byte[] bytes) {
     static Optional<Thumbnail> of(byte[] file, int size) {
         String head = new String(file, 0, Math.min(file.length, HEAD_BYTES), StandardCharsets.ISO_8859_1);
         Optional<String> format = FORMATS.keySet().stream().filter(head::startsWith).map(FORMATS::get).findFirst();
-        if (format.isEmpty()) {
+        if (format.isEmpty() || format.get().equals("png") && hasHugePalette(file)) {
             return Optional.empty();
         }
         try {
@@ -45,6 +49,19 @@ public record Thumbnail(String mediaType, byte[] bytes) {
         } catch (IOException | RuntimeException e) {  // decoders also throw unchecked exceptions for malformed input
             return Optional.empty();
         }
+    }
+
+    /** Whether a PNG has a huge suggested palette (sPLT), which the JDK expands to three times its size. */
+    private static boolean hasHugePalette(byte[] png) {
+        ByteBuffer blocks = ByteBuffer.wrap(png);
+        for (long at = PNG_SIGNATURE_BYTES; at + PNG_FRAME_BYTES <= png.length; ) {
+            long length = Integer.toUnsignedLong(blocks.getInt((int) at));
+            if (blocks.getInt((int) at + Integer.BYTES) == SUGGESTED_PALETTE && length > HEAD_BYTES) {
+                return true;
+            }
+            at += PNG_FRAME_BYTES + length;
+        }
+        return false;
     }
 
     private static BufferedImage decode(byte[] file, String format) throws IOException {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.IntFunction;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +67,16 @@ class ThumbnailTest {
 
         assertThat(Thumbnail.of(insert(png, PNG_HEADER_BYTES, textThatCannotBeInflated), 96)).isPresent();
         assertThat(Thumbnail.of(insert(png, PNG_HEADER_BYTES, blockOfTwoGigabytes), 96)).isEmpty();
+    }
+
+    @Test
+    void refuses_a_huge_suggested_palette() {
+        byte[] png = Pictures.encode("png", new BufferedImage(2, 2, BufferedImage.TYPE_BYTE_INDEXED));
+        IntFunction<String> palette = colours -> "%08x".formatted(3 + 6 * colours) + "73504c54" + "610008"
+                + "00".repeat(6 * colours + 4);
+
+        assertThat(Thumbnail.of(insert(png, PNG_HEADER_BYTES, palette.apply(256)), 96)).isPresent();
+        assertThat(Thumbnail.of(insert(png, PNG_HEADER_BYTES, palette.apply(25_000)), 96)).isEmpty();
     }
 
     private static BufferedImage thumbnail(byte[] file) throws IOException {

@@ -63,11 +63,11 @@ public final class BatchResource {
     /** Items in one request: 256 MiB of full chunks. */
     static final int MAX_ITEMS = 4_096;
     private static final Logger LOG = LoggerFactory.getLogger(BatchResource.class);
-    private static final int MAX_STORE_BYTES = 1 << 20;  // a slightly oversized chunk does not fail the batch
+    private static final int MAX_STORE_BYTES = 256 << 10;  // a slightly oversized chunk does not fail the batch
     private static final int MAX_ID_BYTES = 1_024;
     private static final int MAX_IN_FLIGHT = 128;  // chunks of one request that wait to be stored: 8 MiB
     private static final int RENEW_BATCH = 1_000;
-    private static final long HEAP_PER_BATCH = 12 << 20;  // each keeps up to 2 MiB while it waits for its client
+    private static final long HEAP_PER_BATCH = 24 << 20;  // each keeps up to 3 MiB while it waits for its client
     private static final int MIN_BATCHES = 16;
 
     private final ReplicatedChunks chunks;

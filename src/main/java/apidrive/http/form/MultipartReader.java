@@ -32,7 +32,7 @@ import org.apache.james.mime4j.stream.RecursionMode;
  * not contain the boundary of its form (RFC 7578 §4.1).
  */
 final class MultipartReader {
-    /** Limit for all fields together. */
+    /** Limit for the names and values of all fields together. */
     static final int MAX_FIELD_BYTES = 65_536;
     private static final int MAX_PARTS = 100;
     private static final int MAX_BOUNDARY = 70;  // RFC 2046 §5.1.1
@@ -107,7 +107,10 @@ final class MultipartReader {
                 return Optional.of(new FilePart(fileName, header.get().text("Content-Type"), new FileBytes()));
             }
             byte[] value = Bodies.read(tokens.getInputStream(), -1, MAX_FIELD_BYTES - fieldBytes);
-            fieldBytes += value.length;
+            fieldBytes += name.get().length() + value.length;
+            if (fieldBytes > MAX_FIELD_BYTES) {
+                throw TOO_LARGE.because("the fields of a form have at most " + MAX_FIELD_BYTES + " bytes");
+            }
             fields.with(name.get(), new String(value, UTF_8));
         }
         return Optional.empty();

@@ -9,6 +9,8 @@ import apidrive.http.form.Form;
 
 /** The fields of a request's body. A field can have several spellings, and counts as missing if it is empty. */
 public record Input(Form form) {
+    private static final int MAX_TEXTS = 1_000;  // as in a JSON array; a short one takes 25 times its size in memory
+
 
     /** Reads the body. Then checks the client again, because a slow body can outlast a password reset. */
     public static Input of(Call call) {
@@ -30,7 +32,7 @@ public record Input(Form form) {
     public Optional<List<String>> texts(String name) {
         return form.document().get(name).map(value -> {
             if (value instanceof String text) {
-                return text.isEmpty() ? List.of() : List.of(text.split(","));
+                return split(name, text);
             }
             if (value instanceof List<?> list && list.stream().allMatch(String.class::isInstance)) {
                 return list.stream().map(String.class::cast).toList();
@@ -52,5 +54,12 @@ public record Input(Form form) {
             case "false", "0" -> false;
             default -> throw new InvalidField(name, "must be true or false");
         });
+    }
+
+    private static List<String> split(String name, String text) {
+        if (text.chars().filter(character -> character == ',').count() >= MAX_TEXTS) {
+            throw new InvalidField(name, "must have at most " + MAX_TEXTS + " items");
+        }
+        return text.isEmpty() ? List.of() : List.of(text.split(","));
     }
 }

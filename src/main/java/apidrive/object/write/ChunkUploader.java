@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.cluster.replication.write.WriteConcern;
@@ -35,7 +36,12 @@ public final class ChunkUploader implements ChunkSink {
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final Duration RETRY = Duration.ofSeconds(1);
 
-    private record PendingChunk(Chunk chunk, Optional<StoredObject> object, CompletableFuture<WriteResult> stored) {
+    /** {@code chunk} is cleared once it is stored, so an upload that waits for its client holds no chunks. */
+    private record PendingChunk(AtomicReference<Chunk> chunk, Optional<StoredObject> object,
+            CompletableFuture<WriteResult> stored) {
+        PendingChunk {
+            stored.thenRun(() -> chunk.set(null));
+        }
     }
 
     private final ReplicatedChunks chunks;
@@ -102,7 +108,8 @@ public final class ChunkUploader implements ChunkSink {
         long start = System.nanoTime();
         while (true) {
             try {
-                return new PendingChunk(chunk, object, chunks.submit(chunk, writeConcern, Optional.of(pin), object));
+                return new PendingChunk(new AtomicReference<>(chunk), object,
+                        chunks.submit(chunk, writeConcern, Optional.of(pin), object));
             } catch (ProblemException refused) {
                 requireRetryable(refused, start);
                 if (inFlight.isEmpty()) {
@@ -128,7 +135,7 @@ public final class ChunkUploader implements ChunkSink {
                 }
                 requireRetryable(refused, start);
                 pause();
-                attempt = submit(pending.chunk(), pending.object());
+                attempt = submit(pending.chunk().get(), pending.object());
             } catch (TimeoutException e) {
                 throw BUSY.because("a chunk was not committed in time", RETRY, e);
             } catch (InterruptedException e) {

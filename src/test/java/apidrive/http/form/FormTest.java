@@ -56,6 +56,12 @@ class FormTest {
     }
 
     @Test
+    void the_names_of_fields_count_towards_their_size() {
+        assertThatThrownBy(() -> read(MULTIPART, FIELD.replace("mode", "x".repeat(8_000)).repeat(9) + END))
+                .isInstanceOf(ProblemException.class);
+    }
+
+    @Test
     void reads_the_variant_of_cloudstrype() throws IOException {
         for (String newline : List.of("\n", "\r\n")) {
             Form form = read("multipart/form-data; boundary=\"--b\"",

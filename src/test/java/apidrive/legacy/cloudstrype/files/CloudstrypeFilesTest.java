@@ -202,6 +202,15 @@ class CloudstrypeFilesTest {
     }
 
     @Test
+    void refuses_a_list_with_thousands_of_items() {
+        String info = "/api/filesystem/info/" + upload(ada, "/listed", "x").one("uid");
+
+        post(ada, info, "{'tags': '" + "a,".repeat(30_000) + "'}").is(400);
+
+        assertThat(post(ada, info, "{'tags': 'a,b,'}").is(200).all("tags")).containsExactly("a", "b");
+    }
+
+    @Test
     void keeps_all_tags_that_are_attached_at_the_same_time() {
         upload(ada, "/busy", "x");
 
