@@ -274,7 +274,7 @@ class WorstTreeIT {
     @Test
     void batches_that_never_end_do_not_fill_the_heap() throws IOException {
         sendAndPause(120, ("POST /api/drive/batch/store HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2000000\r\n"
-                + "Content-Type: application/bson\r\n\r\n" + "\5\0\0\0\0".repeat(4_000) + "\0\0\20\0")
+                + "Content-Type: application/bson\r\n\r\n" + "\5\0\0\0\0".repeat(4_000) + "\0\0\4\0")
                 .getBytes(UTF_8));
     }
 
