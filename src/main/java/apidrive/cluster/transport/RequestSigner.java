@@ -154,22 +154,13 @@ public final class RequestSigner {
 
     /**
      * Returns the claimed sender after cheap checks; {@link #verify} verifies the claim. Throws FOREIGN_NETWORK,
-     * PARTITION_MISMATCH, WRONG_RECEIVER or MALFORMED. {@code field} returns a header's value, or null if it is
-     * missing.
+     * WRONG_RECEIVER or MALFORMED. {@code field} returns a header's value, or null if it is missing.
      */
     public NodeId sender(UnaryOperator<String> field) {
         String callerNetwork = field.apply(NETWORK);
         if (!network.equals(callerNetwork)) {
             throw FOREIGN_NETWORK.because(callerNetwork == null ? "the call names no network"
                     : "this node and the caller belong to different networks");
-        }
-        String callerPartitions = field.apply(PARTITIONS);
-        if (!partitions.equals(callerPartitions)) {
-            throw PARTITION_MISMATCH.because("APIDRIVE_PARTITIONS is " + partitions
-                    + " on the node that was called and "
-                    + (matches(NUMBER, callerPartitions) ? callerPartitions : "not a number")
-                    + " on the one that called: "
-                    + "they would look for chunks in different places; all nodes of a network need the same value");
         }
         String receiver = field.apply(RECEIVER);
         if (receiver != null && !receiver.equals(self.id().toString())) {
@@ -193,8 +184,8 @@ public final class RequestSigner {
     }
 
     /**
-     * Verifies the headers of a call that passed {@link #sender}. Throws WRONG_NETWORK_KEY, or REPLAYED_CALL if it is
-     * or may be a replay.
+     * Verifies the headers of a call that passed {@link #sender}. Throws WRONG_NETWORK_KEY, PARTITION_MISMATCH, or
+     * REPLAYED_CALL if it is or may be a replay.
      */
     public VerifiedCall verify(String path, UnaryOperator<String> field) {
         byte[] sender = bytes(field.apply(SENDER), NodeKey.PUBLIC_BYTES);
@@ -205,6 +196,7 @@ public final class RequestSigner {
                 .orElseThrow(() -> WRONG_NETWORK_KEY.because(isClosed
                         ? "this network is closed: calls must also be signed with its shared key"
                         : "the call is not signed by its sender for this open network"));
+        requireSamePartitions(field.apply(PARTITIONS));
         if (!replayGuard.isNew(Long.parseLong(field.apply(TIME)), ByteBuffer.wrap(bytesToSign).getLong())) {
             String time = Long.toString(replayGuard.acceptedTime());
             throw REPLAYED_CALL.because(
@@ -231,6 +223,17 @@ public final class RequestSigner {
         String proof = field.apply(PROOF);
         return matches(MILLIS, time) && isProof(proof, List.of(), CLOCK, callProof, time)
                 ? OptionalLong.of(Long.parseLong(time)) : OptionalLong.empty();
+    }
+
+    /** Runs after the check of the signature, because the log and the admin page report a mismatch. */
+    private void requireSamePartitions(String callerPartitions) {
+        if (!partitions.equals(callerPartitions)) {
+            throw PARTITION_MISMATCH.because("APIDRIVE_PARTITIONS is " + partitions
+                    + " on the node that was called and "
+                    + (matches(NUMBER, callerPartitions) ? callerPartitions : "not a number")
+                    + " on the one that called: "
+                    + "they would look for chunks in different places; all nodes of a network need the same value");
+        }
     }
 
     private boolean isProof(String proof, List<ByteBuffer> body, String... texts) {

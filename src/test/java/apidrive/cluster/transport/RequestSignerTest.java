@@ -66,13 +66,19 @@ class RequestSignerTest {
         Map<String, String> fields = call(sender);
         RequestSigner other = new RequestSigner("net", 12, KEY, RECEIVER, InstantSource.fixed(NOON));
 
-        assertThatThrownBy(() -> other.sender(fields::get)).isInstanceOfSatisfying(ProblemException.class, refused -> {
-            assertThat(refused.problem()).isEqualTo(Problem.PARTITION_MISMATCH);
-            assertThat(refused.detail()).contains("APIDRIVE_PARTITIONS", "4096 on the node that was called",
-                    "1024 on the one that called");
-        });
-        assertThatThrownBy(() -> other.sender(with(fields, RequestSigner.PARTITIONS, "<b>")::get))
+        assertThatThrownBy(() -> other.verify(PATH, fields::get))
+                .hasMessageContainingAll("APIDRIVE_PARTITIONS", "4096 on the node that was called",
+                        "1024 on the one that called");
+        assertRefused(Problem.PARTITION_MISMATCH, other, fields);
+        assertThatThrownBy(() -> other.verify(PATH, with(fields, RequestSigner.PARTITIONS, "<b>")::get))
                 .hasMessageNotContaining("<b>");
+    }
+
+    @Test
+    void a_stranger_cannot_report_a_partition_mismatch() {
+        Map<String, String> fields = call(signer("net", Optional.empty(), SENDER));
+
+        assertRefused(Problem.WRONG_NETWORK_KEY, receiver, with(fields, RequestSigner.PARTITIONS, "7"));
     }
 
     @Test
