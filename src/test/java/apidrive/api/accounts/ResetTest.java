@@ -411,6 +411,20 @@ class ResetTest {
         }
     }
 
+    @Test
+    void a_suspended_administrators_slow_form_creates_no_account() throws IOException {
+        TestClient straw = appoint(inviteAdministrator("slow-sponsor"), "slow-straw");
+        String token = straw.ok("POST", "/api/drive/account/credentials", "Kind", "token", "Name", "a").text("Secret")
+                .orElseThrow();
+        String user = "{\"username\":\"late-user\",\"password\":\"" + NEW + "\"}";
+
+        try (Socket slow = begin("POST /api/auth/user", token, user)) {
+            reset("slow-sponsor");
+
+            assertThat(finish(slow, user)).matches(".* 40[13].*");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"deleted", "demoted", "disabled"})
     void an_intruder_cannot_hide_things_behind_a_former_administrator(String way) {

@@ -47,7 +47,9 @@ record UserRoutes(AuthParts parts) {
         call.requireSameOrigin();
         boolean isAdministrator = parts.authenticator().find(call.request()).filter(Identity::isAdministrator)
                 .isPresent();
-        if (!isAdministrator && !parts.authenticator().policy().isRegistrationOpen()) {
+        if (isAdministrator) {
+            call.identity();  // so that the rights are checked again when the body has arrived
+        } else if (!parts.authenticator().policy().isRegistrationOpen()) {
             throw FORBIDDEN.because("you need an invitation to create an account here; ask an administrator");
         }
         Input input = Input.of(call);
