@@ -1,5 +1,7 @@
 package apidrive.app;
 
+import com.google.common.base.Throwables;
+import java.io.IOException;
 import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -19,9 +21,13 @@ public final class DriveApplication extends ResourceConfig {
      * the logger from being garbage collected, which would reset its level.
      */
     private static final Logger PROVIDERS = Logger.getLogger("org.glassfish.jersey.internal.inject.Providers");
+    /** This logger writes a stack trace whenever a client leaves before the end of an answer. */
+    private static final Logger ANSWERS = Logger.getLogger("org.glassfish.jersey.server.ServerRuntime$Responder");
 
     public DriveApplication(Set<Object> resources) {
         PROVIDERS.setLevel(Level.SEVERE);
+        ANSWERS.setFilter(line -> line.getThrown() == null
+                || Throwables.getCausalChain(line.getThrown()).stream().noneMatch(IOException.class::isInstance));
         registerInstances(resources);
         register(new StreamWriter());
         property(ServerProperties.OUTBOUND_CONTENT_LENGTH_BUFFER, UNBUFFERED);

@@ -40,7 +40,7 @@ public final class AbortedResponseFilter extends HttpFilter {
                     e instanceof ProblemException refused ? refused.problem().title() : e.getMessage());
             request.setAttribute(ABORTED, Boolean.TRUE);
         } catch (RuntimeException e) {
-            LOG.error("answer aborted {}", description, e);
+            FailureLog.error(LOG, "answer aborted " + description, e);
             request.setAttribute(ABORTED, Boolean.TRUE);
         }
     }

@@ -79,8 +79,8 @@ public final class ProblemAnswers {
         }
         UUID instance = UUID.randomUUID();
         Matcher route = ROUTE.matcher(request.getRequestURI());
-        LOG.error("request failed instance={} method={} route={}", instance, request.getMethod(),
-                route.find() ? route.group() : "other", thrown);
+        FailureLog.error(LOG, "request failed instance=%s method=%.20s route=%.60s"
+                .formatted(instance, request.getMethod(), route.find() ? route.group() : "other"), thrown);
         return answer(INTERNAL, document(INTERNAL, "An error has occurred.")
                 .with("instance", "urn:uuid:" + instance), request);
     }

@@ -36,6 +36,7 @@ import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.DriveRequest;
 import apidrive.common.wire.Format;
+import apidrive.http.FailureLog;
 import apidrive.http.RequestScope;
 import apidrive.http.limit.UploadRateLimit;
 import jakarta.servlet.http.HttpServletRequest;
@@ -174,7 +175,7 @@ public final class BatchResource {
         if (SqlFailure.findIn(cause).filter(SqlFailure::isOutage).isPresent()) {
             return ChunkDocuments.failed(id, NOT_READY.because("the database cannot be used now"));
         }
-        LOG.error("A chunk of a batch failed.", cause);
+        FailureLog.error(LOG, "A chunk of a batch failed.", cause);
         return ChunkDocuments.failed(id, INTERNAL.because("An error has occurred."));
     }
 

@@ -24,9 +24,10 @@ final class ServeCommand {
 
     /** Silenced because it logs the paths of aborted requests, which contain ids. The node logs the cause itself. */
     private static final Logger PATHS = Logger.getLogger("org.eclipse.jetty.ee10.servlet.ServletChannel");
-    /** Silenced because they log each invalid Host header in full, so any client could fill the disk. */
+    /** Silenced because they log each invalid Host header or long invalid URL in full, which could fill the disk. */
     private static final List<Logger> HEADERS = List.of(Logger.getLogger("org.eclipse.jetty.http.HttpParser"),
-            Logger.getLogger("org.eclipse.jetty.util.HostPort"));
+            Logger.getLogger("org.eclipse.jetty.util.HostPort"),
+            Logger.getLogger("org.eclipse.jetty.server.handler.ErrorHandler"));
 
     private final Path war;
     private final Path unpacked;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 import apidrive.common.problem.ProblemException;
+import apidrive.http.FailureLog;
 import apidrive.http.ProblemAnswers;
 import jakarta.servlet.http.HttpServletResponse;
 import org.slf4j.Logger;
@@ -44,7 +45,7 @@ final class AnswerEnd {
         if (failure instanceof IOException || out.hasFailed()) {
             LOG.debug("request interrupted", failure);
         } else {
-            LOG.error("request failed outside the error handling of its route", failure);
+            FailureLog.error(LOG, "request failed outside the error handling of its route", failure);
         }
         isTruncated = out.isCommitted() || out.hasFailed();
         if (!isTruncated) {

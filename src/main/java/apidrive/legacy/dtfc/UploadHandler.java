@@ -41,7 +41,7 @@ public final class UploadHandler {
         }
         Label label = Label.of(FileNames.type(fileName).orElse(request.getHeader("Content-Type")), fileName);
         return write(new LazyBody(request), request.getContentLengthLong(), UploadPreconditions.NONE,
-                UploadRequest.withHeaders(label, request), label.fileName().orElseThrow(), request);
+                UploadRequest.withHeaders(label, request), label.fileName().orElse(""), request);
     }
 
     /**

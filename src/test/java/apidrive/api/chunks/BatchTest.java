@@ -1,10 +1,14 @@
 package apidrive.api.chunks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -15,6 +19,7 @@ import apidrive.common.wire.BsonSequence;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.testing.LogRecorder;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.BeforeAll;
@@ -95,6 +100,25 @@ class BatchTest {
 
         assertThat(caller.postBson("/api/drive/batch/retrieve", many).status()).isEqualTo(413);
         assertThat(caller.postJson("/api/drive/batch/retrieve", "{}").status()).isEqualTo(415);
+    }
+
+    @Test
+    void logs_nothing_when_the_client_leaves_before_the_end() throws IOException {
+        Chunk full = Chunk.of(new byte[Chunk.MAX_BYTES]);
+        caller.put("/api/drive/chunk", full.data()).is(200);
+        byte[] ids = Format.BSON.write(Collections.nCopies(4_000, new Document().with("Id", full.id())));
+
+        try (LogRecorder log = new LogRecorder()) {
+            try (Socket socket = new Socket(node.uri("").getHost(), node.uri("").getPort())) {
+                socket.getOutputStream().write(("POST /api/drive/batch/retrieve HTTP/1.1\r\nHost: localhost\r\n"
+                        + "Content-Type: application/bson\r\nContent-Length: " + ids.length + "\r\n\r\n").getBytes());
+                socket.getOutputStream().write(ids);
+                assertThat(socket.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
+            }
+            await().until(() -> caller.get("/api/drive/load").document().number("InFlight").orElseThrow() <= 1);
+
+            assertThat(log.lines()).noneMatch(line -> line.contains("the client does not receive the answer"));
+        }
     }
 
     private static Chunk chunk(int number) {

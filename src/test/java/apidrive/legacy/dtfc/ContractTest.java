@@ -69,6 +69,11 @@ class ContractTest {
     }
 
     @Test
+    void stores_a_file_whose_name_is_blank() {
+        assertThat(web.get("/" + put("/%20", bytes("blank"))).text()).isEqualTo("blank");
+    }
+
+    @Test
     void options_select_bytes_or_metadata() {
         byte[] data = bytes("three");
         String hash = put("/three.txt", data);

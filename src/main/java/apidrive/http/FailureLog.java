@@ -1,0 +1,33 @@
+package apidrive.http;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import org.slf4j.Logger;
+
+/**
+ * Logs the unexpected failures of requests. Each gets a line, but equal ones share a stack trace for a minute.
+ * Otherwise a client that has found a bug could write kilobytes to the log with each short request. Thread-safe.
+ */
+public final class FailureLog {
+    private static final int MAX_PLACES = 1_000;
+    private static final int COMPARED_FRAMES = 12;
+    private static final Cache<List<Object>, Boolean> LOGGED = Caffeine.newBuilder().maximumSize(MAX_PLACES)
+            .expireAfterWrite(Duration.ofMinutes(1)).executor(Runnable::run).build();
+
+    private FailureLog() {
+    }
+
+    public static void error(Logger log, String message, Throwable failure) {
+        List<Object> place = List.of(failure.getClass(),
+                Arrays.stream(failure.getStackTrace()).limit(COMPARED_FRAMES).toList());
+        if (LOGGED.asMap().putIfAbsent(place, true) == null) {
+            log.error(message, failure);
+        } else {
+            log.error("{} repeated={}", message, failure.getClass().getName());
+        }
+    }
+}
