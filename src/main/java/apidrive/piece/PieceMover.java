@@ -1,5 +1,6 @@
 package apidrive.piece;
 
+import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
 
 import java.io.DataInputStream;
@@ -49,10 +50,16 @@ public final class PieceMover {
 
     /**
      * Moves a version of a private file, and returns when all its pieces are stored. The layout overrides the policy
-     * of the space from now on. Throws STORE_UNAVAILABLE or FILE_NOT_FOUND; the file then stays where it was.
+     * of the space from now on. Throws STORE_UNAVAILABLE, QUOTA_EXCEEDED or FILE_NOT_FOUND; the file then stays
+     * where it was.
      */
     public void moveNow(FileVersion version, Layout layout) {
-        Move move = begin(tables.sets().object(version.content()), layout, true)
+        Movable object = tables.sets().object(version.content());
+        if (tables.policies().hasTooManyRetired(object.space())) {
+            throw QUOTA_EXCEEDED.because("the stores still keep too many of your deleted files; try again in two "
+                    + "days, or ask an administrator for a larger quota");
+        }
+        Move move = begin(object, layout, true)
                 .orElseThrow(() -> STORE_UNAVAILABLE.because("the file was deleted"));
         boolean hasMore;
         do {

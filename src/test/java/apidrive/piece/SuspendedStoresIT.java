@@ -4,10 +4,12 @@ import static apidrive.directory.store.Location.MEMBERS;
 import static apidrive.piece.SpaceWithStores.RESTORE_WINDOW;
 import static apidrive.testing.TestFiles.random;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.time.Instant;
 
+import apidrive.common.problem.Problem;
 import apidrive.directory.FileVersion;
 import apidrive.directory.store.Layout;
 import org.junit.jupiter.api.AfterEach;
@@ -47,6 +49,29 @@ class SuspendedStoresIT {
         intruders.isOff = true;
 
         assertThat(space.read(file)).isEqualTo(DATA);
+        assertThat(space.report().isInSuspendedStore()).isFalse();
+    }
+
+    @Test
+    void too_many_retired_pieces_pause_all_moves_except_out_of_a_suspended_store() {
+        space.mover.moveNow(file, ONE_COPY);
+        space.mover.moveNow(file, ONE_COPY);
+        space.database.execute("""
+                UPDATE directory.space SET quota = 5000, used = 0 WHERE name = 'ada';
+                INSERT INTO directory.piece (space, piece_set, stripe, number, size, sha256, is_damaged, verified_at)
+                SELECT space, piece_set, generate_series(1, 40), 0, 1 << 20, root, true, now()
+                  FROM directory.piece_set WHERE state = 'retired'""");
+        FileVersion next = space.put("next", DATA);
+        space.setPolicy(ONE_COPY);
+
+        space.finish(space.job("piece-move"));
+        assertThatThrownBy(() -> space.mover.moveNow(next, ONE_COPY)).matches(Problem.QUOTA_EXCEEDED::matches);
+        assertThat(intruders.keys()).hasSize(2);
+
+        space.suspend(intruders);
+        space.addServer();
+        space.now = space.now.plus(MINUTE);
+        space.finish(space.job("piece-move"));
         assertThat(space.report().isInSuspendedStore()).isFalse();
     }
 

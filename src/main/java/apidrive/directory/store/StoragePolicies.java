@@ -59,6 +59,14 @@ public final class StoragePolicies {
                 ON piece_set.space = page.space AND piece_set.pin = page.pin AND state = 'active'
              ORDER BY page.pin""".formatted(PieceSet.isInSuspendedStore("piece_set"));
 
+    /** A tiny piece takes 2 KiB for its rows, and a quota below 16 MB counts as 16 MB. */
+    private static final String HAS_TOO_MANY_RETIRED = """
+            SELECT FROM directory.space
+             WHERE space = ? AND quota IS NOT NULL AND GREATEST(quota, 16000000) < (
+                   SELECT sum(piece.size * data_pieces + 2048) / 2
+                     FROM directory.piece_set JOIN directory.piece USING (space, piece_set)
+                    WHERE piece_set.space = space.space AND state = 'retired' AND number = 0)""";
+
     /** An object, and the layout that it should move to; empty if it should stay as it is. */
     public record Candidate(Movable object, Optional<Layout> target) {
     }
@@ -120,10 +128,28 @@ public final class StoragePolicies {
         return database.first(SELECT, StoragePolicies::read, space).orElse(StoragePolicy.DEFAULT);
     }
 
-    /** Returns at most {@code limit} objects of the space with a pin above {@code after}, in the order of pins. */
+    /**
+     * Returns at most {@code limit} objects of the space with a pin above {@code after}, in the order of pins. While
+     * the space {@linkplain #hasTooManyRetired has too many retired pieces}, only those in a suspended store move.
+     */
     public List<Candidate> candidates(int space, StoragePolicy policy, UUID after, int limit, Instant now) {
-        return database.inTransactionByIndex(connection -> Sql.rows(connection, PAGE,
-                row -> candidate(row, space, policy, now), space, after, limit, space, after, limit, limit));
+        List<Candidate> page = page(space, after, limit, row -> candidate(row, space, Optional.of(policy), now));
+        return page.stream().anyMatch(candidate -> candidate.target().isPresent()) && hasTooManyRetired(space)
+                ? page(space, after, limit, row -> candidate(row, space, Optional.empty(), now)) : page;
+    }
+
+    /**
+     * Whether the pieces of moved and deleted files, which stay for the restore window, hold more than twice the
+     * quota. Without this limit, changing the policy back and forth would fill all stores.
+     */
+    public boolean hasTooManyRetired(int space) {
+        return database.inTransactionByIndex(connection ->
+                Sql.first(connection, HAS_TOO_MANY_RETIRED, row -> true, space)).isPresent();
+    }
+
+    private List<Candidate> page(int space, UUID after, int limit, Sql.Reader<Candidate> reader) {
+        return database.inTransactionByIndex(connection ->
+                Sql.rows(connection, PAGE, reader, space, after, limit, space, after, limit, limit));
     }
 
     private static void requireStores(Connection connection, int space, Layout layout) throws SQLException {
@@ -134,19 +160,19 @@ public final class StoragePolicies {
         }
     }
 
-    private static Candidate candidate(ResultSet row, int space, StoragePolicy policy, Instant now)
+    private static Candidate candidate(ResultSet row, int space, Optional<StoragePolicy> policy, Instant now)
             throws SQLException {
         Movable object = new Movable(space, row.getObject("content", UUID.class), row.getObject("pin", UUID.class),
                 Digest.ofBytes(row.getBytes("root")));
         if (row.getBoolean("is_suspended")) {
             return new Candidate(object, Optional.of(StoragePolicy.DEFAULT.layout()));
         }
-        if (row.getBoolean("is_fixed")) {
+        if (row.getBoolean("is_fixed") || policy.isEmpty()) {
             return new Candidate(object, Optional.empty());
         }
         Optional<Layout> current = row.getString("location") == null ? Optional.empty()
                 : Optional.of(PieceSet.layout(row));
-        return new Candidate(object, policy.target(row.getLong("size"),
+        return new Candidate(object, policy.get().target(row.getLong("size"),
                 Duration.between(Instants.instant(row, "stored_at"), now), current));
     }
 
