@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
+import apidrive.common.batch.WriteBudget;
+import apidrive.common.owner.Owner;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.account.AccountKeys;
@@ -26,6 +28,7 @@ import apidrive.directory.share.Shares;
 public final class Reviews {
     /** The number of items per page. */
     public static final int PAGE = 50;
+    private static final long BYTES_PER_ITEM = 4_096;  // suspending and keeping a link write eight rows
 
     /** A store that is being removed needs no decision. An account does not review its own appointment. */
     private static final String WAITING = """
@@ -52,6 +55,8 @@ public final class Reviews {
     private final Database database;
     private final Shares shares;
     private final Accounts accounts;
+    /** A reset must never wait. It rewrites only what was created or kept since the last one, so keeping pays. */
+    private final WriteBudget writeBudget = new WriteBudget();
 
     public Reviews(Database database, Shares shares) {
         this.database = database;
@@ -70,13 +75,17 @@ public final class Reviews {
 
     /**
      * Lets things work again. Throws NOT_FOUND, and changes nothing, unless all of them wait for this account.
+     * Throws BUSY if the account has just kept tens of thousands.
      *
      * @param numbers      empty for all items
      * @param keepsSecrets whether links keep their secrets, which an intruder could have listed
      */
     public void keep(Optional<Set<Long>> numbers, boolean keepsSecrets, Audit.Actor actor) {
+        String owner = Owner.ofAccount(actor.account().orElseThrow()).id();
+        writeBudget.await(owner);
         database.run(connection -> {
             List<Effects.Row> rows = lock(connection, numbers, actor);
+            writeBudget.add(owner, rows.size() * BYTES_PER_ITEM);
             Sql.run(connection, KEEP, actor.account().orElseThrow(), array(connection, rows));
             Effects.KEEP.apply(connection, rows);
             if (!keepsSecrets) {

@@ -10,12 +10,15 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
+import apidrive.common.batch.FixedClient;
+import apidrive.common.problem.Problem;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
 import apidrive.directory.EncryptedSpaces;
 import apidrive.directory.SpaceSettings;
 import apidrive.directory.Spaces;
 import apidrive.directory.legacy.HifadhiInstances;
+import apidrive.directory.origin.Reviews;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Subjects;
 import apidrive.directory.store.StoragePolicies;
@@ -191,6 +194,25 @@ class AccountRowsTest {
 
         assertThat(IntStream.of(1_000, 1_001).mapToObj(n -> instances.save("" + n, "other", new Document())))
                 .containsExactly(true, false);
+    }
+
+    @Test
+    void keeping_very_many_suspended_things_delays_the_next_review() {
+        database.execute("""
+                INSERT INTO directory.origin (kind, target, account, actor, credential_kind, credential_name, client,
+                                              needs_review)
+                SELECT 'encryption-key', account, account, name, 'password', 'password', '127.0.0.1', true
+                  FROM directory.account, generate_series(1, 32000)""");
+        Reviews reviews = new Reviews(runner, null);
+        Audit.Actor actor = new Audit.Actor("ada", CLIENT, Optional.of(ada), Optional.of(signIn()), Optional.empty());
+        Runnable keepAll = () -> new FixedClient(CLIENT, "").serve(() -> {
+            reviews.keep(Optional.empty(), true, actor);
+            return null;
+        });
+
+        keepAll.run();
+
+        assertThatThrownBy(keepAll::run).matches(Problem.BUSY::matches);
     }
 
     private UUID signIn() {
