@@ -37,15 +37,20 @@ COMMENT ON COLUMN directory.space.row_limit IS 'Limit for the bytes of the rows 
 
 -- The sum of the two columns is an estimate, so that few writers wait for this row.
 CREATE TABLE directory.row_usage (
-    space   integer NOT NULL PRIMARY KEY REFERENCES directory.space ON DELETE CASCADE,
-    counted bigint  NOT NULL DEFAULT 0,
-    added   bigint  NOT NULL
+    space       integer NOT NULL PRIMARY KEY REFERENCES directory.space ON DELETE CASCADE,
+    counted     bigint  NOT NULL DEFAULT 0,
+    added       bigint  NOT NULL,
+    guest       text,
+    guest_bytes bigint
 ) WITH (fillfactor = 50);
 
 COMMENT ON TABLE directory.row_usage IS 'One row per space that has been changed: the bytes that its rows take';
 COMMENT ON COLUMN directory.row_usage.space IS 'Number of the space';
 COMMENT ON COLUMN directory.row_usage.counted IS 'Result of the last count: 256 bytes for each row, and its texts';
 COMMENT ON COLUMN directory.row_usage.added IS 'Bytes of the rows that nodes have reported since then';
+COMMENT ON COLUMN directory.row_usage.guest IS
+    'The link or recipient whose changes of the last 30 days took the most bytes at the last count; null: none';
+COMMENT ON COLUMN directory.row_usage.guest_bytes IS 'Bytes of these changes';
 
 -- A folder has a key that ends in a slash, so a file "a" and a folder "a/" can exist side by side, as S3 clients
 -- expect. Two folders in each space have no parent: "/", the top folder, and "trash/", which contains deleted files
@@ -336,7 +341,7 @@ COMMENT ON COLUMN directory.change.client IS 'Address of the client; for IPv6 it
 COMMENT ON COLUMN directory.change.action IS
     'What the client did: write, create, move, copy, trash, restore, delete, annotate, tag, configure, share, unshare';
 COMMENT ON COLUMN directory.change.path IS
-    'Path of the file or folder; for a move or copy also the new path, after an arrow';
+    'Path of the file or folder; for a move or copy also the new path, after an arrow. A deletion may abbreviate it';
 
 -- In the public space everybody may read and add files, and uploaders get the rights to change and delete theirs.
 -- SOS and dtfc clients use the spaces sos and dtfc, under the rules of their protocols. Other clients have no rights

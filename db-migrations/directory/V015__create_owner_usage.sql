@@ -60,6 +60,10 @@ CREATE FUNCTION directory.weigh(directory.dead_properties) RETURNS directory.wei
     SELECT octet_length($1.properties::text), NULL::bigint, 0
 $$;
 
+CREATE FUNCTION directory.weigh(directory.trash) RETURNS directory.weight LANGUAGE sql AS $$
+    SELECT octet_length($1.path), NULL::bigint, 0
+$$;
+
 CREATE FUNCTION directory.weigh(directory.object_pin) RETURNS directory.weight LANGUAGE sql AS $$
     SELECT 0, $1.size, 1
 $$;
@@ -123,7 +127,7 @@ DECLARE
 BEGIN
     FOR owned IN SELECT * FROM (VALUES ('entry', 'key'), ('version', 'media_type, headers, metadata'),
                                        ('object_pin', 'size'), ('upload', 'received, discarded, root'),
-                                       ('dead_properties', 'properties'),
+                                       ('dead_properties', 'properties'), ('trash', 'path'),
                                        ('dtfc_name', 'name'), ('dtfc_tombstone', 'sha512')) AS tables (name, weighed)
     LOOP
         EXECUTE format($sql$

@@ -70,6 +70,11 @@ public final class AddedRows {
         rewrittenBytes += valueBytes;
     }
 
+    /** Counts rows that this change updates or deletes, and may then roll back. They cost the space nothing. */
+    public void addRewrittenRows(long rows) {
+        addRewritten(rows * RowUsage.ROW_BYTES);
+    }
+
     void addLog(String path) {
         add(1, path);
         logBytes += RowUsage.ROW_BYTES + length(path);

@@ -29,7 +29,7 @@ public final class Change {
     private static final String TRASH_FOLDER =
             "SELECT entry FROM directory.entry WHERE space = ? AND parent IS NULL AND key = 'trash/'";
     private static final String INSERT_TRASH = """
-            INSERT INTO directory.trash (space, entry, path, deleted_at, ends_at) VALUES (?, ?, ?, ?, ?)""";
+            INSERT INTO directory.trash (space, entry, path, deleted_at, ends_at, owner) VALUES (?, ?, ?, ?, ?, ?)""";
 
     /**
      * A file or folder that is locked until this transaction ends.
@@ -102,7 +102,7 @@ public final class Change {
 
     /** Deletes a file with all its versions. */
     public void delete(int space, long file) throws SQLException {
-        addedBytes -= FileRows.deleteAll(connection, space, List.of(file), releaseAt);
+        count(FileRows.deleteAll(connection, space, List.of(file), releaseAt));
         EntryRows.delete(connection, space, List.of(file));
     }
 
@@ -123,13 +123,14 @@ public final class Change {
         long trash = Sql.first(connection, TRASH_FOLDER, row -> row.getLong(1), target.space()).orElseThrow();
         EntryRows.move(connection, target.space(), target.entry(), trash,
                 target.entry() + (target.path().isFolder() ? "/" : ""));
-        Sql.run(connection, INSERT_TRASH, target.space(), target.entry(), target.path().toString(), now, endsAt);
+        Sql.run(connection, INSERT_TRASH, target.space(), target.entry(), target.path().toString(), now, endsAt,
+                caller.ownerId(target.path()));
         rows.add(1, target.path().toString());
     }
 
     /** Deletes one version. The newest of the others becomes the current one; without any, the file is deleted. */
     public void deleteVersion(int space, long file, int version) throws SQLException {
-        addedBytes -= FileRows.deleteOne(connection, space, file, version, releaseAt);
+        count(FileRows.deleteOne(connection, space, file, version, releaseAt));
         if (!EntryRows.setNewestVersion(connection, space, file)) {
             EntryRows.delete(connection, space, List.of(file));
         }
@@ -139,6 +140,11 @@ public final class Change {
     public void log(int space, Action action, String path) throws SQLException {
         ChangeTable.add(connection, space, caller, now, action.name().toLowerCase(Locale.ROOT), path);
         rows.addLog(path);
+    }
+
+    /** Logs a deletion. In a public space the row takes less than any entry, so that deleting always makes room. */
+    void logDeletion(int space, Action action, FilePath path) throws SQLException {
+        log(space, action, path.isPublic() ? ChangeTable.abbreviate(path) : path.toString());
     }
 
     public boolean allows(Action action) {
@@ -274,9 +280,14 @@ public final class Change {
         rows.addVersion(version);
         EntryRows.setVersion(connection, folder.space(), file.entry(), version);
         if (mayDelete && Bucket.versioning(connection, folder) == Bucket.Versioning.NEVER) {
-            addedBytes -= FileRows.deleteOld(connection, folder.space(), file.entry(), releaseAt);
+            count(FileRows.deleteOld(connection, folder.space(), file.entry(), releaseAt));
         }
         return version;
+    }
+
+    private void count(FileRows.Deleted deleted) {
+        addedBytes -= deleted.bytes();
+        rows.addRewrittenRows(deleted.rows());
     }
 
     private Optional<FileVersion> current(int space, EntryRows.Locked entry, String name) throws SQLException {

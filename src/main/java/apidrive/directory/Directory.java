@@ -197,7 +197,7 @@ public final class Directory {
             } else {
                 throw FOLDER_NOT_EMPTY.because("to delete everything in it, add the parameter recursive");
             }
-            change.log(target.space(), Action.DELETE, path.toString());
+            change.logDeletion(target.space(), Action.DELETE, path);
         });
     }
 
@@ -306,7 +306,7 @@ public final class Directory {
         writeBudget.await(owner);
         return database.inTransaction(connection -> {
             writeBudget.requireShortWait(owner);
-            Spaces.lock(connection, path.space(), action.isExclusive(path));
+            SpaceLock.acquire(connection, action, path, caller.client());
             Instant now = clock.instant();
             Change change = new Change(connection, caller, now, now.plus(restoreWindow),
                     EncryptionRule.check(connection, path, caller));
@@ -315,6 +315,9 @@ public final class Directory {
                 result = work.on(change);
             } finally {
                 writeBudget.add(owner, change.rows().writtenBytes());
+                if (path.isPublic() && action.isExclusive(path) && !caller.isAdministrator()) {
+                    writeBudget.addLockTime(owner, Duration.between(now, clock.instant()));
+                }
             }
             change.require(action);
             if (path.isPublic()) {

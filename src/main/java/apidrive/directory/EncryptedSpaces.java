@@ -114,7 +114,7 @@ public final class EncryptedSpaces {
      */
     public void give(String name, UUID account, String member, Envelope envelope, Audit.Actor actor) {
         database.run(connection -> {
-            Spaces.lock(connection, name, false);
+            SpaceLock.acquire(connection, name, false);
             int space = find(connection, name, account);
             if (Sql.first(connection, MAY_GIVE, row -> true, space, envelope.keyId(), account, actor.name(), member)
                     .isEmpty()) {
@@ -139,7 +139,7 @@ public final class EncryptedSpaces {
 
     private static int lockEmpty(Connection connection, String name, UUID account) throws SQLException {
         int space = find(connection, name, account);
-        Spaces.lock(connection, name, true);
+        SpaceLock.acquire(connection, name, true);
         if (Sql.first(connection, IS_IN_USE, row -> row.getBoolean(1), space, space).orElseThrow()) {
             throw FOLDER_NOT_EMPTY.because("encryption starts and stops only in an empty space; delete its files and "
                     + "shares, empty its trash, and try again");

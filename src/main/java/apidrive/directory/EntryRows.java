@@ -34,6 +34,8 @@ public final class EntryRows {
             RETURNING entry""";
     private static final String LOCK = """
             SELECT entry, version FROM directory.entry WHERE space = ? AND parent = ? AND key = ? FOR UPDATE""";
+    private static final String LOCK_FOR_ANNOTATION =
+            "SELECT FROM directory.entry WHERE space = ? AND entry = ? FOR NO KEY UPDATE";
     private static final String FIND = "SELECT entry FROM directory.entry WHERE space = ? AND parent = ? AND key = ?";
     private static final String SET_VERSION = """
             WITH file AS (
@@ -100,6 +102,12 @@ public final class EntryRows {
             throws SQLException {
         return Sql.first(connection, LOCK, row -> new Locked(row.getLong(1),
                 Optional.ofNullable(row.getObject(2, Integer.class))), space, parent, key);
+    }
+
+    /** Waits for other changes of an entry, but lets them add to a folder. Throws FILE_NOT_FOUND if it is gone. */
+    public static void lockForAnnotation(Connection connection, PathLookup.Found entry) throws SQLException {
+        Sql.first(connection, LOCK_FOR_ANNOTATION, row -> true, entry.space(), entry.last())
+                .orElseThrow(() -> PathLookup.notFound(entry.path()));
     }
 
     static void setVersion(Connection connection, int space, long entry, FileVersion version) throws SQLException {

@@ -189,21 +189,21 @@ public final class FileRows {
         return new String(Format.JSON.write(document), StandardCharsets.UTF_8);
     }
 
-    /** Deletes the oldest versions of a file that exceed the space's limit; returns the bytes that this frees. */
-    static long deleteOld(Connection connection, int space, long entry, Instant releaseAt) throws SQLException {
+    /** Deletes the oldest versions of a file that exceed the space's limit. */
+    static Deleted deleteOld(Connection connection, int space, long entry, Instant releaseAt) throws SQLException {
         return release(connection, space,
                 Sql.rows(connection, DELETE_OLD, FileRows::content, space, entry, space, entry, space), releaseAt);
     }
 
-    /** Deletes one version of a file; returns the bytes that this frees. */
-    static long deleteOne(Connection connection, int space, long entry, int version, Instant releaseAt)
+    /** Deletes one version of a file. */
+    static Deleted deleteOne(Connection connection, int space, long entry, int version, Instant releaseAt)
             throws SQLException {
         return release(connection, space, Sql.rows(connection, DELETE_ONE, FileRows::content, space, entry, version),
                 releaseAt);
     }
 
-    /** How many versions were deleted, and the bytes that this has freed. */
-    record Deleted(int versions, long bytes) {
+    /** How many versions, contents and parts were deleted, and the bytes that this has freed. */
+    public record Deleted(int rows, long bytes) {
     }
 
     /** Deletes at most {@code limit} versions of these files, but no current one. */
@@ -211,11 +211,11 @@ public final class FileRows {
             throws SQLException {
         List<UUID> contents = Sql.rows(connection, DELETE_OLDER, FileRows::content, space,
                 connection.createArrayOf("bigint", entries.toArray()), limit);
-        return new Deleted(contents.size(), release(connection, space, contents, releaseAt));
+        return release(connection, space, contents, releaseAt);
     }
 
-    /** Deletes all versions of these files; returns the bytes that this frees. */
-    static long deleteAll(Connection connection, int space, List<Long> entries, Instant releaseAt)
+    /** Deletes all versions of these files. */
+    static Deleted deleteAll(Connection connection, int space, List<Long> entries, Instant releaseAt)
             throws SQLException {
         return release(connection, space, Sql.rows(connection, DELETE_ALL, FileRows::content, space,
                 connection.createArrayOf("bigint", entries.toArray())), releaseAt);
@@ -223,12 +223,12 @@ public final class FileRows {
 
     /**
      * Deletes the contents that no version refers to any more, and schedules the release of their pins and the
-     * deletion of their pieces for {@code releaseAt}. Returns their total size.
+     * deletion of their pieces for {@code releaseAt}. {@code contents} has one for each deleted version.
      */
-    public static long release(Connection connection, int space, List<UUID> contents,
+    public static Deleted release(Connection connection, int space, List<UUID> contents,
             Instant releaseAt) throws SQLException {
         if (contents.isEmpty()) {
-            return 0;
+            return new Deleted(0, 0);
         }
         Map<UUID, Long> released = new HashMap<>();
         List<PendingReleases.Deleted> pins = new ArrayList<>();
@@ -242,7 +242,7 @@ public final class FileRows {
         }
         PendingReleases.add(connection, pins, releaseAt);
         PieceSets.retire(connection, released.keySet(), releaseAt);
-        return released.values().stream().mapToLong(Long::longValue).sum();
+        return new Deleted(contents.size() + pins.size(), released.values().stream().mapToLong(Long::longValue).sum());
     }
 
     /** Also puts the bytes that each pin frees in the quota into {@code freed}. */

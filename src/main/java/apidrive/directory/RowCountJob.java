@@ -64,6 +64,20 @@ public final class RowCountJob implements Job {
             UPDATE directory.row_usage SET counted = ?, added = added - ?
              WHERE space = ? AND (counted <> ? OR added <> 0)""";
 
+    /** A limited credential logs the name of its account, so it is no guest. */
+    private static final String BUSIEST_GUEST = """
+            SELECT actor, sum(%d + octet_length(path)) FROM directory.change
+             WHERE space = ? AND at > ? AND actor <> ALL (ARRAY(
+                   SELECT person.name::text COLLATE "default" FROM directory.space, directory.account AS person
+                    WHERE space = ? AND person.account = ANY (space.account
+                          || ARRAY(SELECT member FROM directory.membership WHERE group_id = space.account))))
+             GROUP BY actor ORDER BY 2 DESC LIMIT 1""".formatted(RowUsage.ROW_BYTES);
+    private static final String SAVE_GUEST = """
+            UPDATE directory.row_usage SET (guest, guest_bytes) = (busiest.actor, busiest.bytes)
+              FROM (SELECT) AS one_row LEFT JOIN (%s) AS busiest (actor, bytes) ON true
+             WHERE space = ? AND (guest, guest_bytes) IS DISTINCT FROM (busiest.actor, busiest.bytes)"""
+            .formatted(BUSIEST_GUEST);
+
     private record Candidate(int space, boolean isPublic, boolean isTight, boolean isUrgent) {
     }
 
@@ -142,6 +156,9 @@ public final class RowCountJob implements Job {
         }
         Optional<Count> count =
                 Sql.first(connection, COUNT, row -> new Count(row.getLong(1), row.getLong(2)), space, space);
+        if (!candidate.isPublic()) {  // after the long count, because it locks the row that writers report to
+            Sql.run(connection, SAVE_GUEST, space, now.minus(ChangeTable.MIN_PRIVATE_RETENTION), space, space);
+        }
         if (count.isPresent()) {
             Sql.run(connection, SAVE, count.get().bytes(), count.get().added(), space, count.get().bytes());
         }

@@ -5,6 +5,7 @@ import apidrive.directory.right.Caller;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -19,7 +20,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * use a reserve, and stop at twice the limit.
  *
  * <p>The owner cannot delete the log. So links, recipients and limited credentials stop before the limit: otherwise
- * they could fill the log, and keep the owner from writing for 30 days.
+ * they could fill the log, and keep the owner from writing for 30 days. For the same reason, the link or recipient
+ * with the most changes stops at a third of the limit, and leaves room for the others.
  */
 final class RowLimit {
     private static final long STEP_BYTES = 64 * 1024;
@@ -28,7 +30,13 @@ final class RowLimit {
 
     private static final class Meter {
         private final AtomicLong unreported = new AtomicLong();
-        private volatile boolean hasRoom;  // for every caller, as of the last report
+        private volatile Optional<RowUsage> reported = Optional.empty();
+
+        /** Whether the last report left room for this caller, whether or not it is the owner. */
+        boolean hasRoom(Caller caller) {
+            return reported.filter(usage -> !usage.hasReached(RowUsage.OTHERS_ADD) && !usage.stops(caller))
+                    .isPresent();
+        }
     }
 
     private final Map<String, Meter> meters = new ConcurrentHashMap<>();
@@ -40,13 +48,13 @@ final class RowLimit {
             return;
         }
         Meter meter = meters.computeIfAbsent(space, name -> new Meter());
-        boolean hasRoom = meter.hasRoom;
+        boolean hasRoom = meter.hasRoom(change.caller());
         long earlier = meter.unreported.getAndUpdate(sum -> hasRoom && sum + bytes < STEP_BYTES ? sum + bytes : 0);
         if (hasRoom && earlier + bytes < STEP_BYTES) {
             return;
         }
         RowUsage after = RowUsage.add(change.connection(), space, earlier + bytes);
-        meter.hasRoom = !after.hasReached(RowUsage.OTHERS_ADD);
+        meter.reported = Optional.of(after);
         try {
             // A small change may cross the limit. Otherwise a space would never be full, and refuse no upload early.
             require(change, space, action, after.plus(-Math.min(bytes, STEP_BYTES)));
@@ -59,7 +67,7 @@ final class RowLimit {
     /** Refuses an upload before its bytes arrive. Runs no statement unless the space was nearly full. */
     void requireRoom(Connection connection, String space, Caller caller) throws SQLException {
         Meter meter = meters.get(space);
-        if (meter != null && !meter.hasRoom) {
+        if (meter != null && !meter.hasRoom(caller)) {
             RowUsage.find(connection, space).plus(meter.unreported.get())
                     .requireOwnerFrom(RowUsage.OTHERS_ADD, connection, space, caller);
         }

@@ -5,6 +5,7 @@ import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Optional;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Sql;
@@ -13,8 +14,10 @@ import apidrive.directory.right.Caller;
 /**
  * The bytes that the rows of a space take in the directory, and their limit. {@code bytes} is an estimate: the last
  * count of {@link RowCountJob}, plus the rows that nodes have reported since. Deletions lower it at the next count.
+ *
+ * @param stoppedGuest name of a link or recipient whose changes of the last 30 days take over a third of the limit
  */
-public record RowUsage(long bytes, long limit) {
+public record RowUsage(long bytes, long limit, Optional<String> stoppedGuest) {
 
     /** The cost of a row without its texts: about what its other columns and its index entries take on disk. */
     public static final int ROW_BYTES = 256;
@@ -23,23 +26,28 @@ public record RowUsage(long bytes, long limit) {
     /** The part of the limit of a private space up to which callers other than its owner may add rows. */
     static final double OTHERS_ADD = 0.9;
     /** The columns that {@link #of} reads, for a query on {@code directory.space LEFT JOIN directory.row_usage}. */
-    public static final String COLUMNS = "COALESCE(counted + added, 0) AS row_bytes, row_limit";
+    public static final String COLUMNS = """
+            COALESCE(counted + added, 0) AS row_bytes, row_limit,
+            CASE WHEN guest_bytes > row_limit / 3 THEN guest END AS stopped_guest""";
 
     private static final String FIND = """
             SELECT %s FROM directory.space LEFT JOIN directory.row_usage USING (space) WHERE name = ?"""
             .formatted(COLUMNS);
     private static final String ADD = """
-            INSERT INTO directory.row_usage AS old (space, added) SELECT space, ? FROM directory.space WHERE name = ?
-                ON CONFLICT (space) DO UPDATE SET added = old.added + excluded.added
-            RETURNING counted + added AS row_bytes,
-                      (SELECT row_limit FROM directory.space WHERE space.space = old.space)""";
+            WITH reported AS (
+                INSERT INTO directory.row_usage AS old (space, added)
+                SELECT space, ? FROM directory.space WHERE name = ?
+                    ON CONFLICT (space) DO UPDATE SET added = old.added + excluded.added
+                RETURNING *)
+            SELECT %s FROM reported JOIN directory.space USING (space)""".formatted(COLUMNS);
     private static final String OWNED = """
             SELECT FROM directory.space WHERE name = ? AND (account IS NULL OR 'account ' || account = ANY (?))""";
     private static final String TOO_MANY = "the space has too many files, folders, versions and shares, or too many "
             + "changes in the last 30 days; ";
 
     public static RowUsage of(ResultSet row) throws SQLException {
-        return new RowUsage(row.getLong("row_bytes"), row.getLong("row_limit"));
+        return new RowUsage(row.getLong("row_bytes"), row.getLong("row_limit"),
+                Optional.ofNullable(row.getString("stopped_guest")));
     }
 
     static RowUsage find(Connection connection, String space) throws SQLException {
@@ -58,11 +66,15 @@ public record RowUsage(long bytes, long limit) {
     }
 
     RowUsage plus(long added) {
-        return new RowUsage(bytes + added, limit);
+        return new RowUsage(bytes + added, limit, stoppedGuest);
     }
 
     boolean isFull() {
         return bytes >= limit;
+    }
+
+    boolean stops(Caller caller) {
+        return !caller.isAdministrator() && stoppedGuest.equals(Optional.of(caller.name()));
     }
 
     boolean hasReached(double partOfLimit) {
@@ -71,9 +83,14 @@ public record RowUsage(long bytes, long limit) {
 
     /**
      * Throws QUOTA_EXCEEDED if a private space has reached this part of its limit, unless the caller is its owner, a
-     * member of its group or an administrator. A limited credential is none of these.
+     * member of its group or an administrator. A limited credential is none of these. Always throws for the
+     * {@link #stoppedGuest}.
      */
     void requireOwnerFrom(double partOfLimit, Connection connection, String space, Caller caller) throws SQLException {
+        if (stops(caller)) {
+            throw QUOTA_EXCEEDED.because("this link or share has made too many changes in the last 30 days; ask the "
+                    + "owner for a new link, or an administrator for a larger quota");
+        }
         if (hasReached(partOfLimit) && !caller.isAdministrator()
                 && Sql.first(connection, OWNED, row -> true, space, caller.subjects(connection)).isEmpty()) {
             throw QUOTA_EXCEEDED.because(TOO_MANY + "links, shares and limited credentials can write again when its "

@@ -31,13 +31,7 @@ import apidrive.directory.store.Stores;
  */
 public final class Spaces {
     private static final int MAX_SCANS = 2;  // one large space does not hold up the others
-    private static final int LOCK_CLASS = 0x64697265;  // any number that no other advisory lock uses
-    /** Also disables sequential scans in the same round trip, as {@link Database#inTransactionByIndex} does. */
-    private static final String LOCK = """
-            SELECT set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true),
-                   pg_advisory_xact_lock(?, hashtext(?))""";
-    private static final String LOCK_SHARED = LOCK.replace("xact_lock", "xact_lock_shared");
-    private static final String TRY_LOCK = "SELECT pg_try_advisory_xact_lock_shared(?, hashtext(?))";
+
     private static final String CREATE = """
             WITH created AS (
                 INSERT INTO directory.space (name, account, quota, used)
@@ -116,7 +110,7 @@ public final class Spaces {
                   JOIN directory.entry USING (space, entry) LEFT JOIN trashed USING (space, entry)
                  GROUP BY content, size
                  UNION ALL SELECT size, 4 FROM chosen JOIN directory.part USING (space) WHERE upload IS NOT NULL)
-            SELECT is_group, quota, sums.*, directory.used_outside(account), row_bytes, row_limit
+            SELECT is_group, quota, sums.*, directory.used_outside(account), row_bytes, row_limit, stopped_guest
               FROM chosen, (SELECT sum(size) FILTER (WHERE use = 1), sum(size) FILTER (WHERE use = 2),
                                    sum(size) FILTER (WHERE use = 3), sum(size) FILTER (WHERE use = 4)
                               FROM sizes) AS sums""".formatted(RowUsage.COLUMNS);
@@ -161,7 +155,7 @@ public final class Spaces {
     /** Sets the quota in bytes, or removes it. A space above its quota keeps its files. Throws NOT_FOUND. */
     public void setQuota(String name, Optional<Long> quota, Audit.Actor actor) {
         database.run(connection -> {
-            lock(connection, name, true);
+            SpaceLock.acquire(connection, name, true);
             if (Sql.run(connection, SET_QUOTA, quota.orElse(null), quota.isPresent(), name) == 0) {
                 throw unknown(name);
             }
@@ -211,7 +205,7 @@ public final class Spaces {
 
     /** Deletes a space. Throws FOLDER_NOT_EMPTY if it contains anything, in the trash or outside. */
     public static void delete(Connection connection, String name) throws SQLException {
-        lock(connection, name, true);
+        SpaceLock.acquire(connection, name, true);
         if (Sql.first(connection, ANY_ENTRY, row -> true, name).isPresent()) {
             throw FOLDER_NOT_EMPTY.because("the space '" + name + "' or its trash still contains files or folders; "
                     + "delete them first");
@@ -226,15 +220,6 @@ public final class Spaces {
         return QUOTA_EXCEEDED.because("the file does not fit into the quota, which also counts older versions, the "
                 + "trash, unfinished uploads and public data; delete files, empty the trash, or ask an administrator "
                 + "for more space");
-    }
-
-    static void lock(Connection connection, String name, boolean isExclusive) throws SQLException {
-        Sql.rows(connection, isExclusive ? LOCK : LOCK_SHARED, row -> row, LOCK_CLASS, name);
-    }
-
-    /** Acquires the shared lock, unless the transaction would have to wait for it. */
-    public static boolean tryLock(Connection connection, String name) throws SQLException {
-        return Sql.first(connection, TRY_LOCK, row -> row.getBoolean(1), LOCK_CLASS, name).orElseThrow();
     }
 
     /** Returns how many more bytes the quota allows. Throws QUOTA_EXCEEDED if the space has no room for rows. */

@@ -77,7 +77,7 @@ public final class Trash {
             FolderRows.requireRights(change.connection(), target, change.caller());
         }
         change.moveToTrash(target, change.now().plus(RETENTION));
-        change.log(target.space(), Action.TRASH, path.toString());
+        change.logDeletion(target.space(), Action.TRASH, path);
     }
 
     /**
@@ -114,7 +114,7 @@ public final class Trash {
             if (Sql.run(change.connection(), SET_END, change.now(), id, number, change.now()) == 0) {
                 throw missing(number);  // restored or deleted meanwhile
             }
-            change.log(id, Action.DELETE, item.path().toString());
+            change.logDeletion(id, Action.DELETE, item.path());
         });
     }
 

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
@@ -14,7 +13,7 @@ import apidrive.common.sql.Sql;
 
 /**
  * Purges entries that have been in the trash for 30 days, and folders that a client deleted recursively. One step
- * deletes at most 1,000 files. Once an hour it also deletes old rows from the change log.
+ * deletes at most 1,000 files and folders of one space or owner. Once an hour it also deletes old rows from the log.
  */
 public final class TrashCleanupJob implements Job {
     private static final int BATCH = 1_000;
@@ -23,26 +22,29 @@ public final class TrashCleanupJob implements Job {
     private static final Duration PAUSE = Duration.ofMillis(5);  // between batches, so that clients do not wait
     private static final Duration LOG_INTERVAL = Duration.ofHours(1);
 
+    private static final String TURNS = """
+            SELECT space, name, owner FROM directory.trash JOIN directory.space USING (space)
+             WHERE ends_at <= ? GROUP BY space, name, owner ORDER BY min(ends_at)""";
     private static final String DUE = """
-            SELECT space, name, entry FROM directory.trash JOIN directory.space USING (space)
-             WHERE ends_at <= ? ORDER BY ends_at LIMIT 1 FOR UPDATE OF trash SKIP LOCKED""";
+            SELECT entry FROM directory.trash WHERE ends_at <= ? AND space = ? AND owner IS NOT DISTINCT FROM ?::text
+             ORDER BY ends_at LIMIT ? FOR UPDATE SKIP LOCKED""";
+    /** The order makes the planner use the index on the parent, whatever its statistics say. */
     private static final String CHILDREN = """
-            SELECT entry, version IS NULL FROM directory.entry WHERE space = ? AND parent = ? LIMIT ?""";
-
-    private record Due(int space, String name, long entry) {
-    }
-
-    private record Child(long entry, boolean isFolder) {
-    }
+            SELECT entry FROM unnest(?::bigint[]) AS given (folder),
+                   LATERAL (SELECT entry FROM directory.entry WHERE space = ? AND parent = folder
+                             ORDER BY key LIMIT ?) AS child
+             LIMIT ?""";
 
     private final Database database;
     private final Duration restoreWindow;
+    private final CleanupTurns turns;
     private Instant logCleanedAt = Instant.MIN;
 
     /** {@code restoreWindow} must be the same as for {@link Directory}. */
     public TrashCleanupJob(Database database, Duration restoreWindow) {
         this.database = database;
         this.restoreWindow = restoreWindow;
+        this.turns = new CleanupTurns(database, TURNS, this::deleteBatch);
     }
 
     @Override
@@ -58,48 +60,36 @@ public final class TrashCleanupJob implements Job {
     @Override
     public Duration step(Instant now) {
         if (!now.isBefore(logCleanedAt.plus(LOG_INTERVAL))) {
-            database.run(connection -> {
-                ChangeTable.deleteOld(connection, now);
-            });
-            logCleanedAt = now;
+            logCleanedAt = now;  // first, so that a failure does not hold up the trash
+            database.run(connection -> ChangeTable.deleteOld(connection, now));
         }
-        return database.inTransactionByIndex(connection -> deleteBatch(connection, now)) ? PAUSE : IDLE;
+        return turns.runNext(now) ? PAUSE : IDLE;
     }
 
-    /** Returns false if nothing is due. */
-    private boolean deleteBatch(Connection connection, Instant now) throws SQLException {
-        Optional<Due> due = Sql.first(connection, DUE,
-                row -> new Due(row.getInt(1), row.getString(2), row.getLong(3)), now);
-        // Waiting for the lock could deadlock with a restore.
-        if (due.isPresent() && Spaces.tryLock(connection, due.get().name())) {
-            long freed = deleteBatch(connection, due.get().space(), due.get().entry(), now.plus(restoreWindow));
-            Spaces.addUsed(connection, due.get().name(), -freed);
+    private long deleteBatch(Connection connection, CleanupTurns.Turn turn, Instant now) throws SQLException {
+        int space = turn.space();
+        List<Long> entries = deepest(connection, space,
+                Sql.rows(connection, DUE, row -> row.getLong(1), now, space, turn.owner(), BATCH));
+        Instant releaseAt = now.plus(restoreWindow);
+        FileRows.Deleted older = FileRows.deleteOlder(connection, space, entries, OLDER_VERSIONS, releaseAt);
+        if (older.rows() >= OLDER_VERSIONS) {
+            return older.bytes();
         }
-        return due.isPresent();
+        long freed = older.bytes() + FileRows.deleteAll(connection, space, entries, releaseAt).bytes();
+        EntryRows.delete(connection, space, entries);
+        return freed;
     }
 
-    /** Deletes files in the first leaf folder, and the folder itself once it is empty; returns the bytes freed. */
-    private static long deleteBatch(Connection connection, int space, long top, Instant releaseAt)
-            throws SQLException {
-        long entry = top;
-        while (true) {
-            List<Child> children = Sql.rows(connection, CHILDREN, row -> new Child(row.getLong(1), row.getBoolean(2)),
-                    space, entry, BATCH);
-            Optional<Child> folder = children.stream().filter(Child::isFolder).findFirst();
-            if (folder.isEmpty()) {
-                List<Long> deleted = new ArrayList<>(children.stream().map(Child::entry).toList());
-                if (children.size() < BATCH) {
-                    deleted.add(entry);
-                }
-                FileRows.Deleted older = FileRows.deleteOlder(connection, space, deleted, OLDER_VERSIONS, releaseAt);
-                if (older.versions() == OLDER_VERSIONS) {
-                    return older.bytes();
-                }
-                long freed = older.bytes() + FileRows.deleteAll(connection, space, deleted, releaseAt);
-                EntryRows.delete(connection, space, deleted);
-                return freed;
-            }
-            entry = folder.get().entry();
+    /** Returns a batch of these entries and of those below them. With each folder, it has everything in it. */
+    private static List<Long> deepest(Connection connection, int space, List<Long> items) throws SQLException {
+        List<Long> found = new ArrayList<>();
+        List<Long> level = items;
+        while (!level.isEmpty()) {
+            found.addAll(level);
+            level = Sql.rows(connection, CHILDREN, row -> row.getLong(1),
+                    connection.createArrayOf("bigint", level.toArray()), space, BATCH, BATCH);
         }
+        // A level that was cut off fills the batch, so no folder above it is included.
+        return found.subList(Math.max(0, found.size() - BATCH), found.size());
     }
 }

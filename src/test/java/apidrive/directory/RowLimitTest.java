@@ -285,6 +285,36 @@ class RowLimitTest {
     }
 
     @Test
+    void one_link_that_floods_the_log_leaves_room_for_the_others() {
+        Caller flooder = guest(Right.values());
+        Caller other = Caller.ofSubject("link other", "127.0.0.1/32", "everybody");
+        database.execute("""
+                INSERT INTO directory.change (space, at, actor, client, action, path)
+                SELECT space, at, name, client, 'move', repeat('x', 8000)
+                  FROM (SELECT * FROM directory.change LIMIT 1) AS any_row,
+                       (VALUES ('guest', 700), ('ada', 701)) AS actors (name, rows), generate_series(1, rows)""");
+        count();
+        report();
+
+        assertRefused(() -> directory.createFolder(path("bucket/a/"), flooder));
+        assertRefused(() -> directory.requirePut(path("bucket/b"), flooder, Precondition.NONE));
+        directory.createFolder(path("bucket/c/"), other);
+        put("bucket/d");
+        spaces.setQuota("ada", Optional.of(2 * LIMIT), ADMIN);
+        directory.createFolder(path("bucket/a/"), flooder);
+    }
+
+    @Test
+    void ending_a_share_logs_no_long_path() {
+        Shares shares = new Shares(directory, runner, new MasterKey(new byte[32]));
+        shares.delete(shares.create(new Shares.Grant(put(noise(1_000)), new Rights(Set.of(Right.READ)),
+                Optional.empty()), "everybody", ada).id(), ada);
+
+        assertThat(database.number("SELECT length(path) FROM directory.change WHERE action = 'unshare'"))
+                .isLessThan(400);
+    }
+
+    @Test
     void only_the_owner_may_copy_into_the_last_tenth() {
         Caller guest = guest(Right.values());
         FilePath folder = put("bucket/folder/file").parent();

@@ -3,6 +3,8 @@ package apidrive.common.batch;
 import static apidrive.common.problem.Problem.BUSY;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
@@ -20,6 +22,9 @@ public final class WriteBudget {
     private static final long BURST_BYTES = 64 << 20;  // five copies of a folder with 10,000 files
     private static final long NANOS_PER_BYTE = 1_000;  // 1 MB a second
     private static final Duration MAX_WAIT = Duration.ofSeconds(20);  // clients give up after 30 s
+    private static final Duration FREE_LOCK_TIME = Duration.ofMillis(100);  // of each change
+    private static final Duration MAX_LOCK_TIME = Duration.ofMinutes(1);  // a longer one is a jump of the clock
+    private static final int LOCK_TIME_FACTOR = 4;
     private static final int MAX_OWNERS = 10_000;
     private static final int MAX_WAITERS = 16;  // each holds a thread and its parsed request
 
@@ -35,6 +40,12 @@ public final class WriteBudget {
             fullAt.asMap().compute(owner, (same, before) ->
                     (before == null || before - now < 0 ? now : before) + (bytes - FREE_BYTES) * NANOS_PER_BYTE);
         }
+    }
+
+    /** Counts a time for which all other writers had to wait, so that an owner gets a quarter of the time at most. */
+    public void addLockTime(String owner, Duration held) {
+        Duration counted = Collections.min(List.of(held, MAX_LOCK_TIME)).minus(FREE_LOCK_TIME);
+        add(owner, LOCK_TIME_FACTOR * counted.toNanos() / NANOS_PER_BYTE);
     }
 
     /** Waits until the owner may write again; call it outside a transaction. Throws BUSY. */

@@ -13,6 +13,7 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.Action;
 import apidrive.directory.Change;
 import apidrive.directory.Directory;
+import apidrive.directory.EntryRows;
 import apidrive.directory.FileLookup;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileRows;
@@ -29,8 +30,6 @@ import apidrive.directory.right.Right;
 public final class DeadProperties {
     private static final int MAX_BYTES = 16 * 1024;  // of one entry
 
-    private static final String LOCK_ENTRY = """
-            SELECT entry FROM directory.entry WHERE space = ? AND entry = ? FOR NO KEY UPDATE""";
     private static final String PATCH = """
             INSERT INTO directory.dead_properties AS saved (space, entry, owner, properties)
             VALUES (?, ?, ?, ?::jsonb)
@@ -76,7 +75,7 @@ public final class DeadProperties {
             Connection connection = change.connection();
             Found found = PathLookup.require(connection, path, caller);
             found.require(Right.CHANGE);
-            Sql.run(connection, LOCK_ENTRY, found.space(), found.last());
+            EntryRows.lockForAnnotation(connection, found);
             condition.require(Resources.version(connection, found));
             change.requireUnlocked(found.space(), path);
             Array names = connection.createArrayOf("text", removed.toArray());

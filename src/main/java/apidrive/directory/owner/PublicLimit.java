@@ -8,14 +8,14 @@ import apidrive.directory.Change;
 import apidrive.directory.Directory;
 import apidrive.object.owner.OwnerLimits;
 
-/** Applies the limits of owners to changes of public spaces. A deletion is never refused. */
+/** Applies the limits of owners to changes of public spaces. A final deletion is never refused. */
 public record PublicLimit(OwnerLimits limits) implements Directory.OwnerCheck {
     @Override
     public void on(Change change, Action action) throws SQLException {
         Owner owner = change.caller().owner();
         limits.addLog(change.connection(), owner, change.rows().logBytes());
         if (action == Action.TRASH || action == Action.DELETE || action == Action.PURGE) {
-            limits.update(change.connection(), owner);
+            limits.checkDeletion(change.connection(), owner, action == Action.TRASH);
         } else {
             limits.check(change.connection(), owner, action == Action.WRITE, -1);
         }

@@ -44,6 +44,7 @@ public final class StrangersRemoval {
     private static final String PASS_ON = """
             UPDATE directory.entry SET owner = 'operator' WHERE (space, entry) IN (
                 SELECT space, entry FROM directory.entry WHERE space = ? AND owner BETWEEN ? AND ? LIMIT ?)""";
+    private static final String PASS_ON_TRASH = PASS_ON.replace("directory.entry", "directory.trash");
     private static final String DELETE_OWNED = """
             DELETE FROM directory.%1$s
              WHERE ctid = ANY (ARRAY(SELECT ctid FROM directory.%1$s WHERE owner BETWEEN ? AND ? LIMIT ?))
@@ -94,9 +95,10 @@ public final class StrangersRemoval {
             contents.add(row.getObject(2, UUID.class));
         }, owned);
         if (files.isEmpty()) {
-            return Sql.run(connection, DELETE_FOLDERS, owned) > 0 || Sql.run(connection, PASS_ON, owned) > 0;
+            return Sql.run(connection, DELETE_FOLDERS, owned) > 0 || Sql.run(connection, PASS_ON, owned) > 0
+                    || Sql.run(connection, PASS_ON_TRASH, owned) > 0;
         }
-        change.addBytes(-FileRows.release(connection, space, contents, change.releaseAt()));
+        change.addBytes(-FileRows.release(connection, space, contents, change.releaseAt()).bytes());
         List<Long> withoutVersions = new ArrayList<>();
         for (long file : files) {
             if (!EntryRows.setNewestVersion(connection, space, file)) {

@@ -36,7 +36,7 @@ public final class MultipartRows {
     private static final String RENEW =
             "UPDATE directory.multipart_upload SET ends_at = ? WHERE space = ? AND upload = ? AND ends_at > ?";
     private static final String EXPIRE =
-            "UPDATE directory.multipart_upload SET ends_at = ? WHERE space = ? AND bucket = ?";
+            "UPDATE directory.multipart_upload SET ends_at = ? WHERE space = ? AND bucket = ? AND ends_at > ?";
     private static final String SET_RESULT = """
             UPDATE directory.multipart_upload SET entity_tag = ?, version_id = ?, checksum = ?::jsonb
              WHERE space = ? AND upload = ?""";
@@ -89,7 +89,7 @@ public final class MultipartRows {
 
     /** Ends the uploads of a bucket now; {@link MultipartCleanupJob} then deletes them. */
     static void expire(Change change, int space, String bucket) throws SQLException {
-        Sql.run(change.connection(), EXPIRE, change.now(), space, bucket);
+        Sql.run(change.connection(), EXPIRE, change.now(), space, bucket, change.now());
     }
 
     static void setResult(Connection connection, Multipart upload, Multipart.Result result) throws SQLException {

@@ -143,6 +143,7 @@ public final class Multiparts {
                 PendingReleases.schedule(connection, List.of(list.content()), change.now());
                 return upload.result();
             }
+            change.rows().addRewrittenRows(stored.size());
             change.addContent(upload.space(), list);
             PartRows.moveToContent(change, upload, chosen.parts(), list.content());
             KeyVersion written =

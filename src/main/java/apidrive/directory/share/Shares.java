@@ -22,6 +22,7 @@ import apidrive.directory.Action;
 import apidrive.directory.Change;
 import apidrive.directory.ChangeTable;
 import apidrive.directory.Directory;
+import apidrive.directory.EntryRows;
 import apidrive.directory.FilePath;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
@@ -52,9 +53,6 @@ public final class Shares {
     private static final String LOCK_CREATOR = """
             SELECT is_administrator AND NOT is_disabled FROM directory.account WHERE account = ? FOR SHARE""";
     private static final String OWNER = "SELECT account FROM directory.space WHERE name = ? AND account IS NOT NULL";
-    /** Concurrent shares of an entry run one at a time, so that each finds the one that it replaces. */
-    private static final String LOCK_ENTRY =
-            "SELECT FROM directory.entry WHERE space = ? AND entry = ? FOR NO KEY UPDATE";
     private static final String DELETE_RIGHT = """
             DELETE FROM directory.right WHERE space = ? AND entry = ? AND subject = ?""";
     private static final String INSERT = """
@@ -191,7 +189,8 @@ public final class Shares {
                 throw NOT_FOUND.because("you have no share " + id);
             }
             for (int space : Sql.rows(connection, DELETE_ONE, row -> row.getInt(1), id)) {
-                ChangeTable.add(connection, space, caller, directory.now(), "unshare", describe(share.get()));
+                ChangeTable.add(connection, space, caller, directory.now(), "unshare",
+                        ChangeTable.abbreviate(share.get().path()) + describe(share.get()));
             }
             return null;
         });
@@ -246,8 +245,7 @@ public final class Shares {
                     + "already; share a folder instead, or end some shares");
         }
         UUID id = UUID.randomUUID();
-        Sql.first(connection, LOCK_ENTRY, row -> true, found.space(), found.last())
-                .orElseThrow(() -> PathLookup.notFound(grant.path()));
+        EntryRows.lockForAnnotation(connection, found);  // so that each share finds the one that it replaces
         Sql.run(connection, DELETE_RIGHT, found.space(), found.last(), subject);
         Sql.run(connection, INSERT, found.space(), found.last(), subject, rights.has(Right.SEE),
                 rights.has(Right.READ), rights.has(Right.ADD), rights.has(Right.CHANGE), rights.has(Right.DELETE),
@@ -259,7 +257,7 @@ public final class Shares {
                 caller.actor());
         Share share = Sql.first(connection, BY_ID, Share::of, id).orElseThrow();
         change.rows().add(2, link.map(Share.Link::encryptedSecret).orElse(""));
-        change.log(found.space(), Action.SHARE, describe(share));
+        change.log(found.space(), Action.SHARE, share.path() + describe(share));
         return share;
     }
 
@@ -281,7 +279,7 @@ public final class Shares {
     }
 
     private static String describe(Share share) {
-        return share.path() + " → " + share.kind() + " " + share.with().orElse(share.id().toString()) + " "
+        return " → " + share.kind() + " " + share.with().orElse(share.id().toString()) + " "
                 + share.rights().texts();
     }
 }

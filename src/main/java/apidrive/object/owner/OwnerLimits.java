@@ -26,6 +26,7 @@ import apidrive.common.wire.ChunkId;
 public final class OwnerLimits {
     /** The bytes that one owner's rows may take in the directory: a quarter of what a public space may have. */
     private static final long MAX_ROW_BYTES = 250_000_000;
+    private static final long MAX_ROW_BYTES_WITH_TRASH = MAX_ROW_BYTES * 3 / 2;
     /** Beyond the quota, so that small uploads get the exact answer of their commit. */
     private static final long RUNNING_TOLERANCE = 16 << 20;
 
@@ -157,11 +158,20 @@ public final class OwnerLimits {
         balances.remember(owner, balance);
     }
 
-    /** Notes what a transaction has deleted, so that the owner can store chunks again at once. */
-    public void update(Connection connection, Owner owner) throws SQLException {
-        if (!isExempt(owner)) {
-            balances.remember(owner, OwnerUsage.balance(connection, owner));
+    /**
+     * Notes what a transaction has deleted, so that the owner can store chunks again at once. Refuses only a move to
+     * the trash, which adds rows and frees none, of an owner whose rows are far above their limit.
+     */
+    public void checkDeletion(Connection connection, Owner owner, boolean isToTrash) throws SQLException {
+        if (isExempt(owner)) {
+            return;
         }
+        OwnerUsage.Balance balance = OwnerUsage.balance(connection, owner);
+        if (isToTrash && balance.rowBytes() > MAX_ROW_BYTES_WITH_TRASH) {
+            throw QUOTA_EXCEEDED.because("you have too many public files and folders in the trash; empty the trash, "
+                    + "or delete without it");
+        }
+        balances.remember(owner, balance);
     }
 
     /** Counts the bytes that a transaction adds to the log of a public space. */

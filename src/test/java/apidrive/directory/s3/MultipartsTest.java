@@ -205,6 +205,34 @@ class MultipartsTest {
     }
 
     @Test
+    void deleting_a_bucket_again_rewrites_no_expired_upload() {
+        start();
+        Buckets buckets = new Buckets(directory, runner);
+        buckets.delete("ada", "bucket", CALLER);
+        List<String> written = database.texts("SELECT xmin::text FROM directory.multipart_upload");
+
+        buckets.create("ada", "bucket", CALLER);
+        buckets.delete("ada", "bucket", CALLER);
+
+        assertThat(database.texts("SELECT xmin::text FROM directory.multipart_upload")).isEqualTo(written);
+    }
+
+    @Test
+    void spaces_take_turns_when_their_uploads_expire() {
+        Stream.generate(this::start).limit(4).toList();
+        database.execute("""
+                UPDATE directory.multipart_upload SET ends_at = ends_at + interval '1 s',
+                       space = (SELECT space FROM directory.space WHERE name = 'sos')
+                 WHERE upload = '%s'""".formatted(start().id()));
+
+        cleanup.step(TOMORROW.plusSeconds(1));
+        cleanup.step(TOMORROW.plusSeconds(1));
+
+        assertThat(database.texts("SELECT name FROM directory.multipart_upload JOIN directory.space USING (space)"))
+                .containsExactly("ada", "ada", "ada");
+    }
+
+    @Test
     void deleting_the_space_releases_its_unfinished_uploads() {
         Multipart.Part part = put(start(), 1, 10);
         delete(KEY.path().parent());

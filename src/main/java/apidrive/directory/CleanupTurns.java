@@ -1,0 +1,62 @@
+package apidrive.directory;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.common.sql.SqlFailure;
+
+/**
+ * Lets spaces take turns in a job that deletes expired rows; in a public space, each owner gets a turn. So neither a
+ * large deletion, nor a locked space, nor a batch that always fails holds up the others. For one thread.
+ */
+public final class CleanupTurns {
+    /** A space, and in a public space the id of an owner. Otherwise {@code owner} is null. */
+    public record Turn(int space, String name, String owner) {
+    }
+
+    /** Deletes a limited number of rows in a locked space; returns the bytes that this frees in its quota. */
+    @FunctionalInterface
+    public interface Batch {
+        long delete(Connection connection, Turn turn, Instant now) throws SQLException;
+    }
+
+    private final Database database;
+    private final String due;
+    private final Batch batch;
+    private final Deque<Turn> round = new ArrayDeque<>();
+
+    /** {@code due} is a query with the time as its parameter, and a row for each {@link Turn} that has work. */
+    public CleanupTurns(Database database, String due, Batch batch) {
+        this.database = database;
+        this.due = due;
+        this.batch = batch;
+    }
+
+    /** Runs the next turn in one transaction; returns false if nothing is due. */
+    public boolean runNext(Instant now) {
+        if (round.isEmpty()) {
+            round.addAll(database.inTransactionByIndex(connection -> Sql.rows(connection, due,
+                    row -> new Turn(row.getInt(1), row.getString(2), row.getString(3)), now)));
+        }
+        if (round.isEmpty()) {
+            return false;
+        }
+        Turn turn = round.remove();
+        try {
+            database.run(connection -> {
+                SpaceLock.acquireSoon(connection, turn.name());
+                Spaces.addUsed(connection, turn.name(), -batch.delete(connection, turn, now));
+            });
+        } catch (SqlFailure e) {
+            if (!e.is(SqlFailure.LOCK_NOT_AVAILABLE)) {
+                throw e;
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,52 @@
+package apidrive.directory;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+
+/**
+ * The advisory lock of a space, which lasts until the transaction ends. Waiters get it in the order of arrival. Each
+ * method also disables sequential scans in the same round trip, as {@link Database#inTransactionByIndex} does.
+ */
+final class SpaceLock {
+    private static final int SPACE_CLASS = 0x64697265;  // any numbers that no other advisory lock uses
+    private static final int ADDRESS_CLASS = 0x61646472;
+
+    private static final String SELECT =
+            "SELECT set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true), ";
+    private static final String EXCLUSIVE = "pg_advisory_xact_lock(?, hashtext(?))";
+    private static final String SHARED = "pg_advisory_xact_lock_shared(?, hashtext(?))";
+    private static final String SHARED_SOON =
+            "set_config('lock_timeout', '100ms', true), " + SHARED + ", set_config('lock_timeout', '60s', true)";
+
+    private SpaceLock() {
+    }
+
+    static void acquire(Connection connection, String space, boolean isExclusive) throws SQLException {
+        Sql.rows(connection, SELECT + (isExclusive ? EXCLUSIVE : SHARED), row -> row, SPACE_CLASS, space);
+    }
+
+    /**
+     * Acquires the lock that an action needs. The exclusive changes and folder copies of one address first wait for
+     * each other. So another writer waits for one of them, and not for all that the address has sent.
+     */
+    static void acquire(Connection connection, Action action, FilePath path, String address) throws SQLException {
+        boolean isExclusive = action.isExclusive(path);
+        if (isExclusive || action == Action.COPY && path.isFolder()) {
+            Sql.rows(connection, SELECT + EXCLUSIVE + ", " + (isExclusive ? EXCLUSIVE : SHARED), row -> row,
+                    ADDRESS_CLASS, address + " " + path.space(), SPACE_CLASS, path.space());
+        } else {
+            acquire(connection, path.space(), false);
+        }
+    }
+
+    /**
+     * Acquires the shared lock, or fails with the state LOCK_NOT_AVAILABLE after 100 ms. Without any wait, a flood of
+     * refused folder moves, which any client can send for any space, would keep a job from ever getting the lock.
+     */
+    static void acquireSoon(Connection connection, String space) throws SQLException {
+        Sql.rows(connection, SELECT + SHARED_SOON, row -> row, SPACE_CLASS, space);
+    }
+}

@@ -1,0 +1,239 @@
+package apidrive.directory;
+
+import static apidrive.common.problem.Problem.BUSY;
+import static apidrive.common.problem.Problem.FILE_EXISTS;
+import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+
+import apidrive.cluster.replication.SmallNetwork;
+import apidrive.common.batch.FixedClient;
+import apidrive.common.job.Threads;
+import apidrive.common.owner.Strangers;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.SqlFailure;
+import apidrive.common.tree.Label;
+import apidrive.common.tree.ObjectDigests;
+import apidrive.common.tree.StoredObject;
+import apidrive.common.wire.Digest;
+import apidrive.directory.owner.PublicLimit;
+import apidrive.directory.owner.StrangersRemoval;
+import apidrive.directory.right.Caller;
+import apidrive.directory.right.Subjects;
+import apidrive.object.owner.OwnerLimits;
+import apidrive.object.owner.OwnerUsage;
+import apidrive.object.owner.StrangersShare;
+import apidrive.testing.TestDatabase;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Clients share the rows and the lock of a public space, and the job that purges the trash. Runs without a node. */
+class SharedSpaceTest {
+    private static final Caller EVE = stranger(1);
+    private static final Caller BOB = stranger(2);
+    private static final Caller ADMIN =
+            new Caller("test", "127.0.0.1/32", true, Optional.empty(), Optional.empty(), List.of());
+    private static final FixedClient CLIENT = new FixedClient("192.0.2.1/32", "");
+    private static final String LONG = ("€".repeat(330) + "/").repeat(4);
+    private static final String TRASHED = "SELECT path FROM directory.trash";
+    private static final String ENTRIES = "SELECT count(*) FROM directory.entry WHERE parent IS NOT NULL";
+    private static final String ROWS_OF_EVE =
+            "SELECT sum(row_bytes) FROM directory.owner_usage WHERE owner = 'address 192.0.2.1/32'";
+
+    private final TestDatabase database = TestDatabase.migrated();
+    private final Database runner = new Database(database.runner());
+    private volatile Instant now = Instant.parse("2026-01-01T12:00:00Z");
+    private final Directory directory = new Directory(runner, () -> SmallNetwork.SELF, () -> now, Duration.ZERO,
+            () -> { }, new PublicLimit(new OwnerLimits(new StrangersShare(Optional.of(10), () -> true, any -> false,
+                    () -> 1L << 40), null, new OwnerUsage(runner), null, () -> true)));
+    private final Trash trash = new Trash(directory, runner);
+    private final TrashCleanupJob cleanup = new TrashCleanupJob(runner, Duration.ZERO);
+
+    @AfterEach
+    void close() {
+        database.close();
+    }
+
+    @Test
+    void owners_take_turns_and_each_turn_purges_a_thousand_entries() {
+        put(path("big/" + "d/".repeat(50) + "wide/file"), EVE);
+        put(path("kept/file"), EVE);
+        trash.add(put(path("restorable/file"), EVE).parent(), EVE, Precondition.NONE);
+        database.execute("""
+                WITH wide AS (
+                    INSERT INTO directory.entry (space, parent, key, modified_at)
+                    SELECT space, entry, generate_series(1, 1100) || '/', now() FROM directory.entry
+                     WHERE key = 'wide/' RETURNING space, entry)
+                INSERT INTO directory.entry (space, parent, key, modified_at)
+                SELECT space, entry, 'leaf/', now() FROM wide;
+                ANALYZE directory.entry""");
+        delete(path("big/"), ADMIN);
+        delete(put(path("small/file"), BOB).parent(), BOB);
+        long before = database.number(ENTRIES);
+
+        steps(2);
+
+        assertThat(database.texts(TRASHED)).containsOnly("big/", "restorable/");
+        assertThat(database.number(ENTRIES)).isEqualTo(before - 1_000 - 2);
+        steps(3);
+        assertThat(database.number(ENTRIES)).as("what was not deleted").isEqualTo(4);
+        assertThat(database.number("SELECT count(*) FROM directory.content")).isEqualTo(2);
+        assertThat(database.number("SELECT count(*) FROM directory.pending_release")).isEqualTo(2);
+    }
+
+    @Test
+    void the_purge_skips_a_space_that_is_locked() throws SQLException {
+        delete(put(FilePath.parse("sos", "locked/file"), ADMIN).parent(), ADMIN);
+        delete(put(path("free/file"), BOB).parent(), BOB);
+
+        try (Connection lock = lock("sos")) {
+            steps(2);
+            lock.rollback();
+        }
+
+        assertThat(database.texts(TRASHED)).containsOnly("locked/");
+    }
+
+    @Test
+    void an_item_whose_purge_fails_holds_up_no_other_owner() {
+        delete(put(path("fails/file"), EVE).parent(), EVE);
+        delete(put(path("works/file"), BOB).parent(), BOB);
+        database.execute("ALTER TABLE directory.pending_release ADD CHECK (payer <> 'address 192.0.2.1/32')");
+
+        assertThatThrownBy(() -> cleanup.step(now)).isInstanceOf(SqlFailure.class);
+        cleanup.step(now);
+
+        assertThat(database.texts(TRASHED)).containsOnly("fails/");
+    }
+
+    @Test
+    void a_final_deletion_frees_more_rows_than_it_logs() {
+        directory.createFolder(path(LONG + "a/"), EVE);
+        long before = database.number(ROWS_OF_EVE);
+
+        delete(path(LONG + "a/"), EVE);
+
+        assertThat(database.number(ROWS_OF_EVE)).isLessThan(before);
+        assertThat(database.texts("SELECT path FROM directory.change WHERE action = 'delete'").get(0))
+                .matches("€+…€+/a/");
+    }
+
+    @Test
+    void an_owner_far_above_its_rows_can_delete_but_not_trash() {
+        List.of("a", "b", "c").forEach(name -> put(path(LONG + name), EVE));
+        database.execute("INSERT INTO directory.owner_usage VALUES ('address 192.0.2.1/32', current_date, 0, "
+                + (375_000_000 - 6_000 - database.number(ROWS_OF_EVE)) + ", 0, 0)");
+
+        trash.add(path(LONG + "a"), EVE, Precondition.NONE);
+        assertThatThrownBy(() -> trash.add(path(LONG + "b"), EVE, Precondition.NONE)).matches(QUOTA_EXCEEDED::matches);
+
+        delete(path(LONG + "c"), EVE);
+        trash.delete("public", database.number("SELECT entry FROM directory.trash"), EVE);
+        steps(1);
+        trash.add(path(LONG + "b"), EVE, Precondition.NONE);
+    }
+
+    @Test
+    void the_removal_of_an_address_leaves_it_no_row_of_the_trash() {
+        Caller elsewhere = new Caller("test", BOB.client(), false, Optional.empty(), EVE.secret(), List.of());
+        trash.add(put(path("file"), EVE), elsewhere, Precondition.NONE);
+
+        new StrangersRemoval(directory, runner).remove(Strangers.at(BOB.client()), ADMIN);
+
+        assertThat(new OwnerUsage(runner).ofStrangers()).doesNotContainKey(BOB.owner().id());
+        assertThat(database.texts(TRASHED)).containsOnly("file");
+    }
+
+    @Test
+    void a_writer_waits_for_only_one_folder_move_of_an_address() throws SQLException {
+        List<Action> order = new CopyOnWriteArrayList<>();
+        List<Action> actions = List.of(Action.MOVE, Action.COPY, Action.MOVE, Action.WRITE);
+        CompletableFuture<?>[] changes = new CompletableFuture<?>[actions.size()];
+        try (Connection lock = lock("public")) {
+            for (int i = 0; i < changes.length; i++) {
+                Action action = actions.get(i);
+                int waiting = i + 1;
+                changes[i] = CompletableFuture.runAsync(() -> directory.run(action, path("a/"),
+                        action == Action.WRITE ? BOB : EVE, change -> order.add(action)),
+                        task -> Threads.start("change", task));
+                await().until(() -> database.number("""
+                        SELECT count(*) FROM pg_locks JOIN pg_database ON pg_database.oid = database
+                         WHERE datname = current_database() AND NOT granted""") == waiting);
+            }
+            lock.rollback();
+        }
+        CompletableFuture.allOf(changes).join();
+
+        assertThat(order.indexOf(Action.WRITE)).isLessThan(order.lastIndexOf(Action.MOVE));
+    }
+
+    @Test
+    void holding_the_exclusive_lock_for_long_slows_down_only_that_owner() {
+        for (Caller caller : List.of(EVE, ADMIN)) {
+            CLIENT.serve(() -> directory.change(Action.MOVE, path("a/"), caller, change -> now = now.plusSeconds(60)));
+        }
+
+        assertThatThrownBy(() -> CLIENT.serve(() -> put(path("eve"), EVE))).matches(BUSY::matches);
+        CLIENT.serve(() -> put(path("bob"), BOB));
+        CLIENT.serve(() -> put(path("admin"), ADMIN));
+    }
+
+    @Test
+    void the_versions_that_a_change_deletes_count_as_written_rows() {
+        put(path("file"), EVE);
+        database.execute("""
+                INSERT INTO directory.version (space, entry, version, content, media_type, metadata, modified_at)
+                SELECT space, entry, generate_series(2, 100), content, 'a/a', '{}', now() FROM directory.version""");
+
+        assertThatThrownBy(() -> directory.run(Action.DELETE, path("file"), EVE, change -> {
+            Change.Target file = change.target(path("file"));
+            change.delete(file.space(), file.entry());
+            assertThat(change.rows().writtenBytes()).isGreaterThan(100 * 256);
+            throw Change.exists(path("file"));
+        })).matches(FILE_EXISTS::matches);
+    }
+
+    private Connection lock(String space) throws SQLException {
+        Connection connection = database.owner().getConnection();
+        connection.setAutoCommit(false);
+        SpaceLock.acquire(connection, space, true);
+        return connection;
+    }
+
+    private void steps(int count) {
+        IntStream.range(0, count).forEach(i -> cleanup.step(now));
+    }
+
+    private void delete(FilePath path, Caller caller) {
+        directory.delete(path, caller, Precondition.NONE, true);
+        now = now.plusSeconds(1);
+    }
+
+    private FilePath put(FilePath path, Caller caller) {
+        ObjectDigests digests = new ObjectDigests("0".repeat(40), "0".repeat(64), "0".repeat(128));
+        directory.put(path, caller, Precondition.NONE, new VersionDraft(directory.newPin(),
+                new StoredObject(Digest.of(new byte[0]), 0, digests, Label.NONE), Optional.empty(), Map.of()));
+        return path;
+    }
+
+    private static Caller stranger(int number) {
+        return new Caller("test", "192.0.2." + number + "/32", false, Optional.empty(),
+                Optional.of(Subjects.secret("secret " + number)), List.of(Subjects.EVERYBODY));
+    }
+
+    private static FilePath path(String path) {
+        return FilePath.parse("public", path);
+    }
+}
