@@ -19,10 +19,14 @@ public final class OwnerUsage {
     private static final int LOCK_CLASS = 0x6f776e72;  // any number that no other advisory lock uses
 
     private static final String LOCK = "SELECT pg_advisory_xact_lock(?, hashtext(?))";
-    /** xmin finds the rows that the triggers have added in this transaction. */
+    /**
+     * xmin finds the rows that the triggers have added in this transaction. A deleted account has a quota of 0,
+     * because its uploads may still be running.
+     */
     private static final String BALANCE = """
             SELECT COALESCE(sum(cost), 0) + COALESCE((SELECT used FROM directory.space WHERE account = ?::uuid), 0),
-                   (SELECT quota FROM directory.space WHERE account = ?::uuid),
+                   (SELECT CASE count(*) WHEN 0 THEN 0 ELSE min(quota) END FROM directory.space
+                     WHERE account = ?::uuid),
                    (SELECT sum(cost) FROM directory.owner_usage WHERE owner = 'strangers' AND ?),
                    sum(row_bytes), sum(cost) FILTER (WHERE xmin = pg_current_xact_id_if_assigned()::xid) > 0
               FROM directory.owner_usage WHERE owner = ?""";

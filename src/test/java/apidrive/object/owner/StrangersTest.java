@@ -226,6 +226,19 @@ class StrangersTest {
     }
 
     @Test
+    void the_uploads_of_a_deleted_account_store_nothing_more() {
+        TestClient leaver = account("leaver", 1_000_000L).with("Tus-Resumable", "1.0.0");
+        String upload = leaver.post("/api/drive/upload", new byte[0], "Upload-Defer-Length", "1").header("Location");
+        String id = node.directory().texts("SELECT account FROM directory.account WHERE name = 'leaver'").get(0);
+        root.delete("/api/admin/accounts/leaver").is(204);
+
+        eve.call("PATCH", upload, random(1_000), "Tus-Resumable", "1.0.0", "Upload-Offset", "0", "Content-Type",
+                "application/offset+octet-stream").is(507);
+
+        admin.delete("strangers/" + id).is(204);
+    }
+
+    @Test
     void an_upload_of_unknown_length_ends_at_the_limit() {
         InputStream tooLong = new ByteArrayInputStream(random((ADDRESS_SLOTS + 1) * SLOT));
 
