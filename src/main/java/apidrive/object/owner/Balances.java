@@ -12,6 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import apidrive.chunk.postgres.LeaseOwnerTable;
+import apidrive.common.batch.Client;
 import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.SqlFailure;
@@ -62,10 +63,15 @@ final class Balances {
         remember(owner, usage.balance(owner));
     }
 
-    /** Asks the directory about an account, unless it has just answered or is away. Never throws. */
+    /**
+     * Asks the directory about an account, unless it has just answered or is away. Never throws. The first question
+     * does not wait behind the client's other requests: the client could make it fail, and so have no limit.
+     */
     void readIfStale(Owner account) {
         Room known = accounts.getIfPresent(account.id());
-        if (known == null || System.nanoTime() - known.nanos() > FRESH.toNanos()) {
+        if (known == null) {
+            Client.runExempt(() -> ifUp(() -> read(account)));
+        } else if (System.nanoTime() - known.nanos() > FRESH.toNanos()) {
             ifUp(() -> read(account));
         }
     }

@@ -1,5 +1,6 @@
 package apidrive.object.owner;
 
+import apidrive.common.batch.Client;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,10 +44,13 @@ public final class Reservation implements AutoCloseable {
         };
     }
 
-    /** Notes that the directory counts the bytes so far. */
+    /**
+     * Notes that the directory counts the bytes so far. Reads its count first, and not behind the client's other
+     * requests: the client could delay that, and meanwhile use the same room for its other uploads.
+     */
     public void settle() {
+        Client.runExempt(() -> counter.ifPresent(Counter::refresh));
         close();
-        counter.ifPresent(Counter::refresh);
     }
 
     @Override
