@@ -5,5 +5,7 @@
 <Configure class="org.eclipse.jetty.ee10.webapp.WebAppContext">
   <Get name="servletHandler">
     <Set name="decodeAmbiguousURIs">true</Set>
+    <!-- This cache would keep the last 1,024 paths that clients have sent: up to 64 MB. -->
+    <Set name="filterChainsCached">false</Set>
   </Get>
 </Configure>
