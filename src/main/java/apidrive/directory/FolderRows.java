@@ -19,12 +19,18 @@ final class FolderRows {
     /** Maximum entries per folder copy, so that a small request cannot start a long transaction. */
     private static final int MAX_COPIED = 10_000;
 
+    /**
+     * The statistics may not know a space yet. A join would then compare each entry with each other one, so these
+     * statements look up each row by itself, in an order that only the right index has.
+     */
     private static final String BELOW = """
             WITH RECURSIVE below AS (
                 SELECT entry, parent, key, version, is_explicit FROM directory.entry WHERE space = ? AND entry = ?
                  UNION ALL
-                SELECT entry.entry, entry.parent, entry.key, entry.version, entry.is_explicit
-                  FROM below JOIN directory.entry ON entry.space = ? AND entry.parent = below.entry)""";
+                SELECT child.*
+                  FROM below, LATERAL (SELECT entry, parent, key, version, is_explicit FROM directory.entry
+                                        WHERE space = ? AND parent = below.entry ORDER BY key OFFSET 0) AS child
+                 WHERE below.version IS NULL)""";
     private static final String NOT_OWNED = BELOW + """
 
             SELECT count(*) FROM (
@@ -37,7 +43,8 @@ final class FolderRows {
 
             SELECT count(*), count(version), sum(octet_length(key)),
                    sum((SELECT octet_length(media_type) + pg_column_size(headers) + pg_column_size(metadata)
-                          FROM directory.version WHERE (space, entry, version) = (?, counted.entry, counted.version)))
+                          FROM directory.version WHERE space = ? AND entry = counted.entry
+                         ORDER BY version DESC LIMIT 1))
               FROM (SELECT * FROM below LIMIT ?) AS counted""";
     /**
      * Finds an entry below a folder whose path would have too many names (true) or bytes (false). It visits only
@@ -77,7 +84,10 @@ final class FolderRows {
                 INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata,
                                               modified_at, modified_by, owner)
                 SELECT space, number, 1, content, media_type, headers, metadata, now, ?::uuid, given.owner
-                  FROM given JOIN directory.version USING (space) JOIN numbered USING (entry, version))
+                  FROM given, numbered,
+                       LATERAL (SELECT content, media_type, headers, metadata FROM directory.version
+                                 WHERE space = given.space AND entry = numbered.entry AND version <= numbered.version
+                                 ORDER BY version DESC LIMIT 1) AS current)
             INSERT INTO directory.right (space, entry, subject, is_recursive,
                                         may_see, may_read, may_add, may_change, may_delete)
             SELECT space, number, uploader, false, true, true, true, true, true

@@ -23,6 +23,7 @@ import apidrive.common.batch.FixedClient;
 import apidrive.common.job.Threads;
 import apidrive.common.owner.Strangers;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
@@ -203,6 +204,23 @@ class SharedSpaceTest {
             assertThat(change.rows().writtenBytes()).isGreaterThan(100 * 256);
             throw Change.exists(path("file"));
         })).matches(FILE_EXISTS::matches);
+    }
+
+    @Test
+    void copies_on_a_new_drive_read_each_row_only_a_few_times() {
+        put(path("a/file"), EVE);
+        String fetched = """
+                SELECT sum(idx_tup_fetch) FROM pg_stat_xact_all_tables WHERE relname IN ('entry', 'version')""";
+
+        long rows = directory.change(Action.COPY, path("a/"), EVE, change -> {
+            for (int i = 0; i < 9; i++) {
+                Directory.copy(change, path("a/"), Optional.empty(), path("a/" + i + "/"), Precondition.NONE, false);
+            }
+            return Sql.first(change.connection(), fetched, row -> row.getLong(1)).orElseThrow();
+        });
+
+        assertThat(database.number("SELECT count(*) FROM directory.version")).isEqualTo(512);
+        assertThat(rows).isLessThan(30 * database.number(ENTRIES));
     }
 
     private Connection lock(String space) throws SQLException {
