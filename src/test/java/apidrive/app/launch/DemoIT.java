@@ -276,7 +276,7 @@ class DemoIT {
     private static int freePorts(int count) {
         Random random = new Random();
         for (int tries = 0; tries < 100; tries++) {
-            int port = 20_000 + random.nextInt(10_000);
+            int port = 13_000 + random.nextInt(6_990);  // with 10,000 more for directories, none of ops/test/failures
             if (areFree(port, count)) {
                 return port;
             }
