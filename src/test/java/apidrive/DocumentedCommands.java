@@ -2,6 +2,7 @@ package apidrive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import apidrive.app.launch.WarProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -59,6 +60,7 @@ public final class DocumentedCommands {
         ProcessBuilder builder = new ProcessBuilder("bash", "-euo", "pipefail", "-c", String.join("\n", commands))
                 .directory(folder.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().put("no_proxy", "*");
+        builder.environment().put("JDK_JAVA_OPTIONS", WarProcess.QUICK);
         Process process = builder.start();
         process.getOutputStream().close();
         String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -305,15 +305,14 @@ class BackupIT {
     private static void assertExported(String space, Path target) {
         CURRENT.forEach((path, bytes) -> {
             if (path.startsWith(space + "/")) {
-                assertThat(target.resolve(path.substring(space.length() + 1))).hasBinaryContent(bytes);
+                assertThat(target.resolve(path.substring(space.length() + 1))).binaryContent().isEqualTo(bytes);
             }
         });
     }
 
     private static void runDocumented(String commands) throws IOException, InterruptedException {
         DocumentedCommands.run(shared,
-                "apidrive() { java -XX:TieredStopAtLevel=1 -jar " + Path.of("target/apidrive.war").toAbsolutePath()
-                        + " \"$@\"; }",
+                "apidrive() { java -jar " + Path.of("target/apidrive.war").toAbsolutePath() + " \"$@\"; }",
                 commands.replace("/backup/drive", backup.toString()).replace("/var/lib/apidrive", "data")
                         .replace("https://drive.example.org", serverUrl));
     }

@@ -17,13 +17,14 @@ import apidrive.app.postgres.UnpackedPrograms;
 public final class WarProcess implements AutoCloseable {
     /** The argument of {@code java} for a process that hashes much data. */
     public static final String OPTIMIZED = "@src/test/resources/jvm.options";
+    /** The options of {@code java} for a process that ends before the optimizing compiler would pay. */
+    public static final String QUICK = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m "
+            + "-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off";
     private static final Pattern SERVES = Pattern.compile("API Drive serves at (http://[^ ]*)/\\s");
     private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration OUTPUT_TIMEOUT = Duration.ofSeconds(240);  // several nodes start on few cores
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(40);
     private static final long POLL_MILLIS = 20;
-    private static final String QUICK = "-XX:TieredStopAtLevel=1";  // a short-lived process gains nothing from C2
-    private static final String FEW_COLLECTIONS = "-XX:MetaspaceSize=256m";  // loading classes causes none
 
     private final Process process;
     private final Path log;
@@ -44,19 +45,19 @@ public final class WarProcess implements AutoCloseable {
     /** Starts {@code serve} for uploads of hundreds of MiB. Fast digests need the optimizing compiler. */
     public static WarProcess startOptimized(Path log, String... options) throws IOException {
         copyPrograms(List.of(options));
-        return start(List.of(), List.of(OPTIMIZED), log,
+        return start(List.of(), OPTIMIZED, log,
                 Path.of(System.getProperty("apidrive-test.war")), serve(options));
     }
 
     /** Starts {@code serve} with a heap such as {@code 128m}. As in production, the process ends if that is full. */
     public static WarProcess startWithHeap(String heap, Path log, String... options) throws IOException {
-        return start(List.of(), List.of(QUICK, "-Xmx" + heap, "-XX:+ExitOnOutOfMemoryError"), log,
+        return start(List.of(), QUICK + " -Xmx" + heap + " -XX:+ExitOnOutOfMemoryError", log,
                 Path.of(System.getProperty("apidrive-test.war")), serve(options));
     }
 
     /** Starts any command, and prepares nothing for it; the first argument is its name. */
     public static WarProcess command(Path log, String... arguments) throws IOException {
-        return start(List.of(), List.of(QUICK), log,
+        return start(List.of(), QUICK, log,
                 Path.of(System.getProperty("apidrive-test.war")), List.of(arguments));
     }
 
@@ -65,7 +66,7 @@ public final class WarProcess implements AutoCloseable {
         if (wrapper.isEmpty()) {  // after a change of the user, the copy would have the wrong owner
             copyPrograms(List.of(options));
         }
-        return start(wrapper, List.of(QUICK), log, war, serve(options));
+        return start(wrapper, QUICK, log, war, serve(options));
     }
 
     private static void copyPrograms(List<String> options) throws IOException {
@@ -80,19 +81,19 @@ public final class WarProcess implements AutoCloseable {
         return arguments;
     }
 
-    private static WarProcess start(List<String> wrapper, List<String> javaOptions, Path log, Path war,
+    private static WarProcess start(List<String> wrapper, String javaOptions, Path log, Path war,
             List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>(wrapper);
         command.addAll(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
-                "-XX:+UseSerialGC", FEW_COLLECTIONS, "-Djava.io.tmpdir=" + log.toAbsolutePath().getParent()));
-        command.addAll(javaOptions);
+                "-Djava.io.tmpdir=" + log.toAbsolutePath().getParent()));
+        command.addAll(List.of(javaOptions.split(" ")));
         command.addAll(List.of("-jar", war.toString()));
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(Files.writeString(log, "").toFile()));
         builder.environment().keySet().removeIf(key -> key.startsWith("APIDRIVE_"));
         if (arguments.get(0).equals("demo")) {
-            builder.environment().put("JDK_JAVA_OPTIONS", QUICK + " " + FEW_COLLECTIONS);  // for its nodes
+            builder.environment().put("JDK_JAVA_OPTIONS", QUICK);  // for its nodes
         }
         return new WarProcess(builder.start(), log);
     }
