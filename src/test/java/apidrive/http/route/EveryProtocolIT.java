@@ -19,6 +19,7 @@ import apidrive.common.tree.TreeBuilder;
 import apidrive.common.tree.TreeShape;
 import apidrive.common.wire.Chunk;
 import apidrive.testing.Reply;
+import apidrive.testing.Rounds;
 import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 /** A file stored through one protocol and node can be read through all others. */
 class EveryProtocolIT {
     private static final int NODES = 5;
+    private static final int FILES_PER_ROUTE = Rounds.of(2, NODES);  // both sizes; the nodes take turns
     private static final String TUS = "Tus-Resumable";
 
     private enum UploadRoute {
@@ -54,8 +56,8 @@ class EveryProtocolIT {
                 Map.of("gossip-period", "PT0.2S", "allow-private-peers", "true"))) {
             List<Stored> files = new ArrayList<>();
             for (UploadRoute route : UploadRoute.values()) {
-                for (int node = 0; node < NODES; node++) {
-                    files.add(store(route, TestClient.of(network.node(node)), files.size()));
+                for (int file = 0; file < FILES_PER_ROUTE; file++) {
+                    files.add(store(route, TestClient.of(network.node(files.size() % NODES)), files.size()));
                 }
             }
             assertFound(network, files, 0, 1, 2, 3, 4);
