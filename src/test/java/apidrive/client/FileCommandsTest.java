@@ -171,7 +171,7 @@ class FileCommandsTest {
                     "GET files/public/film");
         }
         assertThat(folder.toFile().list()).containsExactly("film");
-        assertThat(folder.resolve("film")).hasBinaryContent(data);
+        assertThat(folder.resolve("film")).binaryContent().isEqualTo(data);
     }
 
     @Test

@@ -70,7 +70,7 @@ class GetCommandTest {
         Cli.Run run = get("--json");
 
         assertThat(run.code()).isZero();
-        assertThat(target).hasBinaryContent(DATA);
+        assertThat(target).binaryContent().isEqualTo(DATA);
         assertThat(servers).allSatisfy(server -> assertThat(server.retrieved).isNotEmpty());
         assertThat(run.file().number("ChunksFetched")).hasValue(CHUNKS);
         assertThat(folder).isDirectoryNotContaining("glob:**.part*");
@@ -81,7 +81,7 @@ class GetCommandTest {
         Path into = Files.createDirectory(folder.resolve("into"));
 
         assertThat(Cli.run("get", manifest, "--out", into).code()).isZero();
-        assertThat(into.resolve("film.bin")).hasBinaryContent(DATA);
+        assertThat(into.resolve("film.bin")).binaryContent().isEqualTo(DATA);
     }
 
     @Test
@@ -109,7 +109,7 @@ class GetCommandTest {
         Path into = folder.resolve("into");
 
         assertThat(Cli.run("get", manifest, "--out", into).code()).isZero();
-        assertThat(into.resolve("one.bin")).hasBinaryContent(DATA);
+        assertThat(into.resolve("one.bin")).binaryContent().isEqualTo(DATA);
         assertThat(into.resolve("two.bin")).isEmptyFile();
     }
 
@@ -127,7 +127,7 @@ class GetCommandTest {
         Files.writeString(manifest, "{\"x\":[" + entries + "]}");
 
         assertThat(get().code()).isZero();
-        assertThat(target).hasBinaryContent(expected);
+        assertThat(target).binaryContent().isEqualTo(expected);
         assertThat(folder).isDirectoryNotContaining("glob:**.part*");
     }
 
@@ -143,7 +143,7 @@ class GetCommandTest {
         });
 
         assertThat(get().code()).isZero();
-        assertThat(target).hasBinaryContent(DATA);
+        assertThat(target).binaryContent().isEqualTo(DATA);
     }
 
     @Test
@@ -159,7 +159,7 @@ class GetCommandTest {
         servers.forEach(server -> server.retrieved.clear());
 
         assertThat(get().code()).isZero();
-        assertThat(target).hasBinaryContent(DATA);
+        assertThat(target).binaryContent().isEqualTo(DATA);
         assertThat(servers).allSatisfy(server -> assertThat(server.retrieved).isSubsetOf(broken));
         assertThat(servers.get(2).retrieved).contains(broken);
     }
@@ -182,7 +182,7 @@ class GetCommandTest {
         servers.get(1).asOriginal().chunks.clear();
 
         assertThat(get().code()).isZero();
-        assertThat(target).hasBinaryContent(DATA);
+        assertThat(target).binaryContent().isEqualTo(DATA);
     }
 
     @Test
@@ -225,7 +225,7 @@ class GetCommandTest {
         });
 
         assertThat(get().code()).isZero();
-        assertThat(target).hasBinaryContent(DATA);
+        assertThat(target).binaryContent().isEqualTo(DATA);
         assertThat(servers.get(0).requests).isNotEmpty();
         await().untilAsserted(() -> assertThat(aborted.get()).isPositive());
         over.countDown();
@@ -241,7 +241,7 @@ class GetCommandTest {
 
         assertThat(get("--timeout", 1).code()).isZero();
         over.countDown();
-        assertThat(target).hasBinaryContent(DATA);
+        assertThat(target).binaryContent().isEqualTo(DATA);
     }
 
     @Test
@@ -250,7 +250,7 @@ class GetCommandTest {
         servers.get(1).close();
 
         assertThat(get().code()).isZero();
-        assertThat(target).hasBinaryContent(DATA);
+        assertThat(target).binaryContent().isEqualTo(DATA);
     }
 
     @Test
@@ -272,7 +272,7 @@ class GetCommandTest {
         Files.writeString(manifest, entry.replace("MORE", ",\"URL2\":\"" + servers.get(0).retrieveUrl() + "\""));
 
         assertThat(get().code()).isZero();
-        assertThat(target).hasBinaryContent(new byte[] {1});
+        assertThat(target).binaryContent().isEqualTo(new byte[] {1});
     }
 
     @Test
@@ -298,7 +298,7 @@ class GetCommandTest {
         Cli.Run run = get();
         assertThat(run.code()).isZero();
         assertThat(run.err()).contains("is busy (status 503");
-        assertThat(target).hasBinaryContent(DATA);
+        assertThat(target).binaryContent().isEqualTo(DATA);
     }
 
     @Test
@@ -321,7 +321,7 @@ class GetCommandTest {
 
         Cli.Run run = get("--json");
         assertThat(run.code()).isZero();
-        assertThat(target).hasBinaryContent(DATA);
+        assertThat(target).binaryContent().isEqualTo(DATA);
         assertThat(run.file().number("ChunksFetched")).hasValue(CHUNKS / 2);
         List<ChunkId> again = new ArrayList<>();
         servers.forEach(server -> again.addAll(server.retrieved));
@@ -341,7 +341,7 @@ class GetCommandTest {
         Cli.Run run = get("--json");
         assertThat(run.code()).isZero();
         assertThat(run.file().number("ChunksFetched")).hasValue(2);
-        assertThat(target).hasBinaryContent(DATA);
+        assertThat(target).binaryContent().isEqualTo(DATA);
     }
 
     @Test
@@ -354,7 +354,7 @@ class GetCommandTest {
                 + "\"}]}");
 
         assertThat(get().code()).isZero();
-        assertThat(target).hasBinaryContent(new byte[] {1, 2});
+        assertThat(target).binaryContent().isEqualTo(new byte[] {1, 2});
     }
 
     @Test
@@ -375,7 +375,7 @@ class GetCommandTest {
         assertThat(target).hasContent("mine");
         assertThat(servers).allSatisfy(server -> assertThat(server.requests).isEmpty());
         assertThat(get("--force").code()).isZero();
-        assertThat(target).hasBinaryContent(DATA);
+        assertThat(target).binaryContent().isEqualTo(DATA);
     }
 
     @Test
@@ -429,7 +429,7 @@ class GetCommandTest {
         Cli.Run run = get("--json");
 
         assertThat(run.code()).as(run.err()).isZero();
-        assertThat(target).hasBinaryContent(DATA);
+        assertThat(target).binaryContent().isEqualTo(DATA);
         assertThat(run.err()).doesNotContain("is busy");
     }
 
@@ -449,7 +449,7 @@ class GetCommandTest {
 
         comeback.join();
         assertThat(run.code()).as(run.err()).isZero();
-        assertThat(target).hasBinaryContent(DATA);
+        assertThat(target).binaryContent().isEqualTo(DATA);
         assertThat(run.err().lines().filter(line -> line.contains("temporarily unavailable"))).singleElement()
                 .asString().contains(
                 "chunk 3", servers.get(0).url() + ": status 503, a replica is unreachable",

@@ -52,10 +52,10 @@ class ObjectCommandsTest {
         assertThat(put.file().text("Link")).contains(node.uri("/view/#" + root).toString());
         assertThat(folder.toFile().list()).containsExactly("naïve film.bin");
         assertThat(Cli.run("get", root, "--server", node.uri(""), "--out", folder.resolve("back")).code()).isZero();
-        assertThat(folder.resolve("back")).hasBinaryContent(DATA);
+        assertThat(folder.resolve("back")).binaryContent().isEqualTo(DATA);
         Path other = Files.createDirectory(folder.resolve("other"));
         assertThat(Cli.run("get", root.toUpperCase(), "--server", node.uri(""), "--out", other).code()).isZero();
-        assertThat(other.resolve("naïve film.bin")).hasBinaryContent(DATA);
+        assertThat(other.resolve("naïve film.bin")).binaryContent().isEqualTo(DATA);
     }
 
     @Test
@@ -98,7 +98,7 @@ class ObjectCommandsTest {
                 "/api/drive/object/" + root + "?download")) {
             Files.delete(file);
             Cli.Run run = Cli.run("get", node.uri(link), "--out", folder);
-            assertThat(file).as(run.err()).hasBinaryContent(data);
+            assertThat(file).as(run.err()).binaryContent().isEqualTo(data);
         }
         assertThat(Cli.run("get", node.uri("/view/")).err()).contains("names no file");
     }
@@ -131,7 +131,7 @@ class ObjectCommandsTest {
         Files.write(part, Arrays.copyOf(data, 1_000));
         assertThat(Cli.run("get", node.uri(link), "--out", folder.resolve("a")).code()).isZero();
 
-        assertThat(folder.resolve("a")).hasBinaryContent(data);
+        assertThat(folder.resolve("a")).binaryContent().isEqualTo(data);
     }
 
     @Test
@@ -266,6 +266,6 @@ class ObjectCommandsTest {
             Files.copy(in, manifest);
         }
         assertThat(Cli.run("get", manifest, "--out", folder.resolve("back")).code()).isZero();
-        assertThat(folder.resolve("back")).hasBinaryContent(DATA);
+        assertThat(folder.resolve("back")).binaryContent().isEqualTo(DATA);
     }
 }

@@ -128,7 +128,7 @@ class RealNetworkIT {
 
         Cli.Run get = Cli.run("get", manifestPath, "--out", folder.resolve("back"));
         assertThat(get.code()).as(get.err()).isZero();
-        assertThat(folder.resolve("back")).hasBinaryContent(DATA);
+        assertThat(folder.resolve("back")).binaryContent().isEqualTo(DATA);
         soon().untilAsserted(() -> assertThat(nodes).allSatisfy(node ->
                 assertThat(node.database().number(COUNT)).as("healed").isEqualTo(CHUNKS)));
         Cli.Run verify = Cli.run("verify", manifestPath, "--copies", 2);

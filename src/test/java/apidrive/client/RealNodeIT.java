@@ -30,7 +30,7 @@ class RealNodeIT {
                 assertThat(Cli.run("put", file, "--server", one.uri(""), "--server", two.uri("")).code()).isZero();
                 assertThat(one.database().number("SELECT count(*) FROM apidrive.chunk")).isEqualTo(CHUNKS);
                 assertThat(Cli.run("get", manifest, "--out", folder.resolve("a")).code()).isZero();
-                assertThat(folder.resolve("a")).hasBinaryContent(DATA);
+                assertThat(folder.resolve("a")).binaryContent().isEqualTo(DATA);
                 assertThat(Cli.run("verify", manifest, "--copies", 2).code()).isZero();
                 assertThat(Cli.run("verify", manifest, "--copies", 2, "--deep").code()).isZero();
                 assertThat(Cli.run("renew", manifest).out()).contains(2 * CHUNKS + " copies of " + CHUNKS);
@@ -39,7 +39,7 @@ class RealNodeIT {
                 assertThat(Cli.run("servers", "--server", one.uri("")).out()).contains("active");
             }
             assertThat(Cli.run("get", manifest, "--out", folder.resolve("b")).code()).isZero();
-            assertThat(folder.resolve("b")).hasBinaryContent(DATA);
+            assertThat(folder.resolve("b")).binaryContent().isEqualTo(DATA);
             Cli.Run verify = Cli.run("verify", manifest, "--copies", 2);
             assertThat(verify.code()).isEqualTo(4);
             assertThat(verify.out()).contains(CHUNKS + " with 1 live copy");
@@ -65,7 +65,7 @@ class RealNodeIT {
             assertThat(node.database().number("SELECT count(*) FROM apidrive.chunk")).isEqualTo(CHUNKS);
             assertThat(Cli.run("get", folder.resolve("film.bin.apidrive"), "--out", folder.resolve("a"))
                     .code()).isZero();
-            assertThat(folder.resolve("a")).hasBinaryContent(DATA);
+            assertThat(folder.resolve("a")).binaryContent().isEqualTo(DATA);
         }
     }
 

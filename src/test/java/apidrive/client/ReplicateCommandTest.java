@@ -97,7 +97,7 @@ class ReplicateCommandTest {
         servers.get(0).close();
         servers.get(1).close();
         assertThat(Cli.run("get", manifestPath, "--out", folder.resolve("back")).code()).isZero();
-        assertThat(folder.resolve("back")).hasBinaryContent(DATA);
+        assertThat(folder.resolve("back")).binaryContent().isEqualTo(DATA);
     }
 
     @Test

@@ -48,14 +48,14 @@ class CurlIT {
                 url("/api/drive/object?name=film.mp4")), "Location");
         Files.write(folder.resolve("half"), Arrays.copyOf(data, 1_234_567));
         curl("-s", "-o", "half", "-C", "-", url(location));
-        assertThat(folder.resolve("half")).hasBinaryContent(data);
+        assertThat(folder.resolve("half")).binaryContent().isEqualTo(data);
 
         Path downloads = Files.createDirectory(folder.resolve("downloads"));
         curl("-s", "-OJ", "--output-dir", "downloads", url(location + "?download"));
-        assertThat(downloads.resolve("film.mp4")).hasBinaryContent(data);
+        assertThat(downloads.resolve("film.mp4")).binaryContent().isEqualTo(data);
 
         curl("-s", "-o", "part", "-r", "1000000-1000009", url(location));
-        assertThat(folder.resolve("part")).hasBinaryContent(Arrays.copyOfRange(data, 1_000_000, 1_000_010));
+        assertThat(folder.resolve("part")).binaryContent().isEqualTo(Arrays.copyOfRange(data, 1_000_000, 1_000_010));
     }
 
     @Test
@@ -79,7 +79,7 @@ class CurlIT {
         }
         assertThat(cuts).as("cut off at least twice").isGreaterThanOrEqualTo(2);
         curl("-s", "-o", "back", url(object));
-        assertThat(folder.resolve("back")).hasBinaryContent(data);
+        assertThat(folder.resolve("back")).binaryContent().isEqualTo(data);
     }
 
     @Test

@@ -204,7 +204,7 @@ class NetworkViewTest {
         Cli.Run run = Cli.run("get", manifestPath, "--out", folder.resolve("back"));
 
         assertThat(run.code()).as(run.err()).isZero();
-        assertThat(folder.resolve("back")).hasBinaryContent(DATA);
+        assertThat(folder.resolve("back")).binaryContent().isEqualTo(DATA);
     }
 
     @Test
@@ -253,7 +253,7 @@ class NetworkViewTest {
         Cli.Run run = Cli.run("get", manifestPath, "--out", folder.resolve("back"));
 
         assertThat(run.code()).as(run.err()).isZero();
-        assertThat(folder.resolve("back")).hasBinaryContent(DATA);
+        assertThat(folder.resolve("back")).binaryContent().isEqualTo(DATA);
         assertThat(run.err()).doesNotContain("temporarily unavailable");
     }
 

@@ -39,7 +39,7 @@ class PartialFileTest {
     void chunks_of_known_sizes_are_written_where_they_belong() throws IOException {
         fill(manifest(true, true));
 
-        assertThat(target).hasBinaryContent(WHOLE);
+        assertThat(target).binaryContent().isEqualTo(WHOLE);
         assertThat(folder.toFile().list()).containsExactly("out");
     }
 
@@ -47,7 +47,7 @@ class PartialFileTest {
     void chunks_of_unknown_sizes_are_joined_at_the_end() throws IOException {
         fill(manifest(false, false));
 
-        assertThat(target).hasBinaryContent(WHOLE);
+        assertThat(target).binaryContent().isEqualTo(WHOLE);
         assertThat(folder.toFile().list()).containsExactly("out");
     }
 
@@ -65,7 +65,7 @@ class PartialFileTest {
                 resumed.write(2, PARTS.get(2));
                 resumed.finish(false);
             }
-            assertThat(target).hasBinaryContent(WHOLE);
+            assertThat(target).binaryContent().isEqualTo(WHOLE);
             Files.delete(target);
         }
     }
@@ -137,7 +137,7 @@ class PartialFileTest {
             assertThat(target).hasContent("mine");
             file.finish(true);
         }
-        assertThat(target).hasBinaryContent(WHOLE);
+        assertThat(target).binaryContent().isEqualTo(WHOLE);
     }
 
     private static Manifest manifest(boolean sized, boolean derived) {

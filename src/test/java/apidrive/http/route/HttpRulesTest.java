@@ -94,7 +94,7 @@ class HttpRulesTest {
         assertThat(zip.readAllBytes()).isEqualTo(packed);
         assertThat(Cli.run("cp", "drive:/packed/a.txt", folder.toString(), "--server", node.uri("/").toString()).err())
                 .contains("Content-Encoding: gzip");
-        assertThat(folder.resolve("a.txt")).hasBinaryContent(packed);
+        assertThat(folder.resolve("a.txt")).binaryContent().isEqualTo(packed);
     }
 
     @Test

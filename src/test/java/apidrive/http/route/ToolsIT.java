@@ -116,7 +116,7 @@ class ToolsIT {
     }
 
     private void assertWhole() {
-        assertThat(folder.resolve(OUT)).hasBinaryContent(DATA);
+        assertThat(folder.resolve(OUT)).binaryContent().isEqualTo(DATA);
     }
 
     /** Starts a download and kills it midway, leaving a partial file. */

@@ -44,11 +44,11 @@ class ToolsIT {
         String hash = store("Holiday Film.mp4");
         Files.createDirectory(folder.resolve("downloads"));
         run("curl", "-fsSOJ", "--output-dir", "downloads", url("/" + hash));
-        assertThat(folder.resolve("downloads/holiday-film.mp4")).hasBinaryContent(DATA);
+        assertThat(folder.resolve("downloads/holiday-film.mp4")).binaryContent().isEqualTo(DATA);
 
         Files.write(folder.resolve("half"), Arrays.copyOf(DATA, 1_234_567));
         run("curl", "-fsS", "-o", "half", "-C", "-", url("/dtfc/" + hash));
-        assertThat(folder.resolve("half")).hasBinaryContent(DATA);
+        assertThat(folder.resolve("half")).binaryContent().isEqualTo(DATA);
     }
 
     @Test
@@ -56,9 +56,9 @@ class ToolsIT {
         String hash = store("film.mp4");
         Files.write(folder.resolve(hash), Arrays.copyOf(DATA, 1_234_567));
         run("wget", "-q", "-c", url("/" + hash));
-        assertThat(folder.resolve(hash)).hasBinaryContent(DATA);
+        assertThat(folder.resolve(hash)).binaryContent().isEqualTo(DATA);
         run("wget", "-q", "--content-disposition", url("/dtfc/" + hash));
-        assertThat(folder.resolve("film.mp4")).hasBinaryContent(DATA);
+        assertThat(folder.resolve("film.mp4")).binaryContent().isEqualTo(DATA);
     }
 
     @Test
@@ -67,7 +67,7 @@ class ToolsIT {
         String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, "url=" + url(""),
                 DocumentedCommands.blocks("dtfc.md").get(0));
 
-        assertThat(folder.resolve("holiday-film.mp4")).hasBinaryContent(DATA);
+        assertThat(folder.resolve("holiday-film.mp4")).binaryContent().isEqualTo(DATA);
         assertThat(out).contains("\"filename\":\"holiday-film.mp4\"").contains("\"metadata\":{")
                 .contains("\"deleted\":true")
                 .contains("All systems go.");
@@ -89,7 +89,7 @@ class ToolsIT {
                 administration, DocumentedCommands.blocks("dtfc.md").get(1));
 
         run("curl", "-fsSOJ", url("/" + Sha512.of(film)));
-        assertThat(folder.resolve("holiday-film.mp4")).hasBinaryContent(film);
+        assertThat(folder.resolve("holiday-film.mp4")).binaryContent().isEqualTo(film);
         assertThat(run("curl", "-sS", url("/" + Sha512.of(secret)))).isEqualTo("403 Forbidden.\n");
         assertThat(node.database().texts("SELECT file_name FROM apidrive_view.objects WHERE sha512 = '"
                 + Sha512.of(film) + "'")).as("as SQL shows it").contains("holiday-film.mp4");
