@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
@@ -29,6 +30,11 @@ public final class PendingReleases {
      * @param size  the bytes that the pin keeps
      */
     public record Deleted(UUID pin, String payer, long size) {
+        /** Pins that count against no payer. */
+        public static List<Deleted> withoutPayer(UUID... pins) {
+            return Stream.of(pins).map(pin -> new Deleted(pin, null, 0)).toList();
+        }
+
         /** Reads the first three columns. */
         public static Deleted of(ResultSet row) throws SQLException {
             return new Deleted(row.getObject(1, UUID.class), row.getString(2), row.getLong(3));
@@ -63,16 +69,6 @@ public final class PendingReleases {
             }
             return null;
         });
-    }
-
-    /** Schedules releases like {@link #add}, for pins that count against no payer. */
-    public static void schedule(Connection connection, Collection<UUID> pins, Instant at) throws SQLException {
-        add(connection, pins.stream().map(pin -> new Deleted(pin, null, 0)).toList(), at);
-    }
-
-    /** Schedules the release of pins that were never committed, in a transaction of its own. */
-    public static void schedule(Database directory, Collection<UUID> pins, Instant at) {
-        directory.run(connection -> schedule(connection, pins, at));
     }
 
     /** Makes all scheduled releases due now. */

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.cluster.release.PendingReleases;
+import apidrive.cluster.release.PendingReleases.Deleted;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.ChunkId;
@@ -115,14 +116,14 @@ public final class RevivedPins {
                 Sql.run(connection, REPLACE_IN_UPLOAD, fresh, old);
                 Sql.run(connection, REPLACE_IN_SETS, fresh, old);
             }
-            PendingReleases.schedule(connection, List.of(owners > 0 ? old : fresh), releaseAt);
+            PendingReleases.add(connection, Deleted.withoutPayer(owners > 0 ? old : fresh), releaseAt);
             return Sql.run(connection, DELETE, array(connection, List.of(old)));
         });
     }
 
     /** Releases a new pin that not all chunks have. */
     void release(UUID fresh, Instant now) {
-        PendingReleases.schedule(directory, List.of(fresh), now);
+        directory.run(connection -> PendingReleases.add(connection, Deleted.withoutPayer(fresh), now));
     }
 
     private static Due due(ResultSet row) throws SQLException {

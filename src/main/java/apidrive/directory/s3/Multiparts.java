@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 import apidrive.cluster.release.PendingReleases;
+import apidrive.cluster.release.PendingReleases.Deleted;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Page;
 import apidrive.directory.Action;
@@ -140,7 +141,7 @@ public final class Multiparts {
             Multipart upload = lock(change, key.space(), chosen.upload().id());
             List<Multipart.Part> stored = PartRows.ofUpload(connection, upload, 0, Integer.MAX_VALUE);
             if (!PartRows.pins(stored).containsAll(PartRows.pins(chosen.parts()))) {
-                PendingReleases.schedule(connection, List.of(list.content()), change.now());
+                PendingReleases.add(connection, Deleted.withoutPayer(list.content()), change.now());
                 return upload.result();
             }
             change.rows().addRewrittenRows(stored.size());

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.UUID;
 
 import apidrive.cluster.release.PendingReleases;
+import apidrive.cluster.release.PendingReleases.Deleted;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 
@@ -69,7 +70,7 @@ public final class ChunkReleases {
                 } else {
                     Sql.run(connection, SET_RELEASE, null, due.space(), due.set());
                     // downloads that began on the chunks get time to end
-                    PendingReleases.schedule(connection, List.of(due.pin()), now.plus(minRetention()));
+                    PendingReleases.add(connection, Deleted.withoutPayer(due.pin()), now.plus(minRetention()));
                 }
             }
             return sets.size();

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.cluster.release.PendingReleases;
+import apidrive.cluster.release.PendingReleases.Deleted;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.ChunkId;
@@ -161,7 +162,7 @@ public final class PieceSets {
             boolean hasChunks = Sql.first(connection, RETIRE_ACTIVE, row -> row.getBoolean(1), windowEnd,
                     object.space(), object.pin()).orElse(true);
             if (restoreWindow.isZero()) {
-                PendingReleases.schedule(connection, List.of(object.pin()), now);
+                PendingReleases.add(connection, Deleted.withoutPayer(object.pin()), now);
             }
             Instant releaseAt = hasChunks && !restoreWindow.isZero() ? windowEnd : null;
             return Sql.run(connection, ACTIVATE, size, releaseAt, set.space(), set.id()) == 1;

@@ -13,6 +13,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 import apidrive.cluster.membership.KnownDirectory;
+import apidrive.cluster.release.PendingReleases.Deleted;
 import apidrive.cluster.replication.SmallNetwork;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -56,8 +57,8 @@ class ReleaseTablesTest {
 
     @Test
     void releases_are_scheduled_sent_once_and_forgotten_after_60_days() {
-        PendingReleases.schedule(database, List.of(ONE, OTHER), NOON.plusSeconds(9));
-        PendingReleases.schedule(database, List.of(ONE), NOON);
+        schedule(NOON.plusSeconds(9), ONE, OTHER);
+        schedule(NOON, ONE);
         assertThat(releaseAll()).containsExactly(ONE);
         pins.markSent(List.of(ONE));
         assertThat(pins.released(List.of(ONE, OTHER))).containsExactly(ONE);
@@ -123,7 +124,7 @@ class ReleaseTablesTest {
     @Test
     void releasing_a_pin_removes_it_from_the_unknown_pins() {
         pins.released(List.of(ONE));
-        PendingReleases.schedule(database, List.of(ONE), NOON);
+        schedule(NOON, ONE);
         releaseAll();
 
         assertThat(TABLES.number("SELECT count(*) FROM directory.unknown_pin")).isZero();
@@ -139,7 +140,7 @@ class ReleaseTablesTest {
 
     @Test
     void nothing_is_released_until_every_pause_has_ended() {
-        PendingReleases.schedule(database, List.of(ONE), NOON);
+        schedule(NOON, ONE);
         expire(OTHER);
         database.run(connection -> DeletionPause.afterRestore(connection, HOUR));
         assertThat(releaseAll()).isEmpty();
@@ -214,5 +215,9 @@ class ReleaseTablesTest {
                 sinceLastCount);
         pins.addRunningTime(elapsed);
         return TABLES.number("SELECT seconds FROM directory.running_time");
+    }
+
+    private void schedule(Instant at, UUID... released) {
+        database.run(connection -> PendingReleases.add(connection, Deleted.withoutPayer(released), at));
     }
 }
