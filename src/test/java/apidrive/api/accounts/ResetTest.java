@@ -423,6 +423,7 @@ class ResetTest {
 
             assertThat(finish(slow, user)).matches(".* 40[13].*");
         }
+        admin.ok("DELETE", "/api/admin/accounts/slow-straw");  // or it waits in the review of every administrator
     }
 
     @ParameterizedTest
