@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
+import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
 import apidrive.directory.origin.Reviews;
 import apidrive.directory.secret.TokenText;
@@ -490,8 +491,8 @@ class ResetTest {
         switch (way) {
             case "sign-out" -> thief.ok("DELETE", "/api/drive/session");
             case "logout" -> thief.post("/api/auth/logout").is(204);
-            default -> node.database().execute("UPDATE directory.credential SET ends_at = now() WHERE id = '" + id
-                    + "'");
+            default -> new Database(node.database().runner())
+                    .update("UPDATE directory.credential SET ends_at = now() WHERE id = ?::uuid", id);
         }
         assertThat(stranger.status("GET", link)).as("an honest logout breaks no link").isEqualTo(200);
         assertThat(owner.documented().get(CREDENTIALS).documents()).singleElement().satisfies(ended ->
