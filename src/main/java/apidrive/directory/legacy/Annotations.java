@@ -26,7 +26,6 @@ import apidrive.directory.Change;
 import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.PathLookup;
-import apidrive.directory.RowUsage;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import com.google.common.collect.Sets;
@@ -139,9 +138,8 @@ public final class Annotations {
                 throw MALFORMED.because("the tag '" + to + "' exists already");
             }
             if (!from.equals(to) && Sql.run(change.connection(), RENAME, to, spaceId, from) > 0) {
-                long rewritten =
-                        Sql.first(change.connection(), COUNT_TAGGED, row -> row.getLong(1), spaceId, to).orElseThrow();
-                change.rows().addRewritten(rewritten * RowUsage.ROW_BYTES);
+                change.rows().addRewrittenRows(Sql.first(change.connection(), COUNT_TAGGED, row -> row.getLong(1),
+                        spaceId, to).orElseThrow());
                 change.log(spaceId, Action.TAG, from + " → " + to);
             }
         });

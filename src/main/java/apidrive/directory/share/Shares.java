@@ -190,7 +190,7 @@ public final class Shares {
             }
             for (int space : Sql.rows(connection, DELETE_ONE, row -> row.getInt(1), id)) {
                 ChangeTable.add(connection, space, caller, directory.now(), "unshare",
-                        ChangeTable.abbreviate(share.get().path()) + describe(share.get()));
+                        ChangeTable.abbreviate(share.get().path()) + recipientAndRights(share.get()));
             }
             return null;
         });
@@ -257,7 +257,7 @@ public final class Shares {
                 caller.actor());
         Share share = Sql.first(connection, BY_ID, Share::of, id).orElseThrow();
         change.rows().add(2, link.map(Share.Link::encryptedSecret).orElse(""));
-        change.log(found.space(), Action.SHARE, share.path() + describe(share));
+        change.log(found.space(), Action.SHARE, share.path() + recipientAndRights(share));
         return share;
     }
 
@@ -278,7 +278,7 @@ public final class Shares {
         return actsAsAdministrator || caller.accountAndGroups(connection).contains(owner);
     }
 
-    private static String describe(Share share) {
+    private static String recipientAndRights(Share share) {
         return " → " + share.kind() + " " + share.with().orElse(share.id().toString()) + " "
                 + share.rights().texts();
     }
