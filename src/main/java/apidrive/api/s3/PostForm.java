@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,8 @@ import apidrive.api.s3.request.S3Request;
 import apidrive.api.s3.request.Signatures;
 import apidrive.api.s3.request.VerifiedBody;
 import apidrive.common.wire.BulkInput;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 import apidrive.directory.account.Identity;
 import apidrive.http.form.FilePart;
 import apidrive.http.form.Form;
@@ -39,6 +42,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 record PostForm(Map<String, String> fields, S3Request request) {
     private static final int MAX_UNAUTHENTICATED_BYTES = 64 * 1024;
+    private static final int MAX_NAME_LENGTH = 128;  // in the policy; far more than the name of any field needs
     /** The fields that are headers of a PUT. */
     private static final Pattern HEADERS = Pattern.compile("cache-control|expires|content-(type|disposition|encoding"
             + "|language|md5)|x-amz-(meta-|checksum-|storage-class|server-side-|object-lock-|website-|tagging).*");
@@ -92,11 +96,13 @@ record PostForm(Map<String, String> fields, S3Request request) {
 
     /** Checks the expiry and the conditions now; the returned stream checks the size of the file. */
     private static InputStream applyPolicy(Map<String, String> fields, InputStream file) {
-        byte[] encoded = fields.get("policy").getBytes(UTF_8);
-        PostPolicy policy = PostPolicy.parse(encoded);
+        Document sent = Format.readSmallJson(decode(fields.get("policy")));
+        requireShortNames(sent);
+        byte[] json = Format.JSON.write(sent);  // without repeated members, which the check has not seen
+        PostPolicy policy = PostPolicy.parse(Base64.getEncoder().encode(json));
         long min = 0;
         long max = Long.MAX_VALUE;
-        for (JsonNode one : JsonMapper.shared().readTree(Base64.getMimeDecoder().decode(encoded)).get("conditions")) {
+        for (JsonNode one : JsonMapper.shared().readTree(json).get("conditions")) {
             if (one.isArray() && one.get(0).asString().equalsIgnoreCase("content-length-range")) {
                 min = Math.max(min, one.get(1).asLong());
                 max = Math.min(max, one.get(2).asLong());
@@ -104,6 +110,26 @@ record PostForm(Map<String, String> fields, S3Request request) {
         }
         policy.evaluate(fields, min);
         return new SizeLimit(file, min, max);
+    }
+
+    private static byte[] decode(String policy) {
+        try {
+            return Base64.getMimeDecoder().decode(policy);
+        } catch (IllegalArgumentException e) {
+            throw MALFORMED.because("the policy is not in base64", e);
+        }
+    }
+
+    /** The shared JSON parsers keep the last 6,000 names that they have read, so long ones could fill the heap. */
+    private static void requireShortNames(Object value) {
+        if (value instanceof List<?> items) {
+            items.forEach(PostForm::requireShortNames);
+        } else if (value instanceof Document object) {
+            if (object.members().keySet().stream().anyMatch(name -> name.length() > MAX_NAME_LENGTH)) {
+                throw MALFORMED.because("a name in the policy has more than " + MAX_NAME_LENGTH + " characters");
+            }
+            object.members().values().forEach(PostForm::requireShortNames);
+        }
     }
 
     private static Map<String, String> headers(Map<String, String> fields) {

@@ -154,6 +154,11 @@ class SignaturesTest {
     }
 
     @Test
+    void refuses_a_policy_with_names_that_could_fill_the_heap() {
+        assertThat(post(form(600, "text", "{\"" + "n".repeat(129) + "\": \"\"}"))).contains("more than 128");
+    }
+
+    @Test
     void stored_html_is_sent_in_a_sandbox() throws IOException {
         for (String type : List.of("text/html; charset=utf-8", "text/html;charset=UTF-8", "application/pdf")) {
             assertThat(new Call("PUT", "/s3/box/page").with("Content-Type", type).body("<p>", "").send())
@@ -244,10 +249,14 @@ class SignaturesTest {
     }
 
     private static String form(int seconds, String file) {
+        return form(seconds, file, "{\"bucket\": \"box\"}");
+    }
+
+    private static String form(int seconds, String file, String condition) {
         String policy = Base64.getEncoder().encodeToString("""
                 {"expiration": "%s", "conditions":
-                  [{"bucket": "box"}, ["starts-with", "$key", "in/"], ["content-length-range", 2, %d]]}"""
-                .formatted(Instant.now().plusSeconds(seconds), DATA.length()).getBytes(UTF_8));
+                  [%s, ["starts-with", "$key", "in/"], ["content-length-range", 2, %d]]}"""
+                .formatted(Instant.now().plusSeconds(seconds), condition, DATA.length()).getBytes(UTF_8));
         return "--border\r\nContent-Disposition: form-data; name=%s\r\n\r\n%s\r\n".repeat(5).formatted(
                 "key", "in/${filename}", "AWSAccessKeyId", s3.key().accessKeyId(), "policy", policy,
                 "signature", signVersion2(policy), "file; filename=a.txt", file) + "--border--";
