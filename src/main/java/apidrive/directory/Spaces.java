@@ -7,12 +7,15 @@ import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 
+import apidrive.cluster.release.PendingReleases;
 import apidrive.common.batch.Bulkhead;
+import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
@@ -55,7 +58,8 @@ public final class Spaces {
             SELECT quota IS NULL, GREATEST(0, quota - used - directory.used_outside(account)), %s
               FROM directory.space LEFT JOIN directory.row_usage USING (space) WHERE name = ?"""
             .formatted(RowUsage.COLUMNS);
-    private static final String QUOTA = "SELECT quota FROM directory.space WHERE name = ? AND quota IS NOT NULL";
+    private static final String QUOTA =
+            "SELECT quota, account FROM directory.space WHERE name = ? AND quota IS NOT NULL";
     private static final String ADD_USED = """
             UPDATE directory.space SET used = used + ? WHERE name = ? AND quota IS NOT NULL
             RETURNING used + directory.used_outside(account) > quota""";
@@ -203,7 +207,10 @@ public final class Spaces {
         Sql.run(connection, CREATE, name, account, Subjects.account(account));
     }
 
-    /** Deletes a space. Throws FOLDER_NOT_EMPTY if it contains anything, in the trash or outside. */
+    /**
+     * Deletes a space. Frees the deleted bytes beyond its quota, because no job can limit them afterwards. Throws
+     * FOLDER_NOT_EMPTY if it contains anything, in the trash or outside.
+     */
     public static void delete(Connection connection, String name) throws SQLException {
         SpaceLock.acquire(connection, name, true);
         if (Sql.first(connection, ANY_ENTRY, row -> true, name).isPresent()) {
@@ -211,6 +218,11 @@ public final class Spaces {
                     + "delete them first");
         }
         MultipartRows.deleteAll(connection, name);
+        Sql.each(connection, QUOTA, row -> {
+            for (Owner payer : List.of(Owner.ofSpace(name), Owner.ofAccount(row.getObject(2, UUID.class)))) {
+                PendingReleases.expedite(connection, payer, row.getLong(1), Instant.EPOCH);
+            }
+        }, name);
         Stores.removeAll(connection, name);
         Sql.run(connection, DELETE, name);
     }

@@ -11,6 +11,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import apidrive.chunk.Slots;
+import apidrive.common.owner.Owner;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 
@@ -22,6 +24,12 @@ public final class PendingReleases {
                 ON CONFLICT (pin) DO UPDATE SET due_at = least(old.due_at, excluded.due_at),
                    payer = COALESCE(old.payer, excluded.payer), size = greatest(old.size, excluded.size)""";
     private static final String EXPEDITE = "UPDATE directory.pending_release SET due_at = ? WHERE due_at > ?";
+    private static final String EXPEDITE_OLDEST = """
+            UPDATE directory.pending_release SET due_at = ? WHERE due_at > ? AND pin IN (
+                SELECT pin FROM (SELECT pin, size + %1$d AS own,
+                                        sum(size + %1$d) OVER (ORDER BY due_at DESC, pin) AS with_newer
+                                   FROM directory.pending_release WHERE payer = ?) AS deleted
+                 WHERE with_newer - own >= ?)""".formatted(Slots.room(0));
 
     /**
      * The pin of data that a client has stored.
@@ -69,6 +77,11 @@ public final class PendingReleases {
             }
             return null;
         });
+    }
+
+    /** Makes a payer's oldest releases due. Keeps at least {@code kept} bytes, so several nodes can do it at once. */
+    public static void expedite(Connection connection, Owner payer, long kept, Instant at) throws SQLException {
+        Sql.run(connection, EXPEDITE_OLDEST, at, at, payer.id(), kept);
     }
 
     /** Makes all scheduled releases due now. */

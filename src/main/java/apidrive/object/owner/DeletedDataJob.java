@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 
 import apidrive.chunk.Slots;
 import apidrive.cluster.release.DeletionPause;
+import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.status.Capacity;
 import apidrive.common.job.Job;
 import apidrive.common.owner.Owner;
@@ -55,14 +56,6 @@ public final class DeletedDataJob implements Job {
              WHERE (payer LIKE 'address %%' OR quota IS NOT NULL) AND (bytes > COALESCE(quota, 0) OR pins >= %1$d)
              ORDER BY pins >= %1$d IS TRUE DESC, excess DESC LIMIT %3$d"""
             .formatted(MAX_PINS, DeletionPause.IS_OVER, MAX_PAYERS, Slots.room(0));
-    /** Keeps at least a number of the newest bytes, so that several nodes can run it at once. */
-    private static final String EXPEDITE = """
-            UPDATE directory.pending_release SET due_at = ? WHERE due_at > ? AND pin IN (
-                SELECT pin FROM (SELECT pin, size + %1$d AS own,
-                                        sum(size + %1$d) OVER (ORDER BY due_at DESC, pin) AS with_newer
-                                   FROM directory.pending_release WHERE payer = ?) AS deleted
-                 WHERE with_newer - own >= ?)""".formatted(Slots.room(0));
-
     private static final String TOO_MANY = "too many of your uploads were deleted or have failed in the last 60 days; "
             + "try again later, or ask an administrator to lift your limit";
     private static final String PAUSED = "much data was stored and deleted here, and its space cannot be freed while "
@@ -136,7 +129,8 @@ public final class DeletedDataJob implements Job {
             if (cut > 0 && payer.isPaused()) {
                 found.put(payer.owner().id(), PAUSED);
             } else if (cut > 0) {
-                directory.update(EXPEDITE, now, now, payer.owner().id(), payer.bytes() - cut);
+                directory.run(connection ->
+                        PendingReleases.expedite(connection, payer.owner(), payer.bytes() - cut, now));
             }
         }
         refusals = found;

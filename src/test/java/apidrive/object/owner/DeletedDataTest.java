@@ -86,6 +86,19 @@ class DeletedDataTest {
     }
 
     @Test
+    void a_deleted_account_leaves_no_more_deleted_bytes_than_its_quota() {
+        TestClient joe = account("joe", MIB / 4);
+        for (int i = 0; i < 6; i++) {
+            storeAndDelete(joe, FILES + "joe/file", MIB / 8);
+            storeAndDelete(joe, FILES + "public/joe", MIB / 8);
+        }
+
+        admin.json("DELETE", "accounts/joe").is(204);
+
+        await().until(() -> waiting("space joe") == MIB / 4 && waiting("account %") == MIB / 4);
+    }
+
+    @Test
     void while_deletions_pause_failed_uploads_stop_only_their_client() {
         TestClient eve = from(2);
         TestClient bob = from(3);
