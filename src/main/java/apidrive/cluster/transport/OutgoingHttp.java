@@ -7,6 +7,7 @@ import org.apache.hc.client5.http.DnsResolver;
 import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.core5.http.config.Http1Config;
 
@@ -24,8 +25,16 @@ public final class OutgoingHttp {
 
     /** Starts a client that uses these connections. */
     public static HttpClientBuilder client(PoolingHttpClientConnectionManagerBuilder connections) {
+        return client(connections.build());
+    }
+
+    static HttpClientBuilder client(PoolingHttpClientConnectionManager pool) {
         return HttpClients.custom().disableRedirectHandling().disableAutomaticRetries().disableCookieManagement()
-                .disableContentCompression().setConnectionManager(connections.build());
+                .disableContentCompression().setConnectionManager(pool)
+                .addExecInterceptorFirst("forget-hosts", (request, scope, chain) -> {
+                    pool.closeExpired();  // otherwise the pool remembers each host that a client has ever named
+                    return chain.proceed(request, scope);
+                });
     }
 
     /** Starts a pool whose answers have at most 100 header fields of 16 KiB. It connects to any address. */
