@@ -44,9 +44,8 @@ public interface ObjectCommitter<T> {
      * protocol's own exceptions, and bugs: a client that can cause one must not keep its bytes.
      */
     private static boolean hasEnded(Throwable failure) {
-        boolean isAnswered = failure instanceof ProblemException refused
-                ? refused.problem().isRefusal() || refused.problem() == Problem.BUSY
-                : failure instanceof RuntimeException;
+        boolean isAnswered = !(failure instanceof ProblemException refused)
+                || refused.problem().isRefusal() || refused.problem() == Problem.BUSY;
         return isAnswered && !SqlFailure.isUnavailable(failure);
     }
 }
