@@ -72,7 +72,8 @@ final class ReleaseModule {
 
     /** {@code calls} runs calls to peers; for {@code hasMissedRelease} see {@link PinCollectorJob}. */
     void start(JobRunner jobs, ReplicaStores peers, Executor calls, BooleanSupplier hasMissedRelease) {
-        jobs.start(new PinDeletionJob(rows, this::onDeleted));
+        PinDeletionJob deletion = new PinDeletionJob(rows, this::onDeleted);
+        jobs.start(deletion);
         jobs.start(new PinCollectorJob(membership.view(), peers, new PostgresPins(context.database()), releases,
                 hasMissedRelease), context.leaseClock());
         if (context.keys().master().isEmpty()) {
@@ -83,7 +84,8 @@ final class ReleaseModule {
         PinReleaseJob.Locked directory = new PinReleaseJob.Locked(new PostgresDirectoryPins(lock.database()),
                 context.directory().connection()::identity, lock::confirm);
         ReleaseSender sender = new ReleaseSender(membership.view(), peers, releases, calls);
-        jobs.start(lock.guard(new PinReleaseJob(directory, sender, this::isLowOnSpace, context.leaseClock())));
+        jobs.start(lock.guard(
+                new PinReleaseJob(directory, sender, this::isLowOnSpace, deletion::isBehind, context.leaseClock())));
         if (membership.isClosed()) {
             jobs.start(blocks);
         }

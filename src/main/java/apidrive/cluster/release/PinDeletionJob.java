@@ -22,10 +22,12 @@ public final class PinDeletionJob implements Job {
     private static final int PURGE_BATCH = 1_000;  // rows per transaction
     private static final int BATCH = 1_000;  // chunks per transaction
     private static final int PINS_PER_STEP = 64;  // pins per step, with one batch each
+    private static final Duration MAX_STEP = Duration.ofMinutes(1);  // a job that is stuck must not hold up releases
 
     private final Releases releases;
     private final Consumer<Collection<ChunkId>> onDeleted;
     private Instant purgedAt = Instant.MIN;
+    private volatile Instant behindUntil = Instant.MIN;
 
     /** {@code onDeleted} gets the ids of deleted chunks. */
     public PinDeletionJob(Releases releases, Consumer<Collection<ChunkId>> onDeleted) {
@@ -52,9 +54,15 @@ public final class PinDeletionJob implements Job {
             onDeleted.accept(freed.chunks());
             hasMore |= freed.hasMore();
         }
+        behindUntil = due.size() == PINS_PER_STEP ? now.plus(MAX_STEP) : Instant.MIN;
         if (!now.isBefore(purgedAt.plus(PURGE_INTERVAL)) && releases.purge(now, PURGE_BATCH) < PURGE_BATCH) {
             purgedAt = now;
         }
         return hasMore ? PAUSE : IDLE;
+    }
+
+    /** Whether more pins were waiting than the last step could handle. Thread-safe. */
+    public boolean isBehind(Instant now) {
+        return now.isBefore(behindUntil);
     }
 }

@@ -6,6 +6,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import apidrive.cluster.replication.replica.ReplicaStore;
@@ -36,6 +37,7 @@ public final class PinReleaseJob implements Job {
     private final Locked directory;
     private final ReleaseSender sender;
     private final BooleanSupplier isLowOnSpace;
+    private final Predicate<Instant> isBehind;
     private final InstantSource runningTime;
     private Instant countedAt;  // in running time, like the next two
     private Instant slotsCheckedAt = Instant.MIN;
@@ -47,13 +49,15 @@ public final class PinReleaseJob implements Job {
 
     /**
      * While {@code isLowOnSpace} is true, pins are released before their restore window ends. {@code runningTime} is
-     * this node's, which never jumps.
+     * this node's, which never jumps. While this node's deletion {@code isBehind}, pins stay in the directory, where
+     * their bytes count against a client. Otherwise a client could fill the node by releasing faster than it deletes.
      */
     public PinReleaseJob(Locked directory, ReleaseSender sender, BooleanSupplier isLowOnSpace,
-            InstantSource runningTime) {
+            Predicate<Instant> isBehind, InstantSource runningTime) {
         this.directory = directory;
         this.sender = sender;
         this.isLowOnSpace = isLowOnSpace;
+        this.isBehind = isBehind;
         this.runningTime = runningTime;
         this.countedAt = runningTime.instant();
     }
@@ -75,7 +79,9 @@ public final class PinReleaseJob implements Job {
         }
         Instant running = runningTime.instant();
         expire(running);
-        directory.pins().releaseDue(needsSlots(running) ? now.plus(ANY_WINDOW) : now, BATCH);
+        if (!isBehind.test(now)) {
+            directory.pins().releaseDue(needsSlots(running) ? now.plus(ANY_WINDOW) : now, BATCH);
+        }
         if (!running.isBefore(sendAgainAt) && !send()) {
             sendAgainAt = running.plus(SEND_RETRY);
         }

@@ -1,13 +1,16 @@
 package apidrive.object.owner;
 
+import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -15,7 +18,9 @@ import apidrive.chunk.Slots;
 import apidrive.cluster.release.DeletionPause;
 import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.status.Capacity;
+import apidrive.common.batch.Client;
 import apidrive.common.job.Job;
+import apidrive.common.job.Threads;
 import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -29,8 +34,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A payer's <i>excess</i> is its deleted bytes beyond its quota; an address has no quota. All excess together may
  * take a tenth of the free space. Beyond that, the payer with the most loses the restore window of its oldest
- * deletions. While deletions pause, its uploads are refused instead. Counting deleted bytes against the quota was
- * rejected: deleting would not make room for two days.
+ * deletions. While deletions pause, its uploads are refused instead; while they lag, its uploads wait. Counting
+ * deleted bytes against the quota was rejected: deleting would not make room for two days.
  */
 public final class DeletedDataJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(DeletedDataJob.class);
@@ -41,15 +46,18 @@ public final class DeletedDataJob implements Job {
     private static final int MAX_PAYERS = 10_000;  // in one step
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final int PAUSE_FACTOR = 10;  // the job takes at most a tenth of the time
+    private static final Duration MAX_LAG = Duration.ofSeconds(1);  // twice the interval of releases
+    private static final Duration MAX_WAIT = Duration.ofSeconds(20);  // clients give up after 30 s
 
     /** The pins of a private space do not count: the limit on its log applies to its deletions. */
     private static final String PAYERS = """
             WITH sums AS (
-                SELECT payer, sum(size) AS bytes, sum(pins) FILTER (WHERE payer NOT LIKE 'space %%') AS pins
-                  FROM (SELECT payer, size + %4$d AS size, 1 AS pins FROM directory.pending_release
-                         UNION ALL SELECT payer, 0, pins FROM directory.release_count) AS deleted
+                SELECT payer, sum(size) AS bytes, sum(pins) FILTER (WHERE payer NOT LIKE 'space %%') AS pins,
+                       min(due_at) < ? AS lags
+                  FROM (SELECT payer, size + %4$d AS size, 1 AS pins, due_at FROM directory.pending_release
+                         UNION ALL SELECT payer, 0, pins, NULL FROM directory.release_count) AS deleted
                  GROUP BY payer)
-            SELECT payer, bytes, greatest(0, bytes - COALESCE(quota, 0)) AS excess, pins >= %1$d, NOT %2$s
+            SELECT payer, bytes, greatest(0, bytes - COALESCE(quota, 0)) AS excess, pins >= %1$d, NOT %2$s, lags
               FROM sums LEFT JOIN directory.space
                 ON name = CASE WHEN payer LIKE 'space %%' THEN substr(payer, 7) END
                 OR account = CASE WHEN payer LIKE 'account %%' THEN substr(payer, 9)::uuid END
@@ -61,7 +69,8 @@ public final class DeletedDataJob implements Job {
     private static final String PAUSED = "much data was stored and deleted here, and its space cannot be freed while "
             + "deletions pause for a backup or after a restore; try again later";
 
-    private record Payer(Owner owner, long bytes, long excess, boolean hasTooManyPins, boolean isPaused) {
+    private record Payer(Owner owner, long bytes, long excess, boolean hasTooManyPins, boolean isPaused,
+            boolean lags) {
     }
 
     private final Database directory;
@@ -69,6 +78,7 @@ public final class DeletedDataJob implements Job {
     private final StrangersShare share;
     private final Supplier<Capacity> capacity;
     private volatile Map<String, String> refusals = Map.of();  // by the id of the payer
+    private volatile Set<String> waiting = Set.of();  // ids of payers
 
     public DeletedDataJob(Database directory, BooleanSupplier isDirectoryUp, StrangersShare share,
             Supplier<Capacity> capacity) {
@@ -93,7 +103,7 @@ public final class DeletedDataJob implements Job {
         long begin = System.nanoTime();
         try {
             if (isDirectoryUp.getAsBoolean()) {
-                limit(payers(), now);
+                limit(payers(now), now);
             }
         } catch (SqlFailure | ProblemException e) {
             LOG.debug("the last known refusals apply, because the directory failed", e);
@@ -101,8 +111,17 @@ public final class DeletedDataJob implements Job {
         return INTERVAL.plus(Duration.ofNanos(System.nanoTime() - begin).multipliedBy(PAUSE_FACTOR));
     }
 
-    /** Throws QUOTA_EXCEEDED if the last step found that the payer may not begin another upload. */
+    /**
+     * Throws QUOTA_EXCEEDED if the last step found that the payer may not begin another upload. Waits while its excess
+     * is being freed, and throws BUSY if that takes too long.
+     */
     void requireAllowed(Owner payer) {
+        for (long waits = 0; waiting.contains(payer.id()); waits++) {
+            Client.current().ifPresent(Client::endTurn);
+            if (waits == MAX_WAIT.dividedBy(INTERVAL) || !Threads.sleep(INTERVAL)) {
+                throw BUSY.because("the space of your deleted data and failed uploads is still being freed", MAX_WAIT);
+            }
+        }
         String refusal = refusals.get(payer.id());
         if (refusal != null) {
             throw QUOTA_EXCEEDED.because(refusal);
@@ -110,15 +129,16 @@ public final class DeletedDataJob implements Job {
     }
 
     /** Returns the payers that have a limit, and an excess or too many pins; the largest excess first. */
-    private List<Payer> payers() {
+    private List<Payer> payers(Instant now) {
         return directory.rows(PAYERS, row -> new Payer(Owner.of(row.getString(1)), row.getLong(2), row.getLong(3),
-                row.getBoolean(4), row.getBoolean(5))).stream()
+                row.getBoolean(4), row.getBoolean(5), row.getBoolean(6)), now.minus(MAX_LAG)).stream()
                 .filter(payer -> !payer.owner().isStranger() || !share.isExempt(payer.owner()))
                 .sorted(Comparator.comparingLong(Payer::excess).reversed()).toList();
     }
 
     private void limit(List<Payer> payers, Instant now) {
         Map<String, String> found = new HashMap<>();
+        Set<String> lagging = new HashSet<>();
         long over = payers.stream().mapToLong(Payer::excess).sum() - capacity.get().free() / FREE_DIVISOR;
         for (Payer payer : payers) {
             long cut = Math.min(over, payer.excess());
@@ -131,8 +151,12 @@ public final class DeletedDataJob implements Job {
             } else if (cut > 0) {
                 directory.run(connection ->
                         PendingReleases.expedite(connection, payer.owner(), payer.bytes() - cut, now));
+                if (payer.lags()) {
+                    lagging.add(payer.owner().id());
+                }
             }
         }
         refusals = found;
+        waiting = lagging;
     }
 }

@@ -47,8 +47,8 @@ public final class OwnerLimits {
     }
 
     /**
-     * Checks an upload to any place before it gets a pin. Runs no statement. A stranger gets no extra copies: a chunk
-     * would keep them for as long as any other file contains it.
+     * Checks an upload to any place before it gets a pin, or adds to one. May wait, but runs no statement. A stranger
+     * gets no extra copies: a chunk would keep them for as long as any other file contains it.
      */
     public void admitPin(Owner owner, WriteConcern writeConcern) {
         if (owner.isStranger() && share.isExempt(owner)) {

@@ -155,6 +155,7 @@ public final class Uploads {
         Writer writer = new Writer(Client.current(), new ProgressSaver());
         try {
             cancel(writers.put(id, writer));
+            limits.admitPin(claim.row().owner(), claim.row().writeConcern());
             Bulkhead.Permit permit = bulkhead.acquire();
             try (permit) {
                 Upload before = claim.row().upload();

@@ -41,6 +41,7 @@ class PinReleaseJobTest {
     private Instant runningTime = NOON;
     private long epoch = 1;
     private boolean isFull;
+    private boolean isBehind;
     private boolean hasLostLock;
     private boolean isPeerFailing;
     private final PinReleaseJob job = job();
@@ -57,6 +58,15 @@ class PinReleaseJobTest {
         assertThat(releasedAfter(WINDOW)).containsExactly(PIN);
         assertThat(here.known()).containsExactly(PIN);
         assertThat(directory.unsent(1)).isEmpty();
+    }
+
+    @Test
+    void keeps_pins_in_the_directory_while_the_deletion_is_behind() {
+        isBehind = true;
+        assertThat(releasedAfter(WINDOW)).isEmpty();
+
+        isBehind = false;
+        assertThat(releasedAfter(WINDOW)).containsExactly(PIN);
     }
 
     @Test
@@ -131,7 +141,7 @@ class PinReleaseJobTest {
             if (hasLostLock) {
                 throw NOT_READY.because("simulated");
             }
-        }), sender, () -> isFull, () -> runningTime);
+        }), sender, () -> isFull, now -> isBehind, () -> runningTime);
     }
 
     private NodeReleases releases(MemoryReleases rows, MemoryEpochs epochs) {

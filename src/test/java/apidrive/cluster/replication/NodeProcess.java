@@ -108,7 +108,7 @@ final class NodeProcess {
                 new Expiry()));
         if (world.hasObjects()) {
             jobs.add(new PinReleaseJob(new PinReleaseJob.Locked(directory, node::signer, this::maybeCrash),
-                    new ReleaseSender(view, peers, releases, Runnable::run), () -> false, node));
+                    new ReleaseSender(view, peers, releases, Runnable::run), () -> false, now -> false, node));
             jobs.add(new PinDeletionJob(released, disk::forget));
             jobs.add(new PinCollectorJob(view, peers, crashable(PinOwners.class, disk.chunks.owners()), releases,
                     heal::pollMissedRelease));

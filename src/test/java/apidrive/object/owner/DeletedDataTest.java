@@ -105,6 +105,8 @@ class DeletedDataTest {
         node.directory().execute(
                 "INSERT INTO directory.deletion_pause VALUES (gen_random_uuid(), 'backup', now() + '1 hour')");
         storeAndDelete(bob, FILES + "public/bob", 100);
+        String begun = eve.post("/api/drive/upload", "", "Tus-Resumable", "1.0.0", "Upload-Length", "1").is(201)
+                .header("Location");
         String wrong = "sha-256=:" + Base64.getEncoder().encodeToString(new byte[32]) + ":";
 
         for (int i = 0; i < 4; i++) {
@@ -113,6 +115,8 @@ class DeletedDataTest {
         }
 
         await().until(() -> eve.put("/api/drive/object", "small", "Repr-Digest", wrong).status() == 507);
+        eve.call("PATCH", begun, new byte[1], "Tus-Resumable", "1.0.0", "Upload-Offset", "0", "Content-Type",
+                "application/offset+octet-stream").is(507);
         storeAndDelete(bob, FILES + "public/bob", 100);
         releaseAll();
         await().until(() -> eve.put("/api/drive/object", "small").status() == 201);
