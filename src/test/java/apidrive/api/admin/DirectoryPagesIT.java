@@ -36,7 +36,9 @@ class DirectoryPagesIT {
             directory.execute("UPDATE directory.identity SET is_behind = true");
 
             browser.awaitText("· directory unavailable\nFiles and accounts are unavailable");
-            assertThat(browser.text()).contains("apidrive directory adopt", "Servers").doesNotContain("not known");
+            // A query that the outage has aborted shows as "not known" until the page repeats it.
+            Awaitility.await().untilAsserted(() -> assertThat(browser.text())
+                    .contains("apidrive directory adopt", "Servers").doesNotContain("not known"));
             assertThat(browser.violations()).isEmpty();
             assertThat(browser.layoutProblems(List.of("overview"), "admin-away")).isEmpty();
             browser.size(1280, 900);
