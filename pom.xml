@@ -820,6 +820,20 @@
               </target>
             </configuration>
           </execution>
+          <!-- Otherwise a build after an upgrade of Jetty would put both versions into the WAR -->
+          <execution>
+            <id>delete-jetty-of-last-build</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <delete dir="${project.build.directory}/jetty"/>
+                <delete dir="${project.build.directory}/${project.build.finalName}/WEB-INF/jetty"/>
+              </target>
+            </configuration>
+          </execution>
           <execution>
             <id>add-ops-to-site</id>
             <phase>pre-site</phase>
