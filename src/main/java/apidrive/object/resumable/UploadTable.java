@@ -62,6 +62,7 @@ final class UploadTable {
     private static final String ADD_DISCARDED = "UPDATE directory.upload SET discarded = discarded + ? WHERE id = ?";
     private static final String DISCARDED = "SELECT discarded FROM directory.upload WHERE id = ? AND discarded > 0";
     private static final String ADD_TO_OBJECT = "UPDATE directory.object_pin SET size = size + ? WHERE pin = ?";
+    private static final String ADD_TO_DELETED = "UPDATE directory.pending_release SET size = size + ? WHERE pin = ?";
     private static final String RELEASE =
             "UPDATE directory.upload SET writer = NULL WHERE id = ? AND writer = ?";
     private static final String DELETE = "DELETE FROM directory.upload %s RETURNING pin, owner, received + discarded";
@@ -161,11 +162,16 @@ final class UploadTable {
         });
     }
 
-    /** Counts bytes that a failed request has stored, also if a newer request has completed the upload meanwhile. */
+    /**
+     * Counts bytes that a failed request has stored. Meanwhile, other requests may have passed the pin on: from the
+     * upload to its object, and from there to the deleted data. The updates follow that order, so none misses it.
+     */
     void addDiscarded(Claim claim, long bytes) {
+        UUID pin = claim.row().pin().orElseThrow();
         database.run(connection -> {
             Sql.run(connection, ADD_DISCARDED, bytes, claim.id().bytes());
-            Sql.run(connection, ADD_TO_OBJECT, bytes, claim.row().pin().orElseThrow());
+            Sql.run(connection, ADD_TO_OBJECT, bytes, pin);
+            Sql.run(connection, ADD_TO_DELETED, bytes, pin);
         });
     }
 

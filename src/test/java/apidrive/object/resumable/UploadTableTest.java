@@ -67,6 +67,17 @@ class UploadTableTest {
     }
 
     @Test
+    void a_superseded_part_counts_although_its_upload_is_gone() {
+        uploads.create(digest(5), pinned(new UUID(5, 5), NOON.plusSeconds(20)), NO_CHECK);
+        UploadTable.Claim late = uploads.claim(digest(5), 0, NOON);
+        uploads.delete(digest(5), NOON);
+
+        uploads.addDiscarded(late, 1_000);
+
+        assertThat(database.number("SELECT size FROM directory.pending_release")).isEqualTo(1_000);
+    }
+
+    @Test
     void a_superseded_claim_cannot_delete_the_upload() {
         uploads.create(digest(6), pinned(new UUID(6, 6), NOON.plusSeconds(20)), NO_CHECK);
         UploadTable.Claim late = uploads.claim(digest(6), 0, NOON);
