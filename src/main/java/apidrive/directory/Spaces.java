@@ -60,6 +60,9 @@ public final class Spaces {
             .formatted(RowUsage.COLUMNS);
     private static final String QUOTA =
             "SELECT quota, account FROM directory.space WHERE name = ? AND quota IS NOT NULL";
+    private static final String WITH_THINGS_OF = """
+            SELECT name FROM directory.space
+             WHERE account = ? OR space IN (SELECT space FROM directory.origin WHERE account = ?) ORDER BY name""";
     private static final String ADD_USED = """
             UPDATE directory.space SET used = used + ? WHERE name = ? AND quota IS NOT NULL
             RETURNING used + directory.used_outside(account) > quota""";
@@ -187,6 +190,7 @@ public final class Spaces {
     public void configure(String name, SpaceSettings settings, Caller caller) {
         caller.requireSignIn();
         database.run(connection -> {
+            Origins.lockAccount(connection, caller.actor());
             Optional<SpaceSettings> old = Sql.first(connection, SETTINGS + " FOR NO KEY UPDATE", Spaces::read, name);
             int space = Sql.first(connection, CONFIGURE, row -> row.getInt(1), settings.maxVersions(),
                     settings.copies().orElse(null), settings.isCompressed(), name, caller.isAdministrator(),
@@ -232,6 +236,16 @@ public final class Spaces {
         return QUOTA_EXCEEDED.because("the file does not fit into the quota, which also counts older versions, the "
                 + "trash, unfinished uploads and public data; delete files, empty the trash, or ask an administrator "
                 + "for more space");
+    }
+
+    /**
+     * Stops all changes of an account's space, and of those where it has set something up, until the transaction ends.
+     * Otherwise deletions of shared files could make a reset lose deadlocks. Call it before locking the account.
+     */
+    public static void lockForRevocation(Connection connection, UUID account) throws SQLException {
+        for (String name : Sql.rows(connection, WITH_THINGS_OF, row -> row.getString(1), account, account)) {
+            SpaceLock.acquire(connection, name, true);
+        }
     }
 
     /** Returns how many more bytes the quota allows. Throws QUOTA_EXCEEDED if the space has no room for rows. */

@@ -164,7 +164,7 @@ public final class Accounts {
      * up and no longer manages, such as stores and tokens. Throws NOT_FOUND and MALFORMED.
      */
     public void update(String name, Update update, Audit.Actor actor) {
-        database.run(connection -> update(connection, lock(connection, name), update, actor));
+        database.run(connection -> update(connection, lockForRevocation(connection, name), update, actor));
     }
 
     /**
@@ -173,7 +173,7 @@ public final class Accounts {
      */
     public void distrust(String name, boolean disables, Audit.Actor actor) {
         database.run(connection -> {
-            Account account = lock(connection, name);
+            Account account = lockForRevocation(connection, name);
             update(connection, account,
                     new Update(Optional.empty(), Optional.of(false), Optional.of(disables || account.isDisabled())),
                     actor);
@@ -263,7 +263,7 @@ public final class Accounts {
     public void setMember(String groupName, String memberName, boolean isMember, Audit.Actor actor) {
         database.run(connection -> {
             Account group = find(connection, BY_NAME, groupName);
-            Account member = lock(connection, memberName);
+            Account member = lockForRevocation(connection, memberName);
             if (!group.isGroup() || member.isGroup()) {
                 throw MALFORMED.because("only a group has members, and only a person can be a member");
             }
@@ -289,6 +289,12 @@ public final class Accounts {
     /** Returns an account, and locks its row until the transaction ends. Throws NOT_FOUND. */
     static Account lock(Connection connection, String name) throws SQLException {
         return find(connection, LOCK, name);
+    }
+
+    /** Locks an account like {@link #lock}, and first its spaces, in order to take rights away. */
+    static Account lockForRevocation(Connection connection, String name) throws SQLException {
+        Spaces.lockForRevocation(connection, find(connection, BY_NAME, name).id());
+        return lock(connection, name);
     }
 
     private Optional<Account> first(String sql, Object key) {

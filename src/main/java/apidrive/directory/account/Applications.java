@@ -70,6 +70,7 @@ public final class Applications {
     public void update(Application application, Audit.Actor actor) {
         String[] uris = application.redirectUris().toArray(String[]::new);
         database.run(connection -> {
+            Origins.lockAccount(connection, actor);
             String name = application.name();
             if (Sql.run(connection, UPDATE, name, uris, application.id(), name, uris) > 0) {
                 Audit.recordSuccess(connection, actor, "change-application", name);
@@ -81,6 +82,7 @@ public final class Applications {
     /** Deletes an application and all its grants. */
     public void delete(Application application, Audit.Actor actor) {
         database.inTransaction(connection -> {
+            Origins.lockAccount(connection, actor);
             Audit.recordSuccess(connection, actor, "delete-application", application.name());
             return Sql.run(connection, DELETE, application.id());
         });

@@ -18,6 +18,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.directory.FilePath;
+import apidrive.directory.Spaces;
 import apidrive.directory.origin.Suspension;
 import apidrive.directory.right.CredentialLimit;
 import apidrive.directory.secret.TokenText;
@@ -68,6 +69,9 @@ public final class Credentials {
             + "AND credential = ? LIMIT 1) AS ended";
     private static final String FORGET =
             "UPDATE directory.origin SET credential = NULL WHERE account = ? AND credential = ?";
+    private static final String LOCK_ACCOUNT_OF_SESSION = """
+            SELECT FROM directory.account WHERE account = (SELECT account FROM directory.session WHERE id = ?)
+               FOR NO KEY UPDATE""";
     private static final String LOCK_SESSION = "SELECT id FROM directory.session WHERE id = ? FOR KEY SHARE";
 
     /** A credential that has expired or was revoked, but not {@linkplain #remove removed} by its owner. */
@@ -161,6 +165,7 @@ public final class Credentials {
     public void remove(UUID account, UUID id, boolean suspends, Audit.Actor actor) {
         database.run(connection -> {
             if (suspends) {
+                Spaces.lockForRevocation(connection, account);
                 Sql.run(connection, SET_RESET, account);
             }
             Optional<Deleted> working = delete(connection, Optional.of(account), id);
@@ -201,8 +206,12 @@ public final class Credentials {
         return Sql.first(connection, DELETE, Deleted::of, id, account.orElse(null));
     }
 
-    /** Keeps a session from being ended before this transaction commits. Throws UNAUTHENTICATED if it has ended. */
+    /**
+     * Keeps a session from being ended before this transaction commits. Locks its account first, as a reset does.
+     * Throws UNAUTHENTICATED if it has ended.
+     */
     public static void lockSession(Connection connection, UUID id) throws SQLException {
+        Sql.first(connection, LOCK_ACCOUNT_OF_SESSION, row -> true, id);
         if (Sql.first(connection, LOCK_SESSION, row -> true, id).isEmpty()) {
             throw UNAUTHENTICATED.because("your session has ended; sign in again");
         }

@@ -131,7 +131,7 @@ public final class Passwords {
     private void replace(Identity identity, String password, Ending ending, String client) {
         String hash = hash(password);
         database.run(connection -> {
-            Account account = Accounts.lock(connection, identity.name());
+            Account account = Accounts.lockForRevocation(connection, identity.name());
             Credentials.lockSession(connection, identity.session().orElseThrow());
             UUID id = insert(connection, account, hash);
             if (ending == Ending.OTHER_SESSIONS) {
@@ -165,7 +165,7 @@ public final class Passwords {
      */
     public Link createLink(String name, boolean locksOut, Audit.Actor actor) {
         return database.inTransaction(connection -> {
-            Account account = Accounts.lock(connection, name);
+            Account account = Accounts.lockForRevocation(connection, name);
             if (account.isGroup()) {
                 throw MALFORMED.because("a group has no password");
             }
@@ -217,7 +217,7 @@ public final class Passwords {
         requireLength(password);
         String hash = hash(password);
         return database.inTransaction(connection -> {
-            Account account = Accounts.lock(connection, link.identity().name());
+            Account account = Accounts.lockForRevocation(connection, link.identity().name());
             Optional<UUID> issuer = Origins.creator(connection, link.id());
             if (account.isDisabled() || !Credentials.consume(connection, link)) {
                 throw linkEnded();

@@ -27,6 +27,9 @@ public final class Sessions {
 
     private static final int MAX_PER_ACCOUNT = 1_000;
 
+    /** A reset locks the account before its sessions, and must not lose a deadlock. */
+    private static final String LOCK_ACCOUNT =
+            "SELECT FROM directory.account WHERE account = ?::uuid FOR NO KEY UPDATE";
     /** Inserts nothing if the credential has been deleted since it was checked. */
     private static final String INSERT = """
             INSERT INTO directory.session (id, hash, kind, account, credential, name, client, user_agent,
@@ -126,6 +129,7 @@ public final class Sessions {
      */
     static Optional<Opened> open(Connection connection, String name, UUID account, UUID credential, Device device)
             throws SQLException {
+        Sql.first(connection, LOCK_ACCOUNT, row -> true, account);
         Sql.run(connection, DELETE_SURPLUS, account, MAX_PER_ACCOUNT - 1);
         TokenText secret = TokenText.random();
         boolean isBrowser = device.kind() == Kind.BROWSER;

@@ -24,12 +24,12 @@ public final class Origins {
                        AND managed.account IN (SELECT group_id FROM directory.membership WHERE member = me.account))))
             """;
 
-    /** Makes a reset, or the removal from a group, wait for this transaction. */
+    /** Not FOR SHARE: new shared row locks pass a waiting exclusive one, so they could keep a reset waiting. */
     private static final String LOCK_ACCOUNT = """
             SELECT account FROM directory.account
              WHERE account = COALESCE(?::uuid, (SELECT creator FROM directory.session WHERE id = ?::uuid),
                                       (SELECT account FROM directory.origin WHERE token = ?::uuid))
-               FOR SHARE""";
+               FOR NO KEY UPDATE""";
     /** An appointment inherits the sponsors of its author, so deleting an administrator in between hides nothing. */
     private static final String SPONSORS = """
             SELECT unnest(array_remove(sponsors || account, NULL)) FROM directory.origin
@@ -85,8 +85,7 @@ public final class Origins {
         if (session == null && credential == null) {
             return Optional.empty();
         }
-        Optional<UUID> account = Sql.first(connection, LOCK_ACCOUNT, row -> row.getObject(1, UUID.class),
-                actor.account().orElse(null), session, credential);
+        Optional<UUID> account = lockAccount(connection, actor);
         OriginKind kind = target.kind();
         Integer space = target.space().orElse(null);
         List<UUID> sponsors = kind != OriginKind.ADMINISTRATOR ? List.of() : Sql.rows(connection, SPONSORS,
@@ -102,6 +101,17 @@ public final class Origins {
             throw FORBIDDEN.because("you no longer have the right to do this");
         }
         return account;
+    }
+
+    /**
+     * Makes a reset of the client's account, or its removal from a group, wait for this transaction. Call it before
+     * changing an existing thing: a reset locks the account and then its things, and must not lose a deadlock.
+     *
+     * @return the account; for a token or link of the drive, that of its creator
+     */
+    public static Optional<UUID> lockAccount(Connection connection, Audit.Actor actor) throws SQLException {
+        return Sql.first(connection, LOCK_ACCOUNT, row -> row.getObject(1, UUID.class), actor.account().orElse(null),
+                actor.session().orElse(null), actor.credential().orElse(null));
     }
 
     /** Records the origin if {@code needsOrigin}; otherwise deletes it, because the thing is gone or harmless. */

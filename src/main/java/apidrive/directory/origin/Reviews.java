@@ -43,7 +43,6 @@ public final class Reviews {
             ORDER BY number DESC""".formatted(WAITING);
     private static final String ITEM = ReviewItem.SELECT + "WHERE number = ?";
     /** Makes a reset wait. Comes first, because a reset locks the account before its sessions. */
-    private static final String LOCK_ACCOUNT = "SELECT FROM directory.account WHERE account = ? FOR SHARE";
     private static final String LOCK = WAITING + "AND (? OR number = ANY (?)) ORDER BY number FOR UPDATE OF origin";
     /** The person now vouches for the thing, so it no longer keeps an ended credential in their list. */
     private static final String KEEP = """
@@ -133,7 +132,6 @@ public final class Reviews {
     private static List<Effects.Row> lock(Connection connection, Optional<Set<Long>> numbers, Audit.Actor actor)
             throws SQLException {
         UUID account = actor.account().orElseThrow();
-        Sql.first(connection, LOCK_ACCOUNT, row -> true, account);
         Credentials.lockSession(connection, actor.session().orElseThrow());
         List<Effects.Row> rows = Sql.rows(connection, LOCK, Effects.Row::of, account, numbers.isEmpty(),
                 connection.createArrayOf("bigint", numbers.orElse(Set.of()).toArray()));

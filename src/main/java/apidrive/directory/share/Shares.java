@@ -49,9 +49,9 @@ public final class Shares {
     private static final String COUNT_OTHERS = """
             SELECT count(*) FROM directory.share WHERE subject = ? AND space = ? AND entry <> ?
                AND subject LIKE 'account %'""";
-    /** Locks the account, so that removing it from a group cannot miss the new share. */
+    /** Locks like {@link Origins#lockAccount}, so that a removal from a group cannot miss the new share. */
     private static final String LOCK_CREATOR = """
-            SELECT is_administrator AND NOT is_disabled FROM directory.account WHERE account = ? FOR SHARE""";
+            SELECT is_administrator AND NOT is_disabled FROM directory.account WHERE account = ? FOR NO KEY UPDATE""";
     private static final String OWNER = "SELECT account FROM directory.space WHERE name = ? AND account IS NOT NULL";
     private static final String DELETE_RIGHT = """
             DELETE FROM directory.right WHERE space = ? AND entry = ? AND subject = ?""";

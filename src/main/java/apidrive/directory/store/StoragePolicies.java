@@ -90,6 +90,7 @@ public final class StoragePolicies {
         caller.requireSignIn();
         Layout layout = policy.layout();
         database.run(connection -> {
+            Origins.lockAccount(connection, caller.actor());
             int number = StoreRows.ownSpace(connection, space, caller);
             requireStores(connection, number, layout);
             if (Sql.run(connection, SET, number, layout.location().text(), layout.data(), layout.parity(),

@@ -185,6 +185,7 @@ public final class Stores implements StoreSecrets {
     public void replaceSecrets(Connection connection, Optional<String> space, UUID id, Map<String, String> secrets,
             Caller caller) throws SQLException {
         Optional<Integer> owner = owner(connection, space, caller.requireSignIn());
+        Origins.lockAccount(connection, caller.actor());
         String name = Sql.first(connection, REPLACE_SECRETS, row -> row.getString(1), encrypt(secrets), id,
                 owner.orElse(null)).orElseThrow(() -> NOT_FOUND.because("there is no such store"));
         Origins.record(connection, new Origins.Target(OriginKind.STORE, id, owner), caller.actor());

@@ -7,12 +7,14 @@ import static apidrive.testing.TestAccounts.appPassword;
 import static apidrive.testing.TestAccounts.credential;
 import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestAccounts.tokenOf;
+import static apidrive.testing.TestClient.concurrently;
 import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.createLink;
 import static apidrive.testing.TestFiles.share;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -21,6 +23,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -73,6 +77,34 @@ class ResetTest {
     @BeforeEach
     void endLockOuts() {
         node.database().execute("DELETE FROM directory.sign_in_failure");
+    }
+
+    @Test
+    void a_flood_of_the_thiefs_requests_does_not_keep_a_reset_waiting() {
+        TestClient thief = invite(admin, "flooded");
+        thief.write(FILES + "flooded/d/file", "secret");
+        CountDownLatch started = new CountDownLatch(50);
+        AtomicBoolean hasEnded = new AtomicBoolean();
+
+        concurrently(15, number -> {
+            if (number == 0) {
+                try {
+                    Uninterruptibles.awaitUninterruptibly(started);
+                    return admin.post("/api/admin/accounts/flooded/password-link?lockOut=true").is(200).status();
+                } finally {
+                    hasEnded.set(true);
+                }
+            }
+            for (int round = 0; round < 10_000 && !hasEnded.get(); round++) {
+                started.countDown();
+                thief.json("POST", "/api/drive/shares", "Space", "flooded", "Path", "d/", "Rights", List.of("read"),
+                        "With", "mallory");
+            }
+            return 0;
+        });
+
+        assertThat(thief.status("GET", FILES + "flooded/d/file")).isEqualTo(401);
+        assertThat(mallory.status("GET", FILES + "flooded/d/file")).isEqualTo(404);
     }
 
     @ParameterizedTest
