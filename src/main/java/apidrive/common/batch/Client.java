@@ -9,6 +9,8 @@ import apidrive.common.problem.ProblemException;
 public interface Client {
     /** The client of the request that this thread serves; not set for jobs and authenticated peers. */
     ThreadLocal<Client> CURRENT = new ThreadLocal<>();
+    /** Whether this thread is in {@link #runWithoutTimeout}. */
+    ThreadLocal<Boolean> HAS_NO_TIMEOUT = ThreadLocal.withInitial(() -> false);
 
     static Optional<Client> current() {
         return Optional.ofNullable(CURRENT.get());
@@ -20,14 +22,17 @@ public interface Client {
         CURRENT.remove();
     }
 
-    /** Runs a short step outside the shares of this thread's client, because it must not fail with BUSY. */
-    static void runExempt(Runnable step) {
-        Optional<Client> client = current();
-        CURRENT.remove();
+    /**
+     * Runs a step that must not fail with BUSY, such as counting or freeing stored bytes. It waits for a connection
+     * without a time limit, but within its client's share: the client could make it wait for a lock.
+     */
+    static void runWithoutTimeout(Runnable step) {
+        boolean before = HAS_NO_TIMEOUT.get();
+        HAS_NO_TIMEOUT.set(true);
         try {
             step.run();
         } finally {
-            client.ifPresent(CURRENT::set);
+            HAS_NO_TIMEOUT.set(before);
         }
     }
 

@@ -30,9 +30,9 @@ public final class ConnectionShares {
     }
 
     /**
-     * Runs work that uses a connection. Throws BUSY after {@link Client#maxWait}, but not within a minute. Stops
-     * waiting when {@code isUp} is false: the work then waits for the directory, and requests must not do that one
-     * after another.
+     * Runs work that uses a connection. Throws BUSY after {@link Client#maxWait}, but not within a minute, nor
+     * in {@link Client#runWithoutTimeout}. Stops waiting when {@code isUp} is false: the work then waits for the
+     * directory, and requests must not do that one after another.
      */
     <T> T run(BooleanSupplier isUp, Supplier<T> work) {
         Optional<Client> client = Client.current();
@@ -41,7 +41,8 @@ public final class ConnectionShares {
         }
         FairQueue.Ticket ticket = queue.enter(client);
         try {
-            await(ticket, isUp, Math.max(MIN_WAIT.toNanos(), client.get().maxWait().toNanos()));
+            await(ticket, isUp, Client.HAS_NO_TIMEOUT.get() ? Long.MAX_VALUE
+                    : Math.max(MIN_WAIT.toNanos(), client.get().maxWait().toNanos()));
             if (!isUp.getAsBoolean()) {
                 client.get().endTurn();
             }

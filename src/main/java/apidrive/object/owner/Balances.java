@@ -65,12 +65,12 @@ final class Balances {
 
     /**
      * Asks the directory about an account, unless it has just answered or is away. Never throws. The first question
-     * does not wait behind the client's other requests: the client could make it fail, and so have no limit.
+     * does not time out behind the client's other requests: the client would then have no limit.
      */
     void readIfStale(Owner account) {
         Room known = accounts.getIfPresent(account.id());
         if (known == null) {
-            Client.runExempt(() -> ifUp(() -> read(account)));
+            Client.runWithoutTimeout(() -> ifUp(() -> read(account)));
         } else if (System.nanoTime() - known.nanos() > FRESH.toNanos()) {
             ifUp(() -> read(account));
         }

@@ -45,11 +45,11 @@ public final class Reservation implements AutoCloseable {
     }
 
     /**
-     * Notes that the directory counts the bytes so far. Reads its count first, and not behind the client's other
-     * requests: the client could delay that, and meanwhile use the same room for its other uploads.
+     * Notes that the directory counts the bytes so far. Reads its count first: the client could delay that, and
+     * meanwhile use the same room for its other uploads.
      */
     public void settle() {
-        Client.runExempt(() -> counter.ifPresent(Counter::refresh));
+        Client.runWithoutTimeout(() -> counter.ifPresent(Counter::refresh));
         close();
     }
 

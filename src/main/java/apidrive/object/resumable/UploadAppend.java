@@ -80,7 +80,8 @@ public final class UploadAppend {
             return append(in, checksum, key, saver);
         } finally {
             if (uploader.sent() > savedChunks) {
-                Client.runExempt(() -> table.addDiscarded(claim, (uploader.sent() - savedChunks) * Chunk.MAX_BYTES));
+                long bytes = (uploader.sent() - savedChunks) * Chunk.MAX_BYTES;
+                Client.runWithoutTimeout(() -> table.addDiscarded(claim, bytes));
                 reserved.settle();
             }
         }

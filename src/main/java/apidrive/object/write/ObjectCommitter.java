@@ -27,12 +27,12 @@ public interface ObjectCommitter<T> {
     /**
      * Releases the pin after a failure, unless the transaction of {@link #commit} may still be running. In that case
      * {@link apidrive.cluster.release.PinCollectorJob} later checks whether the pin is in use. The release does not
-     * wait behind the client's other requests: the client could make it fail, and so keep bytes that no limit counts.
+     * time out behind the client's other requests: the client could then keep bytes that no limit counts.
      */
     default void releaseAfter(Throwable failure, UUID pin, long size, boolean isCommitting) {
         if (!isCommitting || hasEnded(failure)) {
             try {
-                Client.runExempt(() -> release(pin, size));
+                Client.runWithoutTimeout(() -> release(pin, size));
             } catch (RuntimeException e) {
                 failure.addSuppressed(e);
             }

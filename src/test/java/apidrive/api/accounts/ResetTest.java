@@ -14,7 +14,6 @@ import static apidrive.testing.TestFiles.share;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -35,6 +34,7 @@ import apidrive.directory.origin.Reviews;
 import apidrive.directory.secret.TokenText;
 import apidrive.piece.cloud.TestBucket;
 import apidrive.testing.TestClient;
+import com.google.common.util.concurrent.Uninterruptibles;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;

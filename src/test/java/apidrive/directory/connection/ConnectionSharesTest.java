@@ -2,11 +2,16 @@ package apidrive.directory.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
+import apidrive.common.batch.Client;
 import apidrive.common.batch.FixedClient;
+import com.google.common.util.concurrent.Uninterruptibles;
 import org.junit.jupiter.api.Test;
 
 class ConnectionSharesTest {
@@ -22,6 +27,30 @@ class ConnectionSharesTest {
     void requests_do_not_queue_while_the_directory_is_away() {
         assertThat(run(() -> true, () -> CompletableFuture.supplyAsync(() -> run(() -> false, () -> "second")).join()))
                 .isEqualTo("second");
+    }
+
+    @Test
+    void a_step_without_a_timeout_still_waits_for_its_share() {
+        List<String> order = new CopyOnWriteArrayList<>();
+        CountDownLatch isWaiting = new CountDownLatch(1);
+        BooleanSupplier isUp = () -> {
+            isWaiting.countDown();
+            return true;
+        };
+        Runnable cleanUp = () -> client.serve(() -> {
+            Client.runWithoutTimeout(() -> shares.run(isUp, () -> order.add("step")));
+            isWaiting.countDown();
+            return null;
+        });
+
+        client.serve(() -> shares.run(() -> true, () -> {
+            CompletableFuture<Void> step = CompletableFuture.runAsync(cleanUp);
+            Uninterruptibles.awaitUninterruptibly(isWaiting);
+            order.add("holder");
+            return step;
+        })).join();
+
+        assertThat(order).containsExactly("holder", "step");
     }
 
     private String run(BooleanSupplier isUp, Supplier<String> work) {
