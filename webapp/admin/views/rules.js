@@ -28,7 +28,8 @@ export const rules = {
         access('read', 'Also read public files'),
         access('write', 'Also read and add public files', 'Together they get a limited share of the space.')),
       group('Registration', 'New accounts', checkbox('registration', policy.Registration,
-        'People can create their own accounts', 'Otherwise they need an invitation.')),
+        'People can create their own accounts',
+        'Anyone who reaches the drive can then fill it. On the internet, invite people instead.')),
       field('Storage limit of new accounts in GB', {
         name: 'quota', type: 'number', min: 0, max: 1e6, step: 'any', placeholder: 'No limit',
         value: policy.DefaultQuota === null ? null : policy.DefaultQuota / GB,
