@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import javax.imageio.ImageIO;
@@ -30,17 +31,25 @@ public record Thumbnail(String mediaType, byte[] bytes) {
     private static final int PNG_SIGNATURE_BYTES = 8;
     private static final int PNG_FRAME_BYTES = 12;  // the length, type and checksum of a block
     private static final int SUGGESTED_PALETTE = 0x73504c54;
+    /** Begins each part of a colour profile in a JPEG (ICC.1:2010, annex B.4). */
+    private static final byte[] PROFILE_NAME = "ICC_PROFILE".getBytes(StandardCharsets.US_ASCII);
 
     static {
         System.getProperties().putIfAbsent("java.awt.headless", "true");  // otherwise scaling opens the display
     }
 
-    /** Scales an untrusted picture down to fit a square. Returns empty if it is malformed or exceeds a limit. */
+    /**
+     * Scales an untrusted picture down to fit a square, and may overwrite {@code file}. Returns empty if the picture
+     * is malformed or exceeds a limit.
+     */
     static Optional<Thumbnail> of(byte[] file, int size) {
         String head = new String(file, 0, Math.min(file.length, HEAD_BYTES), StandardCharsets.ISO_8859_1);
         Optional<String> format = FORMATS.keySet().stream().filter(head::startsWith).map(FORMATS::get).findFirst();
         if (format.isEmpty() || format.get().equals("png") && hasHugePalette(file)) {
             return Optional.empty();
+        }
+        if (format.get().equals("jpeg")) {
+            hideColourProfile(file);
         }
         try {
             BufferedImage small = scale(decode(file, format.get()), size);
@@ -48,6 +57,19 @@ public record Thumbnail(String mediaType, byte[] bytes) {
                     .map(filter -> filter.apply(small)).orElse(small)));
         } catch (IOException | RuntimeException e) {  // decoders also throw unchecked exceptions for malformed input
             return Optional.empty();
+        }
+    }
+
+    /**
+     * Makes the decoder skip the colour profile, which native code would parse without a limit on memory or time.
+     * Searches all bytes, because the decoder finds segments in a damaged file where another parser would not.
+     */
+    private static void hideColourProfile(byte[] jpeg) {
+        int length = PROFILE_NAME.length;
+        for (int at = 0; at + length <= jpeg.length; at++) {
+            if (jpeg[at] == PROFILE_NAME[0] && Arrays.equals(jpeg, at, at + length, PROFILE_NAME, 0, length)) {
+                jpeg[at] = 0;
+            }
         }
     }
 

@@ -3,6 +3,8 @@ package apidrive.drive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.awt.Color;
+import java.awt.color.ColorSpace;
+import java.awt.color.ICC_Profile;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -77,6 +79,19 @@ class ThumbnailTest {
 
         assertThat(Thumbnail.of(insert(png, PNG_HEADER_BYTES, palette.apply(256)), 96)).isPresent();
         assertThat(Thumbnail.of(insert(png, PNG_HEADER_BYTES, palette.apply(25_000)), 96)).isEmpty();
+    }
+
+    @Test
+    void gives_no_colour_profile_to_the_decoder() {
+        BufferedImage grey = new BufferedImage(1, 1, BufferedImage.TYPE_INT_RGB);
+        grey.setRGB(0, 0, Color.GRAY.getRGB());
+        byte[] photo = Pictures.encode("jpeg", grey);
+        byte[] profile = ICC_Profile.getInstance(ColorSpace.CS_LINEAR_RGB).getData();
+        String segment = "ffe2%04x".formatted(16 + profile.length) + "4943435f50524f46494c4500" + "0101"
+                + HexFormat.of().formatHex(profile);
+
+        assertThat(Thumbnail.of(insert(photo, 2, segment), 96).orElseThrow().bytes())
+                .isEqualTo(Thumbnail.of(photo, 96).orElseThrow().bytes());
     }
 
     private static BufferedImage thumbnail(byte[] file) throws IOException {
