@@ -15,6 +15,7 @@ import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.release.PinId;
 import apidrive.common.batch.WriteBudget;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.TimeLimit;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.right.Caller;
@@ -298,7 +299,7 @@ public final class Directory {
 
     /**
      * Runs {@code work} in a transaction that locks the space. Checks the action last, so that only a caller with the
-     * necessary rights learns that the space is encrypted.
+     * necessary rights learns that the space is encrypted. Fails if the work exceeds {@link TimeLimit#OF_REQUEST}.
      */
     public <T> T change(Action action, FilePath path, Caller caller, Work<T> work) {
         beforeChange.run();
@@ -312,7 +313,7 @@ public final class Directory {
                     EncryptionRule.check(connection, path, caller));
             T result;
             try {
-                result = work.on(change);
+                result = TimeLimit.run(connection, TimeLimit.OF_REQUEST, same -> work.on(change));
             } finally {
                 writeBudget.add(owner, change.rows().writtenBytes());
                 if (path.isPublic() && action.isExclusive(path) && !caller.isAdministrator()) {

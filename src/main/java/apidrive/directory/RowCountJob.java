@@ -13,6 +13,7 @@ import java.util.Optional;
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.common.sql.TimeLimit;
 
 /**
  * Corrects the {@link RowUsage} of spaces, one in each step. It counts a space soon if the estimate has grown by an
@@ -34,7 +35,6 @@ public final class RowCountJob implements Job {
               FROM directory.space JOIN directory.row_usage USING (space),
                    LATERAL (SELECT added > counted / 8 + 1e6 OR counted + 2 * added >= row_limit * %s) AS a (is_urgent)
              WHERE is_urgent OR counted + added > row_limit / 16""".formatted(RowUsage.OTHERS_ADD);
-    private static final String LONG_TIMEOUT = "SET LOCAL statement_timeout = " + MAX_COUNT.toMillis();
     /**
      * Reads the reported bytes in the same snapshot as the rows. The pieces after the first stripe of a content do
      * not count, because the quota limits them.
@@ -136,7 +136,7 @@ public final class RowCountJob implements Job {
     /** The socket has a timeout too. If it ended first, the statement would go on without a client. */
     private static boolean countWithLongTimeout(Connection connection, Candidate candidate, Instant now)
             throws SQLException {
-        Sql.run(connection, LONG_TIMEOUT);
+        TimeLimit.setStatementTimeout(connection, MAX_COUNT);
         int usual = connection.getNetworkTimeout();
         connection.setNetworkTimeout(Runnable::run, (int) MAX_COUNT.toMillis());
         try {

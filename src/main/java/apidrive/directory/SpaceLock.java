@@ -5,6 +5,7 @@ import java.sql.SQLException;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.common.sql.TimeLimit;
 
 /**
  * The advisory lock of a space, which lasts until the transaction ends. Waiters get it in the order of arrival. Each
@@ -18,6 +19,8 @@ final class SpaceLock {
             "SELECT set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true), ";
     private static final String EXCLUSIVE = "pg_advisory_xact_lock(?, hashtext(?))";
     private static final String SHARED = "pg_advisory_xact_lock_shared(?, hashtext(?))";
+    private static final String SHORT_STATEMENTS =
+            ", set_config('statement_timeout', '%d', true)".formatted(TimeLimit.OF_REQUEST.toMillis());
     private static final String SHARED_SOON =
             "set_config('lock_timeout', '100ms', true), " + SHARED + ", set_config('lock_timeout', '60s', true)";
 
@@ -30,15 +33,16 @@ final class SpaceLock {
 
     /**
      * Acquires the lock that an action needs. The exclusive changes and folder copies of one address first wait for
-     * each other. So another writer waits for one of them, and not for all that the address has sent.
+     * each other. So another writer waits for one of them, and not for all that the address has sent. Each
+     * further statement of the transaction may take {@link TimeLimit#OF_REQUEST}.
      */
     static void acquire(Connection connection, Action action, FilePath path, String address) throws SQLException {
         boolean isExclusive = action.isExclusive(path);
         if (isExclusive || action == Action.COPY && path.isFolder()) {
-            Sql.rows(connection, SELECT + EXCLUSIVE + ", " + (isExclusive ? EXCLUSIVE : SHARED), row -> row,
-                    ADDRESS_CLASS, address + " " + path.space(), SPACE_CLASS, path.space());
+            Sql.rows(connection, SELECT + EXCLUSIVE + ", " + (isExclusive ? EXCLUSIVE : SHARED) + SHORT_STATEMENTS,
+                    row -> row, ADDRESS_CLASS, address + " " + path.space(), SPACE_CLASS, path.space());
         } else {
-            acquire(connection, path.space(), false);
+            Sql.rows(connection, SELECT + SHARED + SHORT_STATEMENTS, row -> row, SPACE_CLASS, path.space());
         }
     }
 

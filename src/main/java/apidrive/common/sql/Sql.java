@@ -32,7 +32,7 @@ public final class Sql {
 
     /** Runs the statement; returns how many rows it changed. */
     public static int run(Connection connection, String sql, Object... values) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+        try (PreparedStatement statement = prepare(connection, sql)) {
             bind(statement, values);
             statement.execute();
             Commits.requireConfirmed(connection, statement);
@@ -44,7 +44,7 @@ public final class Sql {
 
     /** Hands each row to {@code visitor}. */
     public static void each(Connection connection, String sql, Visitor visitor, Object... values) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+        try (PreparedStatement statement = prepare(connection, sql)) {
             bind(statement, values);
             try (ResultSet rows = statement.executeQuery()) {
                 Commits.requireConfirmed(connection, statement);
@@ -67,7 +67,7 @@ public final class Sql {
         if (connection.getAutoCommit()) {
             throw new IllegalStateException("outside a transaction, the driver would buffer all rows");
         }
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+        try (PreparedStatement statement = prepare(connection, sql)) {
             bind(statement, values);
             statement.setFetchSize(fetch.first());
             try (ResultSet rows = statement.executeQuery()) {
@@ -99,5 +99,10 @@ public final class Sql {
         for (int i = 0; i < values.length; i++) {
             statement.setObject(i + 1, values[i] instanceof Instant instant ? Instants.utc(instant) : values[i]);
         }
+    }
+
+    private static PreparedStatement prepare(Connection connection, String sql) throws SQLException {
+        TimeLimit.check();
+        return connection.prepareStatement(sql);
     }
 }

@@ -12,6 +12,7 @@ public final class SqlFailure extends RuntimeException {
     public static final String UNDEFINED_TABLE = "42P01";
     public static final String LOCK_NOT_AVAILABLE = "55P03";
     public static final String SERIALIZATION_FAILURE = "40001";
+    public static final String QUERY_CANCELED = "57014";
     public static final String DISK_FULL = "53100";
     static final String READ_ONLY = "25006";
     private static final String DEADLOCK_DETECTED = "40P01";

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-import apidrive.common.sql.Sql;
+import apidrive.common.sql.TimeLimit;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Digest;
 
@@ -23,7 +23,6 @@ import apidrive.common.wire.Digest;
  */
 public final class BackupCatalog {
     private static final int FETCH_ROWS = 1_000;
-    private static final String NO_LIMIT = "SET LOCAL statement_timeout = 0";
     /** The content of a multipart upload stores only the list of its parts. */
     private static final String ITEMS = """
             SELECT DISTINCT ON (key) key, pin, content, digest, root, tree, size, copies
@@ -49,7 +48,7 @@ public final class BackupCatalog {
      * {@link CatalogItem#bytes}. The connection must be in a transaction.
      */
     public static long write(Connection connection, Path file) throws SQLException {
-        Sql.run(connection, NO_LIMIT);
+        TimeLimit.removeStatementTimeout(connection);
         long bytes = 0;
         try (BufferedWriter out = Files.newBufferedWriter(file);
              PreparedStatement query = connection.prepareStatement(ITEMS)) {

@@ -9,6 +9,7 @@ import java.util.UUID;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.common.sql.TimeLimit;
 import apidrive.common.wire.Digest;
 
 /** The state of a restore from a backup. While it has a row, no node uses the directory. */
@@ -17,7 +18,6 @@ public final class RestoreRows {
     private static final String READ = "SELECT dump, items FROM directory.backup_restore";
     private static final String ADVANCE = "UPDATE directory.backup_restore SET items = ?";
     private static final String END = "DELETE FROM directory.backup_restore";
-    private static final String NO_LIMIT = "SET LOCAL statement_timeout = 0";
     private static final String DELETE_PIECES = """
             DELETE FROM directory.piece USING directory.piece_set
              WHERE (piece.space, piece.piece_set) = (piece_set.space, piece_set.piece_set) AND pin <> ALL (?)""";
@@ -72,7 +72,7 @@ public final class RestoreRows {
      */
     public void finish(Collection<UUID> missing, boolean isRehearsal) {
         database.run(connection -> {
-            Sql.run(connection, NO_LIMIT);
+            TimeLimit.removeStatementTimeout(connection);
             if (Sql.run(connection, END) == 0) {
                 return;  // another command has opened the drive, which may have new pieces by now
             }

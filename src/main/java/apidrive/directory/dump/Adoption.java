@@ -7,6 +7,7 @@ import java.util.List;
 
 import apidrive.cluster.release.DeletionPause;
 import apidrive.common.sql.Sql;
+import apidrive.common.sql.TimeLimit;
 import apidrive.directory.account.Audit;
 import apidrive.directory.store.PieceDeletions;
 
@@ -16,7 +17,6 @@ public final class Adoption {
     /** More numbers than an epoch uses. Clients may still know the ids that were given out after the backup. */
     private static final long BIGINT_GAP = 1_000_000_000;
     private static final long INTEGER_GAP = 100_000;
-    private static final String NO_LIMIT = "SET LOCAL statement_timeout = 0";
     private static final String EPOCH = "SELECT epoch FROM directory.identity FOR UPDATE";
     private static final String SET_EPOCH = "UPDATE directory.identity SET epoch = ?, is_behind = false";
     private static final String END_JOB_LOCK = "UPDATE directory.job_lock SET number = number + 1, ends_at = 'epoch'";
@@ -49,7 +49,7 @@ public final class Adoption {
      */
     public static long adopt(Connection connection, long atLeast, Duration restoreWindow, String source)
             throws SQLException {
-        Sql.run(connection, NO_LIMIT);
+        TimeLimit.removeStatementTimeout(connection);
         long old = Sql.first(connection, EPOCH, row -> row.getLong(1))
                 .orElseThrow(() -> new IllegalStateException("The database has no directory."));
         long epoch = Math.max(atLeast, old + 1);

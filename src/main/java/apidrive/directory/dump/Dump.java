@@ -21,6 +21,7 @@ import java.util.zip.ZipOutputStream;
 
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
+import apidrive.common.sql.TimeLimit;
 import apidrive.directory.secret.MasterKey;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
@@ -34,8 +35,6 @@ public final class Dump {
     private static final String VERSION_ENTRY = "schema-version";
     private static final int MAX_VERSION_BYTES = 9;
     private static final String SNAPSHOT = "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY";
-    /** Copying a large table can exceed the usual statement timeout. */
-    private static final String NO_LIMIT = "SET LOCAL statement_timeout = 0";
     private static final String VERSION =
             "SELECT max(version::integer) FROM directory.flyway_schema_history WHERE success";
     private static final String SUMMARY = """
@@ -65,7 +64,7 @@ public final class Dump {
     /** Makes a transaction that has just begun a snapshot without a statement timeout. */
     public static void beginSnapshot(Connection connection) throws SQLException {
         Sql.run(connection, SNAPSHOT);
-        Sql.run(connection, NO_LIMIT);
+        TimeLimit.removeStatementTimeout(connection);
     }
 
     /** Writes the file from scratch. The connection must be in a {@linkplain #beginSnapshot snapshot}. */
@@ -101,7 +100,7 @@ public final class Dump {
         try (ZipInputStream zip = new ZipInputStream(EncryptedFile.read(file, masterKey))) {
             requireVersion(connection, readVersion(zip));
             List<String> tables = DirectoryTables.dumped(connection);
-            Sql.run(connection, NO_LIMIT);
+            TimeLimit.removeStatementTimeout(connection);
             Sql.run(connection, UNPROTECT_AUDIT);
             Sql.run(connection, Stream.concat(tables.stream(), DirectoryTables.emptiedByLoad(connection).stream())
                     .map(DirectoryTables::qualified).collect(joining(", ", "TRUNCATE ", "")));

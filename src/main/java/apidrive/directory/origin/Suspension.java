@@ -7,14 +7,13 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.Sql;
+import apidrive.common.sql.TimeLimit;
 
 /**
  * Suspends what an account has set up, and marks it for a review. The calling method owns the transaction, and has
  * locked the row of the account, so that {@link Origins#record} cannot add anything unseen.
  */
 public final class Suspension {
-    /** An intruder must not be able to make the reset fail by creating very many shares. */
-    private static final String NO_LIMIT = "SET LOCAL statement_timeout = 0";
     private static final String MARK = """
             UPDATE directory.origin SET needs_review = true FROM directory.account AS me
              WHERE me.account = origin.account AND me.account = ? AND NOT needs_review AND %s
@@ -112,7 +111,7 @@ public final class Suspension {
     }
 
     private static void suspend(Connection connection, String mark, Object... values) throws SQLException {
-        Sql.run(connection, NO_LIMIT);
+        TimeLimit.removeStatementTimeout(connection);  // an intruder may have created very many shares
         Effects.SUSPEND.apply(connection, Sql.rows(connection, mark, Effects.Row::of, values));
     }
 }

@@ -33,7 +33,7 @@ public final class KeyDeletions {
               FROM (VALUES (?::integer, ?::bigint, ?::text)) AS given (space, bucket, key)""";
     /**
      * Keeps a folder that a client has created, shared or annotated, that was once a bucket with versioning, or to
-     * which a credential is limited. Keeps all folders of a key if one of them has a WebDAV lock.
+     * which a credential is limited.
      */
     private static final String DELETE_UNUSED_FOLDER = """
             DELETE FROM directory.entry AS folder
@@ -43,8 +43,6 @@ public final class KeyDeletions {
                AND NOT EXISTS (SELECT FROM directory.credential WHERE folder_entry = folder.entry)
                AND NOT EXISTS (SELECT FROM directory.dead_properties
                                 WHERE space = folder.space AND entry = folder.entry)
-               AND NOT EXISTS (SELECT FROM directory.lock
-                                WHERE space = folder.space AND starts_with(?, path) AND ends_at > now())
                AND NOT EXISTS (SELECT FROM directory.entry_tag WHERE space = folder.space AND entry = folder.entry)""";
 
     /**
@@ -136,11 +134,14 @@ public final class KeyDeletions {
         }
     }
 
+    /** Keeps all folders of a key if one of them has a WebDAV lock. */
     private static void deleteUnusedFolders(Connection connection, Found file) throws SQLException {
         List<Long> belowBucket = file.entries().subList(2, file.entries().size() - (file.exists() ? 1 : 0));
+        if (belowBucket.isEmpty() || !LockRows.around(connection, file.space(), file.path()).isEmpty()) {
+            return;
+        }
         for (int i = belowBucket.size() - 1; i >= 0; i--) {
-            if (Sql.run(connection, DELETE_UNUSED_FOLDER, file.space(), belowBucket.get(i),
-                    file.path().toString()) == 0) {
+            if (Sql.run(connection, DELETE_UNUSED_FOLDER, file.space(), belowBucket.get(i)) == 0) {
                 return;
             }
         }

@@ -3,6 +3,7 @@ package apidrive.common.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import apidrive.testing.TestDatabase;
@@ -41,6 +42,16 @@ class DatabaseTest {
         });
 
         assertThat(writes).hasValue(3);
+    }
+
+    @Test
+    void work_beyond_its_time_limit_is_rolled_back() {
+        assertThatThrownBy(() -> database.run(connection -> TimeLimit.run(connection, Duration.ofMillis(50), same -> {
+            Sql.run(connection, "INSERT INTO note SELECT 25 FROM pg_sleep(0.06)");
+            return Sql.run(connection, SELECT);
+        }))).matches(thrown -> thrown instanceof SqlFailure failure && failure.is(SqlFailure.QUERY_CANCELED));
+
+        assertThat(database.rows(SELECT + " WHERE number = 25", row -> true)).isEmpty();
     }
 
     @Test

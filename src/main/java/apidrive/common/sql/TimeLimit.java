@@ -1,0 +1,56 @@
+package apidrive.common.sql;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+
+/**
+ * Limits the time of work whose number of statements depends on a client. PostgreSQL before version 17 limits only
+ * each statement.
+ */
+public final class TimeLimit {
+    /** For a change or a listing. With a last statement of this length, it ends before a wait for its locks does. */
+    public static final Duration OF_REQUEST = Duration.ofSeconds(25);
+
+    /** Not set_config: a SELECT would take the transaction's snapshot. SET has no parameters. */
+    private static final String SET_STATEMENT_TIMEOUT = "SET LOCAL statement_timeout = ";
+    /** The {@link System#nanoTime} at which the limit of this thread ends. */
+    private static final ThreadLocal<Long> END = new ThreadLocal<>();
+
+    private TimeLimit() {
+    }
+
+    /**
+     * Runs work on this thread. After {@code limit}, each further statement through {@link Sql} fails like one that
+     * has timed out, with {@link SqlFailure#QUERY_CANCELED}. A running statement is not cancelled.
+     */
+    public static <T> T run(Connection connection, Duration limit, Database.Work<T> work) throws SQLException {
+        Long outer = END.get();
+        END.set(System.nanoTime() + limit.toNanos());
+        try {
+            return work.on(connection);
+        } finally {
+            END.set(outer);
+        }
+    }
+
+    /** Replaces the timeout of each statement, until the transaction ends. */
+    public static void setStatementTimeout(Connection connection, Duration timeout) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(SET_STATEMENT_TIMEOUT + timeout.toMillis());
+        }
+    }
+
+    /** Lets statements take any time, until the transaction ends. */
+    public static void removeStatementTimeout(Connection connection) throws SQLException {
+        setStatementTimeout(connection, Duration.ZERO);
+    }
+
+    static void check() throws SQLException {
+        Long end = END.get();
+        if (end != null && System.nanoTime() - end >= 0) {
+            throw new SQLException("the transaction exceeded its time limit", SqlFailure.QUERY_CANCELED);
+        }
+    }
+}
