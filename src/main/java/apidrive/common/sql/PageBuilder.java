@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /** Collects items until a page has reached its {@link PageLimit}. Not thread-safe. */
@@ -53,8 +54,14 @@ public final class PageBuilder<T> {
     /** Adds the rows of a query as far as they fit, and returns the page. The connection must be in a transaction. */
     public Page<T> read(Connection connection, String sql, Sql.Reader<T> reader, Object... values)
             throws SQLException {
+        return readPresent(connection, sql, row -> Optional.of(reader.read(row)), values);
+    }
+
+    /** Adds the rows of a query like {@link #read}, except those for which {@code reader} returns no item. */
+    public Page<T> readPresent(Connection connection, String sql, Sql.Reader<Optional<T>> reader, Object... values)
+            throws SQLException {
         Sql.eachWhile(connection, sql, limit.bytes() < PageLimit.ANSWER_BYTES ? OF_SMALL_PAGE : OF_ANSWER,
-                row -> add(reader.read(row)), values);
+                row -> reader.read(row).map(this::add).orElse(true), values);
         return page();
     }
 

@@ -9,6 +9,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
+import apidrive.common.sql.TimeLimit;
 import apidrive.directory.Bucket;
 import apidrive.directory.Entry;
 import apidrive.directory.right.Caller;
@@ -70,7 +71,7 @@ public final class KeyListing {
 
     /** A caller that is limited to a folder in the bucket gets its keys, or the common prefix on the way to it. */
     private <T> Page<Line<T>> page(String space, String name, Caller caller, KeyQuery wanted, Lines<T> lines) {
-        return database.inSnapshot(connection -> {
+        return database.inSnapshot(snapshot -> TimeLimit.run(snapshot, TimeLimit.OF_REQUEST, connection -> {
             Bucket bucket = Bucket.requireVisible(connection, space, name, caller);
             String allowed = Bucket.keyPrefix(space, name, caller);
             if (wanted.prefix().startsWith(allowed)) {
@@ -88,7 +89,7 @@ public final class KeyListing {
             way.filter(common -> KeyQuery.ORDER.compare(common, wanted.after()) > 0)
                     .ifPresent(common -> page.add(new Line<>(common, Optional.empty())));
             return page.page();
-        });
+        }));
     }
 
     private static <T> PageBuilder<Line<T>> builder(KeyQuery query) {

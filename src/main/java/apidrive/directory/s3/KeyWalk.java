@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Page;
@@ -24,46 +25,51 @@ import apidrive.directory.FileVersion;
  * Finds the keys and common prefixes for a page of an S3 listing. The calling method owns the transaction.
  */
 record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
+    /** Of one statement. PostgreSQL keeps up to 5 KB for each step, and empty folders need steps but give no key. */
+    private static final int MAX_STEPS = 4_000;
     /**
-     * Walks the tree in the order of the keys. {@code folders} and {@code paths} are a stack of height {@code depth}.
-     * Each step reads one index row: the first child of the current folder whose path is at least {@code lowest}. It
-     * then leaves the folder if there is no child, skips all keys with the child's common prefix, or enters the child.
-     * PostgreSQL runs only as many steps as LIMIT needs. Keys contain characters from chr(1) to below chr(1114111).
+     * Walks the tree in the order of the keys. {@code folders} and the {@code lengths} of their paths are a stack of
+     * height {@code depth}; {@code lowest} begins with each of these paths. Each step reads one index row: the first
+     * child of the current folder whose path is at least {@code lowest}. It then leaves the folder if there is no
+     * child, skips all keys with the child's common prefix, or enters the child. PostgreSQL runs only as many steps as
+     * LIMIT needs. Keys contain characters from chr(1) to below chr(1114111).
      */
     private static final String WALK = """
             WITH RECURSIVE given AS NOT MATERIALIZED (
                 SELECT ?::integer AS space, ?::text AS prefix, NULLIF(?::text, '') AS delimiter),
-            walk (folders, paths, depth, lowest, name, entry, version, modified_at) AS (
-                SELECT ?::bigint[], ?::text[] COLLATE "C", ?::integer, ?::text COLLATE "C", NULL::text COLLATE "C",
+            walk (step, folders, lengths, depth, lowest, name, entry, version, modified_at) AS (
+                SELECT 0, ?::bigint[], ?::integer[], ?::integer, ?::text COLLATE "C", NULL::text COLLATE "C",
                        NULL::bigint, NULL::integer, NULL::timestamptz
                  UNION ALL
-                SELECT folders[:depth] || child.entry, paths[:depth] || path,
+                SELECT step + 1, folders[:depth] || child.entry, lengths[:depth] || length(path),
                        CASE WHEN path IS NULL THEN depth - 1
                             WHEN common IS NOT NULL THEN length(common) - length(replace(left(common, -1), '/', ''))
                             WHEN child.version IS NULL THEN depth + 1
                             ELSE depth END,
                        COALESCE(common || chr(1114111), path || CASE WHEN is_key THEN chr(1) ELSE '' END,
-                                paths[depth] || chr(1114111)),
+                                left(lowest, lengths[depth]) || chr(1114111)),
                        CASE WHEN is_key THEN COALESCE(common, path) END,
                        CASE WHEN common IS NULL THEN child.entry END, child.version, child.modified_at
                   FROM given, walk
                   LEFT JOIN LATERAL (
                        SELECT *, CASE WHEN is_key THEN left(path, length(prefix) + length(delimiter) - 1
                                  + NULLIF(strpos(substr(path, length(prefix) + 1), delimiter), 0)) END AS common
-                         FROM (SELECT entry, version, modified_at, paths[depth] || key AS path,
+                         FROM (SELECT entry, version, modified_at, left(lowest, lengths[depth]) || key AS path,
                                       version IS NOT NULL OR is_explicit AS is_key
                                  FROM directory.entry
                                 WHERE space = given.space AND parent = folders[depth]
-                                  AND key >= substr(lowest, length(paths[depth]) + 1)
+                                  AND key >= substr(lowest, lengths[depth] + 1)
                                 ORDER BY key LIMIT 1) AS first OFFSET 0) AS child ON true
-                 WHERE depth > 0 AND (path IS NULL OR starts_with(path, prefix)))
+                 WHERE depth > 0 AND step < %2$d AND (path IS NULL OR starts_with(path, prefix)))
             SELECT page.*, current.*
-              FROM given, (SELECT name, entry, modified_at, version FROM walk WHERE name IS NOT NULL LIMIT ?) AS page
+              FROM given, (SELECT name, entry, modified_at, version,
+                                  CASE WHEN step = %2$d THEN lowest END AS resume_at
+                             FROM walk WHERE name IS NOT NULL OR step = %2$d LIMIT ?) AS page
               LEFT JOIN LATERAL (
-                   SELECT %s FROM directory.version JOIN directory.content USING (space, content)
+                   SELECT %1$s FROM directory.version JOIN directory.content USING (space, content)
                     WHERE space = given.space AND entry = page.entry AND version = page.version LIMIT 1) AS current
                 ON true
-             ORDER BY name""".formatted(FileRows.LISTED_COLUMNS);
+             ORDER BY name""".formatted(FileRows.LISTED_COLUMNS, MAX_STEPS);
     private static final String NEXT_DELETED = """
             SELECT key FROM directory.deleted_key AS deleted
              WHERE space = ? AND bucket = ? AND key >= ? AND key < ? AND %s
@@ -75,13 +81,12 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
 
     /** Returns the keys that have an object now, and their common prefixes, in order. */
     Page<Row> current() throws SQLException {
-        String lowest = query.lowestAfter(query.after());
-        Map<String, Long> folders = foldersAbove(lowest);
         PageBuilder<Row> page = new PageBuilder<>(PageLimit.ofAnswer(query.limit()), row -> row.listed().textBytes());
-        return page.read(connection, WALK, KeyWalk::row, bucket.space(), query.prefix(), query.delimiter(),
-                connection.createArrayOf("bigint", folders.values().toArray()),
-                connection.createArrayOf("text", folders.keySet().toArray()), folders.size(), lowest,
-                page.wanted());
+        Optional<String> lowest = Optional.of(query.lowestAfter(query.after()));
+        while (lowest.isPresent() && !page.isComplete()) {
+            lowest = walk(lowest.get(), page);
+        }
+        return page.page();
     }
 
     /**
@@ -107,13 +112,27 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
         return new Page<>(List.copyOf(names.entrySet()), current.hasMore());
     }
 
-    /** Returns the paths and numbers of the existing folders above a key, from the bucket down. */
-    private Map<String, Long> foldersAbove(String key) throws SQLException {
-        Map<String, Long> folders = new LinkedHashMap<>();
+    /** Adds keys to a page. Returns where to resume if the statement has used all its steps. */
+    private Optional<String> walk(String lowest, PageBuilder<Row> page) throws SQLException {
+        Map<Integer, Long> folders = foldersAbove(lowest);
+        AtomicReference<String> resumeAt = new AtomicReference<>();
+        page.readPresent(connection, WALK, row -> {
+            resumeAt.set(row.getString("resume_at"));
+            return row.getString(1) == null ? Optional.empty() : Optional.of(row(row));
+        }, bucket.space(), query.prefix(), query.delimiter(),
+                connection.createArrayOf("bigint", folders.values().toArray()),
+                connection.createArrayOf("integer", folders.keySet().toArray()), folders.size(), lowest,
+                page.wanted());
+        return Optional.ofNullable(resumeAt.get());
+    }
+
+    /** Returns the numbers of the existing folders above a key, by the characters in their paths, the bucket first. */
+    private Map<Integer, Long> foldersAbove(String key) throws SQLException {
+        Map<Integer, Long> folders = new LinkedHashMap<>();
         Optional<Long> folder = Optional.of(bucket.entry());
         int start = 0;
         while (folder.isPresent()) {
-            folders.put(key.substring(0, start), folder.get());
+            folders.put(key.codePointCount(0, start), folder.get());
             int end = key.indexOf('/', start) + 1;
             folder = end == 0 || end == key.length() ? Optional.empty()
                     : EntryRows.find(connection, bucket.space(), folder.get(), key.substring(start, end));
