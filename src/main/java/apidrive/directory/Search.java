@@ -6,6 +6,7 @@ import java.sql.Array;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -22,6 +23,7 @@ import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
+import apidrive.common.sql.TimeLimit;
 import apidrive.directory.policy.Policies;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
@@ -44,8 +46,8 @@ public final class Search {
     private static final String SHARES =
             Share.SELECT + "WHERE id > ? AND subject = ANY (?) AND top = '/' ORDER BY id";
     /**
-     * Going up from each match gives its path, and shows whether it is in the trash. With the operator {@code ~}
-     * instead of {@code substring}, PostgreSQL would run the slow regular expression before LIKE.
+     * Going up from each match gives its path. With the operator {@code ~} instead of {@code substring}, PostgreSQL
+     * would run the slow regular expression before LIKE.
      */
     private static final String MATCHES = """
             SELECT path, found.modified_at, current.*
@@ -61,13 +63,24 @@ public final class Search {
                                  FROM up, LATERAL (SELECT parent, key FROM directory.entry
                                                     WHERE space = named.space AND entry = up.parent LIMIT 1) AS above)
                            SELECT path FROM up WHERE parent IS NULL AND key = '/') AS place
-                     LIMIT ?) AS found
+                     WHERE %s LIMIT ?) AS found
               LEFT JOIN LATERAL (
                    SELECT %s FROM directory.version JOIN directory.content USING (space, content)
                     WHERE (version.space, version.entry, version.version) = (found.space, found.entry, found.version)
                     LIMIT 1) AS current ON true
              ORDER BY path""";
-    private static final String IN_SPACE = MATCHES.formatted("directory.entry", FileRows.LISTED_COLUMNS);
+    /** Visits each folder of the trash once. Going up from each of its matches could take a hundred times as long. */
+    private static final String NOT_IN_TRASH = """
+            named.parent NOT IN (
+                WITH RECURSIVE trashed AS (
+                    SELECT space, entry FROM directory.entry WHERE space = ? AND parent IS NULL AND key = 'trash/'
+                     UNION ALL
+                    SELECT child.* FROM trashed, LATERAL (
+                        SELECT space, entry FROM directory.entry
+                         WHERE space = trashed.space AND parent = trashed.entry AND right(key, 1) = '/'
+                         ORDER BY key OFFSET 0) AS child)
+                SELECT entry FROM trashed)""";
+    private static final String IN_SPACE = MATCHES.formatted("directory.entry", NOT_IN_TRASH, FileRows.LISTED_COLUMNS);
     /** Searches only inside the share, so that the response time reveals nothing about other names. */
     private static final String IN_SHARE = """
             WITH RECURSIVE below AS (
@@ -76,7 +89,9 @@ public final class Search {
                 SELECT entry.*
                   FROM below JOIN directory.entry ON entry.space = below.space AND entry.parent = below.entry
                  WHERE below.version IS NULL)
-            """ + MATCHES.formatted("below", FileRows.LISTED_COLUMNS);
+            """ + MATCHES.formatted("below", "true", FileRows.LISTED_COLUMNS);
+    /** Other clients decide how large the received shares and {@code public} are, so these are searched last. */
+    private static final Duration MAX_TIME = Duration.ofSeconds(10);
     private static final int MAX_TEXT_LENGTH = 255;
     private static final int LAST_ASCII = 127;
 
@@ -92,7 +107,10 @@ public final class Search {
         this.database = database;
     }
 
-    /** Returns a page of the entries whose name contains the text, ignoring case. Throws MALFORMED. */
+    /**
+     * Returns a page of the entries whose name contains the text, ignoring case. If the search times out, the page has
+     * the matches so far, and says that there may be more. Throws MALFORMED.
+     */
     public Page<Match> find(String text, Caller caller, int limit) {
         if (text.isEmpty() || text.length() > MAX_TEXT_LENGTH) {
             throw MALFORMED.because("the text to search for must have 1 to " + MAX_TEXT_LENGTH + " characters");
@@ -101,22 +119,31 @@ public final class Search {
         if (text.contains("/")) {
             return Page.empty();  // no name contains a slash, but the key of each folder does
         }
-        return database.inTransaction(connection -> {
-            Sql.first(connection, SETTINGS, row -> row.getString(1));
-            PageBuilder<Match> page = new PageBuilder<>(PageLimit.ofAnswer(limit),
-                    match -> match.path().pageBytes() + match.entry().textBytes());
-            Set<FilePath> seen = new HashSet<>();  // shares can overlap
-            Iterator<FilePath> places = places(connection, caller).iterator();
-            while (!page.isComplete() && places.hasNext()) {
-                for (Match match : matches(connection, PathLookup.find(connection, places.next(), caller), text,
-                        limit + 1)) {
-                    if (seen.add(match.path()) && !page.add(match)) {
-                        break;
-                    }
-                }
+        PageBuilder<Match> page = new PageBuilder<>(PageLimit.ofAnswer(limit),
+                match -> match.path().pageBytes() + match.entry().textBytes());
+        try {
+            return database.inTransaction(connection ->
+                    TimeLimit.run(connection, MAX_TIME, same -> fill(connection, page, text, caller)));
+        } catch (SqlFailure e) {
+            if (e.is(SqlFailure.QUERY_CANCELED)) {
+                return new Page<>(page.page().items(), true);
             }
-            return page.page();
-        });
+            throw e;
+        }
+    }
+
+    private Page<Match> fill(Connection connection, PageBuilder<Match> page, String text, Caller caller)
+            throws SQLException {
+        Sql.first(connection, SETTINGS, row -> row.getString(1));
+        TimeLimit.setStatementTimeout(connection, TimeLimit.OF_REQUEST);
+        int wanted = page.wanted();
+        Set<FilePath> seen = new HashSet<>();  // shares can overlap
+        Iterator<FilePath> places = places(connection, caller).iterator();
+        while (!page.isComplete() && places.hasNext()) {
+            matches(connection, PathLookup.find(connection, places.next(), caller), text, wanted).stream()
+                    .filter(match -> seen.add(match.path())).forEach(page::add);
+        }
+        return page.page();
     }
 
     /** Returns where to search, the caller's own space first. Does not check rights. */
@@ -149,7 +176,8 @@ public final class Search {
         String space = place.path().space();
         Array patterns = connection.createArrayOf("text", likePatterns(text).toArray());
         return place.path().isTop()
-                ? Sql.rows(connection, IN_SPACE, row -> match(space, row), place.space(), patterns, regex(text), limit)
+                ? Sql.rows(connection, IN_SPACE, row -> match(space, row), place.space(), patterns, regex(text),
+                        place.space(), limit)
                 : Sql.rows(connection, IN_SHARE, row -> match(space, row), place.space(), place.last(), place.space(),
                         patterns, regex(text), limit);
     }
