@@ -10,6 +10,7 @@ CREATE TABLE directory.account (
     is_disabled      boolean          NOT NULL DEFAULT false,
     created_at       timestamptz      NOT NULL DEFAULT now(),
     reset_at         timestamptz,
+    sponsors         text[]           NOT NULL DEFAULT '{}',
     CHECK (NOT is_group OR NOT (is_administrator OR is_disabled))
 );
 
@@ -26,6 +27,8 @@ COMMENT ON COLUMN directory.account.is_administrator IS 'Whether the account may
 COMMENT ON COLUMN directory.account.is_disabled IS 'Whether its credentials and the links that it created are refused';
 COMMENT ON COLUMN directory.account.created_at IS 'When the account was created';
 COMMENT ON COLUMN directory.account.reset_at IS 'Last reset, or suspension of one credential; null: never';
+COMMENT ON COLUMN directory.account.sponsors IS
+    'Names of the accounts that have appointed this one or could set its password, and of their sponsors';
 
 CREATE TABLE directory.membership (
     member   uuid NOT NULL REFERENCES directory.account ON DELETE CASCADE,

@@ -15,7 +15,6 @@ CREATE TABLE directory.origin (
     created_at      timestamptz NOT NULL DEFAULT now(),
     needs_review    boolean     NOT NULL,
     saved           jsonb       NOT NULL DEFAULT '{}',
-    sponsors        uuid[]      NOT NULL DEFAULT '{}',
     share           uuid        GENERATED ALWAYS AS (CASE WHEN kind = 'share' THEN target END) STORED,
     store           uuid        GENERATED ALWAYS AS (CASE WHEN kind = 'store' THEN target END) STORED
         REFERENCES directory.store ON DELETE CASCADE,
@@ -59,8 +58,6 @@ COMMENT ON COLUMN directory.origin.created_at IS 'When the thing was set up or l
 COMMENT ON COLUMN directory.origin.needs_review IS 'Whether a person must decide to keep or remove the thing';
 COMMENT ON COLUMN directory.origin.saved IS
     'Values that the last suspension took away; keeping the thing restores them';
-COMMENT ON COLUMN directory.origin.sponsors IS
-    'For an administrator: the accounts that appointed it or could set its password, and their sponsors';
 COMMENT ON COLUMN directory.origin.share IS 'The target, if it is a share';
 COMMENT ON COLUMN directory.origin.store IS 'The target, if it is a store';
 COMMENT ON COLUMN directory.origin.application IS 'The target, if it is an application';

@@ -218,7 +218,6 @@ public final class Accounts {
         database.run(connection -> {
             Account account = lock(connection, name);
             setEmail(connection, account.id(), email);
-            recordSponsor(connection, account, actor);
             Origins.update(connection, Origins.Target.of(OriginKind.EMAIL, account.id()), email.isPresent(), actor);
             if (account.hasPassword()) {
                 deleteLinks(connection, account.id());
@@ -277,13 +276,6 @@ public final class Accounts {
             Audit.recordSuccess(connection, actor, isMember ? "add-member" : "remove-member",
                     group.name() + " " + member.name());
         });
-    }
-
-    /** Records that the actor can now set the password of this account, which matters for an administrator. */
-    static void recordSponsor(Connection connection, Account account, Audit.Actor actor) throws SQLException {
-        if (account.isAdministrator() && !actor.account().equals(Optional.of(account.id()))) {
-            Origins.record(connection, Origins.Target.of(OriginKind.ADMINISTRATOR, account.id()), actor);
-        }
     }
 
     /** Returns an account, and locks its row until the transaction ends. Throws NOT_FOUND. */

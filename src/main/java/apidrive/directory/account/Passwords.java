@@ -169,7 +169,6 @@ public final class Passwords {
             if (account.isGroup()) {
                 throw MALFORMED.because("a group has no password");
             }
-            Accounts.recordSponsor(connection, account, actor);
             Optional<UUID> creator =
                     Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor);
             if (locksOut) {

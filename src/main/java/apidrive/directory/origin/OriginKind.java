@@ -47,6 +47,11 @@ public enum OriginKind {
         return valueOf(text.toUpperCase(Locale.ROOT).replace('-', '_'));
     }
 
+    /** Whether the target is an account, which an intruder could take over or promote in this way. */
+    boolean controlsAccount() {
+        return this == ACCOUNT || this == ADMINISTRATOR || this == EMAIL;
+    }
+
     /** Whether a change by another account leaves the earlier one some control, as over the server behind a store. */
     boolean hasSeveralOrigins() {
         return this == STORE || this == ACCOUNT;

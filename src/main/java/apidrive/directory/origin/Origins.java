@@ -5,7 +5,6 @@ import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -30,11 +29,14 @@ public final class Origins {
              WHERE account = COALESCE(?::uuid, (SELECT creator FROM directory.session WHERE id = ?::uuid),
                                       (SELECT account FROM directory.origin WHERE token = ?::uuid))
                FOR NO KEY UPDATE""";
-    /** An appointment inherits the sponsors of its author, so deleting an administrator in between hides nothing. */
-    private static final String SPONSORS = """
-            SELECT unnest(array_remove(sponsors || account, NULL)) FROM directory.origin
-             WHERE kind = 'administrator' AND person IN (?, ?::uuid)
-             UNION SELECT account FROM directory.account WHERE account = ?::uuid""";
+    /**
+     * An account inherits the sponsors of its sponsor, and never loses one. They are names, not ids. So an intruder
+     * hides nothing by demoting or deleting an account, or by creating it again.
+     */
+    private static final String ADD_SPONSOR = """
+            UPDATE directory.account AS person
+               SET sponsors = ARRAY(SELECT DISTINCT unnest(person.sponsors || sponsor.sponsors || sponsor.name))
+              FROM directory.account AS sponsor WHERE person.account = ? AND sponsor.account = ?""";
     private static final String CREATOR =
             "SELECT account FROM directory.origin WHERE token = ? AND account IS NOT NULL";
     private static final String DELETE =
@@ -43,9 +45,9 @@ public final class Origins {
             DELETE + " AND (? OR account IS NOT DISTINCT FROM ?::uuid) RETURNING needs_review";
     /** Inserts nothing if the credential or session has ended since the request was authenticated. */
     private static final String INSERT = """
-            INSERT INTO directory.origin (kind, target, space, account, actor, client, needs_review, sponsors,
+            INSERT INTO directory.origin (kind, target, space, account, actor, client, needs_review,
                                           credential, credential_kind, credential_name)
-            SELECT ?, ?, ?::integer, ?::uuid, ?, ?::cidr, ?, ?, used.* FROM (
+            SELECT ?, ?, ?::integer, ?::uuid, ?, ?::cidr, ?, used.* FROM (
                 SELECT id, kind, name FROM directory.credential WHERE id = ?::uuid AND NOT is_suspended
                  UNION ALL
                 SELECT credential.id,
@@ -88,14 +90,14 @@ public final class Origins {
         Optional<UUID> account = lockAccount(connection, actor);
         OriginKind kind = target.kind();
         Integer space = target.space().orElse(null);
-        List<UUID> sponsors = kind != OriginKind.ADMINISTRATOR ? List.of() : Sql.rows(connection, SPONSORS,
-                row -> row.getObject(1, UUID.class), target.id(), account.orElse(null), account.orElse(null));
+        if (kind.controlsAccount() && account.isPresent()) {
+            addSponsor(connection, target.id(), account.get());
+        }
         boolean wasInReview = Sql.rows(connection, DELETE_EARLIER, row -> row.getBoolean(1), kind.text(), target.id(),
                 space, !kind.hasSeveralOrigins(), account.orElse(null)).contains(true);
         boolean isAllowed = Sql.first(connection, INSERT, row -> row.getBoolean(1), kind.text(), target.id(), space,
                 account.orElse(null), actor.name(), actor.client(), wasInReview && kind.hasSeveralOrigins(),
-                connection.createArrayOf("uuid", sponsors.toArray()), credential, session,
-                actor.account().orElse(null))
+                credential, session, actor.account().orElse(null))
                 .orElseThrow(() -> UNAUTHENTICATED.because("your session or credential has ended; sign in again"));
         if (!isAllowed) {
             throw FORBIDDEN.because("you no longer have the right to do this");
@@ -127,6 +129,11 @@ public final class Origins {
     /** Returns the account that created a token of the drive or a password link; empty if no account did. */
     public static Optional<UUID> creator(Connection connection, UUID token) throws SQLException {
         return Sql.first(connection, CREATOR, row -> row.getObject(1, UUID.class), token);
+    }
+
+    /** Records that a reset of {@code sponsor} must suspend any administrator's rights of {@code person}. */
+    static void addSponsor(Connection connection, UUID person, UUID sponsor) throws SQLException {
+        Sql.run(connection, ADD_SPONSOR, person, sponsor);
     }
 
     /** Deletes the origins of a thing that no foreign key covers. */

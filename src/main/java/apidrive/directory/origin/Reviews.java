@@ -42,11 +42,11 @@ public final class Reviews {
             WHERE number IN (SELECT number FROM (%s AND number < ? ORDER BY number DESC LIMIT ?) AS waiting)
             ORDER BY number DESC""".formatted(WAITING);
     private static final String ITEM = ReviewItem.SELECT + "WHERE number = ?";
-    /** Makes a reset wait. Comes first, because a reset locks the account before its sessions. */
     private static final String LOCK = WAITING + "AND (? OR number = ANY (?)) ORDER BY number FOR UPDATE OF origin";
     /** The person now vouches for the thing, so it no longer keeps an ended credential in their list. */
     private static final String KEEP = """
             UPDATE directory.origin SET needs_review = false, account = ?, credential = NULL WHERE number = ANY (?)""";
+    private static final String PEOPLE = "SELECT person FROM directory.origin WHERE number = ANY (?)";
     private static final String SHARES =
             "SELECT share FROM directory.origin WHERE number = ANY (?) AND kind = 'share'";
     private static final String DELETE = "DELETE FROM directory.origin WHERE number = ANY (?)";
@@ -80,13 +80,18 @@ public final class Reviews {
      * @param keepsSecrets whether links keep their secrets, which an intruder could have listed
      */
     public void keep(Optional<Set<Long>> numbers, boolean keepsSecrets, Audit.Actor actor) {
-        String owner = Owner.ofAccount(actor.account().orElseThrow()).id();
+        UUID keeper = actor.account().orElseThrow();
+        String owner = Owner.ofAccount(keeper).id();
         writeBudget.await(owner);
         database.run(connection -> {
             List<Effects.Row> rows = lock(connection, numbers, actor);
             writeBudget.add(owner, rows.size() * BYTES_PER_ITEM);
-            Sql.run(connection, KEEP, actor.account().orElseThrow(), array(connection, rows));
+            Sql.run(connection, KEEP, keeper, array(connection, rows));
             Effects.KEEP.apply(connection, rows);
+            Array ofPeople = array(connection, rows.stream().filter(row -> row.kind().controlsAccount()).toList());
+            for (UUID person : Sql.rows(connection, PEOPLE, row -> row.getObject(1, UUID.class), ofPeople)) {
+                Origins.addSponsor(connection, person, keeper);
+            }
             if (!keepsSecrets) {
                 shares.replaceSecrets(connection,
                         Sql.rows(connection, SHARES, row -> row.getObject(1, UUID.class), array(connection, rows)));

@@ -39,7 +39,8 @@ public final class Suspension {
     private static final String DEMOTE = """
             UPDATE directory.account SET is_administrator = false FROM directory.origin
              WHERE is_administrator AND person = account.account AND kind = 'administrator'
-               AND ? = ANY (sponsors || origin.account) AND person <> ? AND person IS DISTINCT FROM ?::uuid
+               AND (SELECT name FROM directory.account WHERE account = ?) = ANY (sponsors)
+               AND person <> ? AND person IS DISTINCT FROM ?::uuid
             RETURNING person""";
     private static final String MARK_DEMOTED = """
             UPDATE directory.origin SET needs_review = true, account = NULL

@@ -384,6 +384,39 @@ class ResetTest {
     }
 
     @Test
+    void creating_the_robbed_account_again_hides_no_administrator() {
+        TestClient accomplice = appoint(inviteAdministrator("quin"), "quin-accomplice");
+        accomplice.ok("DELETE", "/api/admin/accounts/quin");
+        appoint(accomplice, "quin");
+
+        TestClient quin = reset("quin");
+
+        assertThat(accomplice.status("GET", "/api/admin/accounts")).isEqualTo(403);
+        quin.ok("POST", REVIEW + "/keep", "IsAll", true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kept", "taken-over"})
+    void a_suspended_administrator_that_the_intruder_revives_is_suspended_again(String way) {
+        TestClient founder = inviteAdministrator(way + "-founder");
+        TestClient thief = inviteAdministrator(way + "-robbed");
+        TestClient revived = appoint(founder, way);
+        TestClient keeper = reset(way + "-founder");
+        if (way.equals("kept")) {
+            keeper = appoint(thief, way + "-straw");
+        } else {
+            revived = use(tokenOf(thief.ok("POST", "/api/admin/accounts/" + way + "/password-link")));
+        }
+        keeper.ok("POST", REVIEW + "/keep", "IsAll", true);
+        revived.get("/api/admin/accounts").is(200);
+
+        TestClient back = reset(way + "-robbed");
+
+        assertThat(revived.status("GET", "/api/admin/accounts")).isEqualTo(403);
+        back.ok("POST", REVIEW + "/keep", "IsAll", true);
+    }
+
+    @Test
     void the_administrator_who_resets_the_founder_keeps_the_rights() {
         TestClient founder = inviteAdministrator("ola");
         TestClient helper = appoint(founder, "ola-helper");
