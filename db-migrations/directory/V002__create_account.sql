@@ -4,7 +4,7 @@ CREATE TABLE directory.account (
     account          uuid             NOT NULL PRIMARY KEY DEFAULT gen_random_uuid(),
     name             text COLLATE "C" NOT NULL UNIQUE CHECK (name ~ '^[a-z0-9][a-z0-9._-]{0,63}$'),
     display_name     text             NOT NULL CHECK (length(display_name) BETWEEN 1 AND 64),
-    email            text             UNIQUE CHECK (length(email) <= 254),
+    email            text             CHECK (length(email) <= 254),
     is_group         boolean          NOT NULL,
     is_administrator boolean          NOT NULL,
     is_disabled      boolean          NOT NULL DEFAULT false,
@@ -14,6 +14,8 @@ CREATE TABLE directory.account (
     CHECK (NOT is_group OR NOT (is_administrator OR is_disabled))
 );
 
+-- Partial, so that the address is no key: a reset that removes it would wait for each check of a foreign key.
+CREATE UNIQUE INDEX account_by_email ON directory.account (email) WHERE email IS NOT NULL;
 -- Finds the recent resets, after which running downloads check their rights again.
 CREATE INDEX account_by_reset ON directory.account (reset_at) WHERE reset_at IS NOT NULL;
 

@@ -61,9 +61,18 @@ public final class Spaces {
             .formatted(RowUsage.COLUMNS);
     private static final String QUOTA =
             "SELECT quota, account FROM directory.space WHERE name = ? AND quota IS NOT NULL";
+    /** Includes the administrators that a reset suspends. PostgreSQL has room for only a few thousand locks. */
     private static final String WITH_THINGS_OF = """
-            SELECT name FROM directory.space
-             WHERE account = ? OR space IN (SELECT space FROM directory.origin WHERE account = ?) ORDER BY name""";
+            WITH affected AS (
+                SELECT person.account FROM directory.account AS me JOIN directory.account AS person
+                    ON person.account = me.account OR person.is_administrator AND me.name = ANY (person.sponsors)
+                 WHERE me.account = ?)
+            SELECT name FROM (
+                SELECT name FROM directory.space
+                 WHERE account IN (TABLE affected)
+                    OR space IN (SELECT space FROM directory.origin JOIN affected USING (account))
+                 ORDER BY account = ? DESC LIMIT 200) AS chosen
+             ORDER BY name""";
     private static final String ADD_USED = """
             UPDATE directory.space SET used = used + ? WHERE name = ? AND quota IS NOT NULL
             RETURNING used + directory.used_outside(account) > quota""";

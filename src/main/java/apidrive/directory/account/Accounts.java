@@ -216,7 +216,7 @@ public final class Accounts {
      */
     public void setEmail(String name, Optional<String> email, Audit.Actor actor) {
         database.run(connection -> {
-            Account account = lock(connection, name);
+            Account account = lockForRevocation(connection, name);
             setEmail(connection, account.id(), email);
             Origins.update(connection, Origins.Target.of(OriginKind.EMAIL, account.id()), email.isPresent(), actor);
             if (account.hasPassword()) {
