@@ -196,18 +196,19 @@ public final class Accounts {
         if (isDisabled || account.isDisabled()) {
             Origins.update(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), !isDisabled, actor);
         }
-        Sql.run(connection, UPDATE, Account.label(update.displayName().orElse(account.displayName())),
-                isAdministrator, isDisabled, account.id());
+        String displayName = Account.label(update.displayName().orElse(account.displayName()));
+        if (isAdministrator != account.isAdministrator() || isDisabled != account.isDisabled()
+                || !displayName.equals(account.displayName())) {
+            Audit.recordSuccess(connection, actor, "change-account",
+                    account.name() + " administrator=" + isAdministrator + " disabled=" + isDisabled);
+            Sql.run(connection, UPDATE, displayName, isAdministrator, isDisabled, account.id());
+        }
         if (isDisabled) {
             Sessions.signOutAll(connection, account.id());
             Shares.deleteAnonymous(connection, account.id());
         }
         Shares.deleteUnauthorized(connection, account.id());
         Suspension.ofLostRights(connection, account.id());
-        if (!lock(connection, account.name()).equals(account)) {
-            Audit.recordSuccess(connection, actor, "change-account",
-                    account.name() + " administrator=" + isAdministrator + " disabled=" + isDisabled);
-        }
     }
 
     /**
@@ -219,11 +220,12 @@ public final class Accounts {
             Account account = lockForRevocation(connection, name);
             setEmail(connection, account.id(), email);
             Origins.update(connection, Origins.Target.of(OriginKind.EMAIL, account.id()), email.isPresent(), actor);
+            if (lock(connection, name).equals(account)) {
+                return;
+            }
+            Audit.recordSuccess(connection, actor, "change-email", account.name());
             if (account.hasPassword()) {
                 deleteLinks(connection, account.id());
-            }
-            if (!lock(connection, name).equals(account)) {
-                Audit.recordSuccess(connection, actor, "change-email", account.name());
             }
         });
     }
@@ -246,10 +248,10 @@ public final class Accounts {
             Account account = find(connection, BY_NAME, name);
             Spaces.delete(connection, account.name());
             AccountKeys.requireDeletable(connection, account);
+            Audit.recordSuccess(connection, actor, "delete-account", account.name());
             Shares.deleteAllOf(connection, account.id());
             Sql.run(connection, UPDATE, account.displayName(), false, !account.isGroup(), account.id());
             Suspension.ofLostRights(connection, account.id());  // being disabled, it has lost all spaces
-            Audit.recordSuccess(connection, actor, "delete-account", account.name());
             return Sql.run(connection, DELETE, account.id());
         });
     }

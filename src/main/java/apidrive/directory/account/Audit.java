@@ -1,5 +1,7 @@
 package apidrive.directory.account;
 
+import static apidrive.common.problem.Problem.UNAUTHENTICATED;
+
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -39,6 +41,12 @@ public final class Audit {
             SELECT GREATEST(? - count(*), ? - count(*) FILTER (WHERE action = ?)) FROM directory.audit
              WHERE actor = ? AND at > now() - interval '1 day' AND outcome = ? AND starts_with(action, 'sign-') = ?
                AND (? OR EXISTS (SELECT FROM directory.account WHERE account = ?::uuid AND NOT is_administrator))""";
+    private static final String HAS_ACCESS = """
+            SELECT FROM (SELECT account, administers FROM directory.credential WHERE id = ?::uuid AND NOT is_suspended
+                          UNION ALL SELECT account, true FROM directory.session WHERE id = ?::uuid) AS sent
+              LEFT JOIN directory.account USING (account)
+             WHERE account IS NOT DISTINCT FROM ?::uuid AND is_disabled IS NOT TRUE
+               AND (NOT ? OR administers AND is_administrator IS NOT FALSE)""";
     private static final String DELETE_OLD = "SELECT directory.delete_old_audit_rows()";
     private static final String INSERT = """
             INSERT INTO directory.audit (actor, client, action, subject, outcome, server)
@@ -55,15 +63,25 @@ public final class Audit {
      * @param credential id of the token or key that the client sent; empty for a session
      */
     public record Actor(String name, String client, Optional<UUID> account, Optional<UUID> session,
-            Optional<UUID> credential) {
+            Optional<UUID> credential, boolean isAdministrator) {
         /** An actor that has not signed in. */
         public Actor(String name, String client) {
-            this(name, client, Optional.empty(), Optional.empty(), Optional.empty());
+            this(name, client, Optional.empty(), Optional.empty(), Optional.empty(), false);
         }
 
         /** An account that has proved who it is without a session. */
         static Actor of(Account account, String client) {
-            return new Actor(account.name(), client, Optional.of(account.id()), Optional.empty(), Optional.empty());
+            return new Actor(account.name(), client, Optional.of(account.id()), Optional.empty(), Optional.empty(),
+                    false);
+        }
+
+        /** Throws UNAUTHENTICATED if the session, credential or administrator's rights of the request have ended. */
+        private void requireAccess(Connection connection) throws SQLException {
+            boolean isSignedIn = session.isPresent() || credential.isPresent();
+            if (isSignedIn && Sql.first(connection, HAS_ACCESS, row -> true, credential.orElse(null),
+                    session.orElse(null), account.orElse(null), isAdministrator).isEmpty()) {
+                throw UNAUTHENTICATED.because("your access has ended since this request began; sign in again");
+            }
         }
 
         /** A token of the drive can have any name, so the name alone does not tell. */
@@ -86,9 +104,14 @@ public final class Audit {
         this.server = server;
     }
 
-    /** Records a successful action in the transaction that performs it, so that both commit or neither does. */
+    /**
+     * Records a successful action in the transaction that performs it, so that both commit or neither does. Throws
+     * UNAUTHENTICATED if the actor's access has ended, because the request may have waited behind a reset. So call it
+     * after taking locks, and before a change that can end the actor's own access.
+     */
     public static void recordSuccess(Connection connection, Actor actor, String action, String subject)
             throws SQLException {
+        actor.requireAccess(connection);
         add(connection, actor, action, subject, DONE);
     }
 

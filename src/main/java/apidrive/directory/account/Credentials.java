@@ -47,10 +47,11 @@ public final class Credentials {
     static final String USE = """
             UPDATE directory.credential SET used_at = now()
              WHERE id = ? AND (used_at IS NULL OR used_at < now() - interval '1 minute')""";
-    private static final String DELETE = """
-            DELETE FROM directory.credential
-            WHERE id = ? AND account IS NOT DISTINCT FROM ?::uuid AND kind <> 'password'
-            RETURNING name, administers""";
+    private static final String REVOCABLE = """
+            FROM directory.credential WHERE id = ? AND account IS NOT DISTINCT FROM ?::uuid AND kind <> 'password'
+            """;
+    private static final String LOCK = "SELECT name " + REVOCABLE + "FOR UPDATE";
+    private static final String DELETE = "DELETE " + REVOCABLE + "RETURNING name, administers";
     private static final String DELETE_ENDED = "DELETE FROM directory.credential WHERE ends_at <= now()";
     /** Locks the account, and makes its running requests check their credentials again. */
     private static final String SET_RESET = "UPDATE directory.account SET reset_at = now() WHERE account = ?";
@@ -145,8 +146,11 @@ public final class Credentials {
 
     /** Deletes a credential of this account, or of the node, and ends its sessions. Throws NOT_FOUND. */
     public void revoke(Optional<UUID> account, UUID id, Audit.Actor actor) {
-        database.run(connection -> Audit.recordSuccess(connection, actor, "revoke-token",
-                delete(connection, account, id).orElseThrow(() -> unknown(id)).name()));
+        database.run(connection -> {
+            Audit.recordSuccess(connection, actor, "revoke-token", Sql.first(connection, LOCK, row -> row.getString(1),
+                    id, account.orElse(null)).orElseThrow(() -> unknown(id)));
+            delete(connection, account, id);
+        });
     }
 
     /**

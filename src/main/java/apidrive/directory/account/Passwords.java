@@ -33,6 +33,7 @@ public final class Passwords {
     private static final Duration INVITATION_LIFETIME = Duration.ofDays(7);
     private static final Duration RESET_LIFETIME = Duration.ofDays(1);
     private static final Duration RECENT_SIGN_IN = Duration.ofMinutes(5);
+    private static final String CREATE_LINK = "create-password-link";  // in the audit log
 
     private static final String SELECT = """
             SELECT id, account, hash FROM directory.credential JOIN directory.account USING (account)
@@ -171,12 +172,13 @@ public final class Passwords {
             }
             Optional<UUID> creator =
                     Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor);
+            Audit.recordSuccess(connection, actor, CREATE_LINK, account.name());
             if (locksOut) {
+                Audit.recordSuccess(connection, actor, "lock-out", account.name());
                 new Revocation(connection, account.id(), Optional.empty()).endEverything(false);
                 Suspension.ofAppointees(connection, account.id(), creator);  // also if an intruder has demoted it
-                Audit.recordSuccess(connection, actor, "lock-out", account.name());
             }
-            Link link = createLink(connection, account, account.name(), actor);
+            Link link = createLink(connection, account, account.name());
             if (!creator.equals(Optional.of(account.id()))) {  // a reset deletes the account's own links anyway
                 Origins.record(connection, Origins.Target.of(OriginKind.TOKEN, link.token().id()), actor);
             }
@@ -186,15 +188,16 @@ public final class Passwords {
 
     /** Creates a reset link for the account's e-mail address, and revokes any earlier link. Throws NOT_FOUND. */
     public Link createMailedLink(String name, String client) {
-        return database.inTransaction(connection -> createLink(connection, Accounts.lock(connection, name),
-                Credential.MAILED_LINK, new Audit.Actor(Subjects.EVERYBODY, client)));
+        return database.inTransaction(connection -> {
+            Account account = Accounts.lock(connection, name);
+            Audit.recordSuccess(connection, new Audit.Actor(Subjects.EVERYBODY, client), CREATE_LINK, account.name());
+            return createLink(connection, account, Credential.MAILED_LINK);
+        });
     }
 
-    private Link createLink(Connection connection, Account account, String name, Audit.Actor actor)
-            throws SQLException {
+    private Link createLink(Connection connection, Account account, String name) throws SQLException {
         Instant end = clock.instant().plus(account.hasPassword() ? RESET_LIFETIME : INVITATION_LIFETIME);
         Accounts.deleteLinks(connection, account.id());
-        Audit.recordSuccess(connection, actor, "create-password-link", account.name());
         return new Link(Credentials.create(connection, new Credential.Draft(Optional.of(account.id()),
                 Credential.Kind.LINK, name, false, Optional.of(end))), end);
     }

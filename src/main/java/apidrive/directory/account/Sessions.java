@@ -188,7 +188,7 @@ public final class Sessions {
         return database.inTransaction(connection -> {
             boolean isEnded = Sql.run(connection, DELETE, id, account.orElse(null)) == 1;
             if (isEnded) {
-                Audit.recordSuccess(connection, actor, "sign-out", actor.name());
+                Audit.add(connection, actor, "sign-out", actor.name(), Audit.DONE);  // its own session may be gone
             }
             return isEnded;
         });

@@ -44,7 +44,8 @@ public record Caller(String name, String client, boolean isAdministrator, Option
             SELECT unnest(account || ARRAY(SELECT group_id FROM directory.membership WHERE member = account))
               FROM directory.account, (SELECT ?::uuid, ?::uuid) AS sent (credential, session)
              WHERE account = ? AND NOT is_disabled AND (is_administrator OR NOT ?)
-               AND (sent.credential IS NULL OR EXISTS (SELECT FROM directory.credential WHERE id = sent.credential))
+               AND (sent.credential IS NULL OR EXISTS (
+                    SELECT FROM directory.credential WHERE id = sent.credential AND account = account.account))
                AND (sent.session IS NULL OR reset_at IS NULL OR reset_at < now() - interval '30 days'
                     OR EXISTS (SELECT FROM directory.session WHERE id = sent.session))""";
     private static final String IS_VALID = """
@@ -111,7 +112,7 @@ public record Caller(String name, String client, boolean isAdministrator, Option
 
     /** Returns the caller as the audit log and the origins of things name it. */
     public Audit.Actor actor() {
-        return new Audit.Actor(name, client, account, session, credential);
+        return new Audit.Actor(name, client, account, session, credential, isAdministrator);
     }
 
     /** The subjects under which the caller may have uploaded public files and objects; new uploads use the first. */

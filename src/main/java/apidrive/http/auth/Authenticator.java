@@ -154,7 +154,7 @@ public final class Authenticator {
 
     public Audit.Actor actor(Identity identity, HttpServletRequest request) {
         return new Audit.Actor(identity.name(), client(request), identity.account(), identity.session(),
-                identity.token());
+                identity.token(), identity.isAdministrator());
     }
 
     public Sessions.Device device(HttpServletRequest request, Sessions.Kind kind) {

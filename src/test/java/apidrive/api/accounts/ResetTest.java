@@ -18,17 +18,23 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
+import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.directory.origin.Reviews;
 import apidrive.directory.secret.TokenText;
@@ -416,6 +422,46 @@ class ResetTest {
         back.ok("POST", REVIEW + "/keep", "IsAll", true);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"disable", "demote", "delete", "quota"})
+    void a_request_that_waits_behind_the_reset_changes_nothing(String way) throws SQLException {
+        String name = "queued-" + way;
+        String path = "/api/admin/accounts/" + name;
+        TestClient thief = inviteAdministrator(name);
+        CompletableFuture<Document> lockOut;
+        CompletableFuture<Integer> late;
+
+        try (Connection lock = node.database().owner().getConnection()) {
+            lock.setAutoCommit(false);
+            Sql.run(lock, "SELECT FROM directory.account WHERE name = ? FOR UPDATE", name);
+            lockOut = startWaiting(1, () -> admin.ok("POST", path + "/password-link?lockOut=true"));
+            late = startWaiting(2, () -> switch (way) {
+                case "disable" -> thief.json("PUT", path, "IsDisabled", true).status();
+                case "demote" -> thief.json("PUT", path, "IsAdministrator", false).status();
+                case "delete" -> thief.status("DELETE", path);
+                default -> thief.json("PUT", "/api/admin/spaces/" + name, "Quota", 0).status();
+            });
+            lock.rollback();
+        }
+
+        assertThat(late.join()).isEqualTo(401);
+        use(tokenOf(lockOut.join())).get("/api/admin/accounts").is(200);
+    }
+
+    @Test
+    void importing_a_revoked_token_does_not_revive_its_slow_upload() throws IOException {
+        TestClient thief = inviteAdministrator("rex");
+        String token = credential(thief, "token");
+
+        try (Socket upload = begin("PUT " + FILES + "rex/late", token, "late")) {
+            stranger.bearer(token).ok("DELETE", "/api/drive/session");
+            thief.ok("POST", "/api/admin/tokens", "Name", "same id", "Kind", "writer", "Token", token);
+            reset("rex");
+
+            assertThat(finish(upload, "late")).containsPattern(" 40[134]");
+        }
+    }
+
     @Test
     void the_administrator_who_resets_the_founder_keeps_the_rights() {
         TestClient founder = inviteAdministrator("ola");
@@ -661,6 +707,16 @@ class ResetTest {
         lou.ok("PUT", "/api/drive/account/password", "OldPassword", PASSWORD, "Password", NEW);
 
         assertThat(stranger.status("GET", link)).isEqualTo(200);
+    }
+
+    /** Starts a request, and returns when {@code waiting} transactions wait for a lock. */
+    private static <T> CompletableFuture<T> startWaiting(int waiting, Supplier<T> request) {
+        CompletableFuture<T> answer = CompletableFuture.supplyAsync(request, task -> Threads.start("request", task));
+        await().until(() -> node.database().number("""
+                SELECT count(*) FROM pg_locks JOIN pg_stat_activity USING (pid)
+                 WHERE datname = current_database() AND NOT granted
+                   AND waitstart < now() - interval '0.5 s'""") >= waiting);
+        return answer;
     }
 
     /** Sends the head of a request, and waits until the node has authenticated it and asks for the body. */

@@ -79,9 +79,10 @@ class AccountRowsTest {
     @Test
     void an_administrators_token_gets_all_rows_whatever_its_name() {
         for (String name : List.of("ada", Subjects.EVERYBODY)) {
-            Audit.Actor token =
-                    new Audit.Actor(name, CLIENT, Optional.empty(), Optional.empty(), Optional.of(UUID.randomUUID()));
             runner.run(connection -> {
+                UUID id = Credentials.create(connection, Credential.Draft.nodeToken(name, true)).id();
+                Audit.Actor token =
+                        new Audit.Actor(name, CLIENT, Optional.empty(), Optional.empty(), Optional.of(id), true);
                 for (int i = 0; i < 205; i++) {
                     Audit.recordSuccess(connection, token, "set-limit", "192.0.2.1");
                 }
@@ -204,7 +205,8 @@ class AccountRowsTest {
                 SELECT 'encryption-key', account, account, name, 'password', 'password', '127.0.0.1', true
                   FROM directory.account, generate_series(1, 32000)""");
         Reviews reviews = new Reviews(runner, null);
-        Audit.Actor actor = new Audit.Actor("ada", CLIENT, Optional.of(ada), Optional.of(signIn()), Optional.empty());
+        Audit.Actor actor = new Audit.Actor("ada", CLIENT, Optional.of(ada), Optional.of(signIn()), Optional.empty(),
+                false);
         Runnable keepAll = () -> new FixedClient(CLIENT, "").serve(() -> {
             reviews.keep(Optional.empty(), true, actor);
             return null;
