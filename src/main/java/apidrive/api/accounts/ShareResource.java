@@ -76,12 +76,13 @@ public final class ShareResource {
             throw MALFORMED.because("With is allowed only if Kind is account or address");
         }
         if (kind.equals(LINK)) {
-            return describe(shares.createLink(grant, password, limit, caller), caller);
+            Share link = shares.createLink(grant, password, limit, caller);
+            return describe(link, shares.secretOfNew(link));
         }
         if (password.isPresent() || limit.isPresent()) {
             throw MALFORMED.because("only a link can have a password or a download limit");
         }
-        return describe(shares.create(grant, subject(kind, fields), caller), caller);
+        return describe(shares.create(grant, subject(kind, fields), caller), Optional.empty());
     }
 
     @GET
@@ -139,10 +140,10 @@ public final class ShareResource {
     }
 
     private Document page(Page<Share> page, Caller caller) {
-        return ShareDocuments.page(page, share -> describe(share, caller));
+        return ShareDocuments.page(page, share -> describe(share, shares.secret(share, caller)));
     }
 
-    private Document describe(Share share, Caller caller) {
-        return ShareDocuments.share(share, shares.secret(share, caller).map(secret -> url + "/s/" + secret));
+    private Document describe(Share share, Optional<String> secret) {
+        return ShareDocuments.share(share, secret.map(text -> url + "/s/" + text));
     }
 }

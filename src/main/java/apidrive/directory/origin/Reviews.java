@@ -93,8 +93,8 @@ public final class Reviews {
                 Origins.addSponsor(connection, person, keeper);
             }
             if (!keepsSecrets) {
-                shares.replaceSecrets(connection,
-                        Sql.rows(connection, SHARES, row -> row.getObject(1, UUID.class), array(connection, rows)));
+                shares.replaceSecrets(connection, Sql.rows(connection, SHARES, row -> row.getObject(1, UUID.class),
+                        array(connection, rows)), keeper);
             }
             audit(connection, actor, keepsSecrets ? "keep-with-same-links" : "keep", rows);
         });

@@ -71,7 +71,8 @@ public final class Shares {
     private static final String SET_SUBJECT = """
             UPDATE directory.right SET subject = ?
              WHERE (space, entry, subject) IN (SELECT space, entry, subject FROM directory.share WHERE id = ?)""";
-    private static final String SET_SECRET = "UPDATE directory.share SET secret = ? WHERE id = ?";
+    private static final String SET_SECRET =
+            "UPDATE directory.share SET secret = ?, creator = COALESCE(creator, ?) WHERE id = ?";
     private static final String ALL = Share.SELECT + "WHERE id > ? ORDER BY id";
     private static final String GIVEN = Share.SELECT + """
             WHERE id > ? AND (creator = ?::uuid OR creator IS NULL AND ? OR share.space = ANY (ARRAY(
@@ -133,20 +134,29 @@ public final class Shares {
 
     /**
      * Returns the secret of a link to its creator; empty if the master key has changed. Other members of a group do
-     * not get it, because they would still know it after leaving the group.
+     * not get it, because they would still know it after leaving the group. Tokens of the drive have no account, so
+     * they get it only from {@link #secretOfNew}: a stolen one could otherwise read the links of all others.
      */
     public Optional<String> secret(Share share, Caller caller) {
-        return share.link().filter(link -> share.creator().equals(caller.account()) && !share.isSuspended())
-                .flatMap(link -> key.decrypt(link.encryptedSecret()));
+        boolean isCreator = share.creator().isPresent() && share.creator().equals(caller.account());
+        return isCreator && !share.isSuspended() ? secretOfNew(share) : Optional.empty();
     }
 
-    /** Gives new secrets to those of these shares that are links. Checks no rights. */
-    public void replaceSecrets(Connection connection, List<UUID> ids) throws SQLException {
+    /** Returns the secret of a link that the caller has just created. */
+    public Optional<String> secretOfNew(Share share) {
+        return share.link().flatMap(link -> key.decrypt(link.encryptedSecret()));
+    }
+
+    /**
+     * Gives new secrets to those of these shares that are links. A link without a creator passes to {@code keeper},
+     * which can then read the secret. Checks no rights.
+     */
+    public void replaceSecrets(Connection connection, List<UUID> ids, UUID keeper) throws SQLException {
         for (UUID id : Sql.rows(connection, LINKS, row -> row.getObject(1, UUID.class),
                 connection.createArrayOf("uuid", ids.toArray()))) {
             String secret = Secret.random();
             Sql.run(connection, SET_SUBJECT, Subjects.link(secret), id);
-            Sql.run(connection, SET_SECRET, key.encrypt(secret), id);
+            Sql.run(connection, SET_SECRET, key.encrypt(secret), keeper, id);
         }
     }
 

@@ -463,6 +463,14 @@ class ResetTest {
     }
 
     @Test
+    void a_token_of_the_drive_cannot_read_the_links_of_other_tokens() {
+        TestClient thief = newToken(inviteAdministrator("sue"));
+        String link = createLink(admin, "sue/");
+
+        assertThat(thief.read("/api/drive/shares")).contains("\"sue\"").doesNotContain(link);
+    }
+
+    @Test
     void the_administrator_who_resets_the_founder_keeps_the_rights() {
         TestClient founder = inviteAdministrator("ola");
         TestClient helper = appoint(founder, "ola-helper");
