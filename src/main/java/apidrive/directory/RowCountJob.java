@@ -122,7 +122,8 @@ public final class RowCountJob implements Job {
         Candidate space = due.get();
         long start = System.nanoTime();
         try {
-            database.inTransactionByIndex(connection -> countWithLongTimeout(connection, space, now));
+            database.inTransactionByIndex(connection ->
+                    TimeLimit.extend(connection, MAX_COUNT, same -> count(connection, space, now)));
         } finally {  // a space whose count fails must not come first again, or no other space is counted
             lastCounts.put(space.space(), new LastCount(now, Duration.ofNanos(System.nanoTime() - start)));
         }
@@ -131,21 +132,6 @@ public final class RowCountJob implements Job {
 
     private Instant nextAt(Candidate space) {
         return lastCounts.getOrDefault(space.space(), LastCount.NEVER).nextAt(space.isUrgent());
-    }
-
-    /** The socket has a timeout too. If it ended first, the statement would go on without a client. */
-    private static boolean countWithLongTimeout(Connection connection, Candidate candidate, Instant now)
-            throws SQLException {
-        TimeLimit.setStatementTimeout(connection, MAX_COUNT);
-        int usual = connection.getNetworkTimeout();
-        connection.setNetworkTimeout(Runnable::run, (int) MAX_COUNT.toMillis());
-        try {
-            return count(connection, candidate, now);
-        } finally {
-            if (!connection.isClosed()) {
-                connection.setNetworkTimeout(Runnable::run, usual);
-            }
-        }
     }
 
     /** Returns false if the space has been deleted. */

@@ -19,7 +19,6 @@ import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
-import apidrive.common.sql.TimeLimit;
 import apidrive.directory.account.Audit;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
@@ -253,7 +252,6 @@ public final class Spaces {
      * Otherwise deletions of shared files could make a reset lose deadlocks. Call it before locking the account.
      */
     public static void lockForRevocation(Connection connection, UUID account) throws SQLException {
-        TimeLimit.removeStatementTimeout(connection);  // several slow changes may be ahead
         for (String name : Sql.rows(connection, WITH_THINGS_OF, row -> row.getString(1), account, account)) {
             SpaceLock.acquire(connection, name, true);
         }

@@ -35,6 +35,20 @@ public final class TimeLimit {
         }
     }
 
+    /** Runs work whose statements may each take {@code timeout}, also if that exceeds the timeout of the socket. */
+    public static <T> T extend(Connection connection, Duration timeout, Database.Work<T> work) throws SQLException {
+        setStatementTimeout(connection, timeout);
+        int usual = connection.getNetworkTimeout();
+        connection.setNetworkTimeout(Runnable::run, (int) timeout.toMillis());
+        try {
+            return work.on(connection);
+        } finally {
+            if (!connection.isClosed()) {
+                connection.setNetworkTimeout(Runnable::run, usual);
+            }
+        }
+    }
+
     /** Replaces the timeout of each statement, until the transaction ends. */
     public static void setStatementTimeout(Connection connection, Duration timeout) throws SQLException {
         try (Statement statement = connection.createStatement()) {
@@ -42,7 +56,7 @@ public final class TimeLimit {
         }
     }
 
-    /** Lets statements take any time, until the transaction ends. */
+    /** Lets statements take as long as the timeout of the socket allows, until the transaction ends. */
     public static void removeStatementTimeout(Connection connection) throws SQLException {
         setStatementTimeout(connection, Duration.ZERO);
     }

@@ -164,7 +164,7 @@ public final class Accounts {
      * up and no longer manages, such as stores and tokens. Throws NOT_FOUND and MALFORMED.
      */
     public void update(String name, Update update, Audit.Actor actor) {
-        database.run(connection -> update(connection, lockForRevocation(connection, name), update, actor));
+        Revocation.run(database, connection -> update(connection, lockForRevocation(connection, name), update, actor));
     }
 
     /**
@@ -172,7 +172,7 @@ public final class Accounts {
      * it has set up. Throws NOT_FOUND.
      */
     public void distrust(String name, boolean disables, Audit.Actor actor) {
-        database.run(connection -> {
+        Revocation.run(database, connection -> {
             Account account = lockForRevocation(connection, name);
             update(connection, account,
                     new Update(Optional.empty(), Optional.of(false), Optional.of(disables || account.isDisabled())),
@@ -244,7 +244,7 @@ public final class Accounts {
      * KEY_CONFLICT if it has the last key of a group's encrypted files.
      */
     public void delete(String name, Audit.Actor actor) {
-        database.inTransaction(connection -> {
+        Revocation.inTransaction(database, connection -> {
             Account account = find(connection, BY_NAME, name);
             Spaces.delete(connection, account.name());
             AccountKeys.requireDeletable(connection, account);
@@ -262,7 +262,7 @@ public final class Accounts {
      * NOT_FOUND and MALFORMED.
      */
     public void setMember(String groupName, String memberName, boolean isMember, Audit.Actor actor) {
-        database.run(connection -> {
+        Revocation.run(database, connection -> {
             Account group = find(connection, BY_NAME, groupName);
             Account member = lockForRevocation(connection, memberName);
             if (!group.isGroup() || member.isGroup()) {

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.Sql;
-import apidrive.common.sql.TimeLimit;
 
 /**
  * Suspends what an account has set up, and marks it for a review. The calling method owns the transaction, and has
@@ -112,7 +111,6 @@ public final class Suspension {
     }
 
     private static void suspend(Connection connection, String mark, Object... values) throws SQLException {
-        TimeLimit.removeStatementTimeout(connection);  // an intruder may have created very many shares
         Effects.SUSPEND.apply(connection, Sql.rows(connection, mark, Effects.Row::of, values));
     }
 }
