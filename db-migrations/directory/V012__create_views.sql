@@ -46,8 +46,17 @@ COMMENT ON COLUMN apidrive_view.files.versions IS 'Number of versions, the curre
 COMMENT ON COLUMN apidrive_view.files.media_type IS 'Media type that the client gave for the current version';
 COMMENT ON COLUMN apidrive_view.files.modified_at IS 'When the current version was written';
 
+-- Does not count the view files, which builds the paths of all folders: the admin page reads this one often.
 CREATE VIEW apidrive_view.spaces AS
-SELECT name, (SELECT count(*) FROM apidrive_view.files WHERE files.space = name) AS files,
+SELECT name,
+       (WITH RECURSIVE below AS (
+            SELECT entry, version FROM directory.entry WHERE entry.space = space.space AND parent IS NULL AND key = '/'
+             UNION ALL
+            SELECT child.* FROM below, LATERAL (
+                SELECT entry, version FROM directory.entry
+                 WHERE entry.space = space.space AND parent = below.entry ORDER BY key OFFSET 0) AS child
+             WHERE below.version IS NULL)
+        SELECT count(version) FROM below) AS files,
        (SELECT COALESCE(sum(size), 0)::bigint FROM directory.content WHERE content.space = space.space) AS bytes,
        (SELECT count(*) FROM directory.trash WHERE trash.space = space.space AND ends_at > now()) AS in_trash
   FROM directory.space;

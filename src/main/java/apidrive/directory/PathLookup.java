@@ -19,9 +19,10 @@ public final class PathLookup {
                   FROM directory.space JOIN directory.entry USING (space)
                  WHERE space.name = ? AND parent IS NULL AND key = '/'
                  UNION ALL
-                SELECT entry.space, entry.entry, depth + 1
-                  FROM found JOIN directory.entry ON entry.space = found.space AND entry.parent = found.entry
-                                                AND entry.key = (?::text[])[depth + 1])
+                SELECT space, child.entry, depth + 1
+                  FROM found, LATERAL (SELECT entry FROM directory.entry
+                                        WHERE space = found.space AND parent = found.entry
+                                          AND key = (?::text[])[depth + 1] OFFSET 0) AS child)
             SELECT found.space, found.entry, depth, is_recursive, may_see, may_read, may_add, may_change, may_delete
               FROM found LEFT JOIN directory.right AS granted
                                 ON granted.space = found.space AND granted.entry = found.entry AND subject = ANY (?)

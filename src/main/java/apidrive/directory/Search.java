@@ -86,8 +86,9 @@ public final class Search {
             WITH RECURSIVE below AS (
                 SELECT * FROM directory.entry WHERE space = ? AND entry = ?
                  UNION ALL
-                SELECT entry.*
-                  FROM below JOIN directory.entry ON entry.space = below.space AND entry.parent = below.entry
+                SELECT child.*
+                  FROM below, LATERAL (SELECT * FROM directory.entry WHERE space = below.space AND parent = below.entry
+                                        ORDER BY key OFFSET 0) AS child
                  WHERE below.version IS NULL)
             """ + MATCHES.formatted("below", "true", FileRows.LISTED_COLUMNS);
     /** Other clients decide how large the received shares and {@code public} are, so these are searched last. */

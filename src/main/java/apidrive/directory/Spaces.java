@@ -117,8 +117,9 @@ public final class Spaces {
             trashed AS (
                 SELECT space, entry FROM chosen JOIN directory.trash USING (space)
                  UNION ALL
-                SELECT entry.space, entry.entry
-                  FROM trashed JOIN directory.entry ON entry.space = trashed.space AND entry.parent = trashed.entry),
+                SELECT child.* FROM trashed, LATERAL (
+                    SELECT space, entry FROM directory.entry
+                     WHERE space = trashed.space AND parent = trashed.entry ORDER BY key OFFSET 0) AS child),
             sizes AS (
                 SELECT size, min(CASE WHEN trashed.entry IS NOT NULL THEN 3
                                       WHEN version.version < entry.version THEN 2 ELSE 1 END) AS use

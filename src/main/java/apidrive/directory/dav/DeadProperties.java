@@ -46,7 +46,8 @@ public final class DeadProperties {
                 SELECT pair.space, (SELECT entry FROM directory.entry
                                      WHERE space = pair.space AND parent = pair.entry AND key = child.key),
                        child.space, child.entry
-                  FROM pair JOIN directory.entry AS child ON child.space = copy_space AND child.parent = copy)
+                  FROM pair, LATERAL (SELECT space, entry, key FROM directory.entry
+                                       WHERE space = copy_space AND parent = copy ORDER BY key OFFSET 0) AS child)
             """;
     private static final String SIZE = PAIRS + """
             SELECT count(*), sum(pg_column_size(properties))

@@ -46,7 +46,9 @@ public final class Catalog {
                     SELECT entry.parent, entry.key, '' COLLATE "C"
                      UNION ALL
                     SELECT above.parent, above.key, up.key || up.path
-                      FROM up JOIN directory.entry AS above ON above.space = entry.space AND above.entry = up.parent)
+                      FROM up, LATERAL (SELECT parent, key FROM directory.entry AS folder
+                                         WHERE folder.space = entry.space AND folder.entry = up.parent
+                                         LIMIT 1) AS above)
                 SELECT path FROM up WHERE parent IS NULL AND key = '/') AS place ON true""";
     private static final String PATH = """
             SELECT name, path FROM directory.space JOIN directory.entry USING (space) %s

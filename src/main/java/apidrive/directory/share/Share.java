@@ -45,9 +45,10 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
                   WITH RECURSIVE up (parent, key, path) AS (
                       SELECT share.entry, '' COLLATE "C", '' COLLATE "C"
                        UNION ALL
-                      SELECT entry.parent, COALESCE(trash.path, entry.key), up.key || up.path
-                        FROM up JOIN directory.entry ON entry.space = share.space AND entry.entry = up.parent
-                        LEFT JOIN directory.trash ON trash.space = entry.space AND trash.entry = entry.entry)
+                      SELECT above.parent, above.key, up.key || up.path
+                        FROM up, LATERAL (SELECT parent, COALESCE(trash.path, key) AS key
+                                            FROM directory.entry LEFT JOIN directory.trash USING (space, entry)
+                                           WHERE space = share.space AND entry = up.parent LIMIT 1) AS above)
                   SELECT key AS top, path FROM up WHERE parent IS NULL) AS place
             """;
 
