@@ -1,5 +1,5 @@
 -- The directory: spaces with their folders and files. The bytes of a file are chunks, kept by the pin of its content.
--- Every primary key begins with `space`, so that a large directory can be divided by space among several servers.
+-- Every primary key contains `space`, so that a large directory can be divided by space among several servers.
 
 CREATE TABLE directory.space (
     space          integer          NOT NULL GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
@@ -69,13 +69,16 @@ CREATE TABLE directory.entry (
     is_explicit boolean          NOT NULL DEFAULT false,
     versioning  text             CHECK (versioning IN ('ENABLED', 'SUSPENDED')),
     lower_key   text COLLATE "C" NOT NULL GENERATED ALWAYS AS (lower(key)) STORED,
-    PRIMARY KEY (space, entry),
-    UNIQUE (space, parent, key),
-    FOREIGN KEY (space, parent) REFERENCES directory.entry,
+    PRIMARY KEY (entry, space),
+    FOREIGN KEY (space, parent) REFERENCES directory.entry (space, entry),
     CHECK ((version IS NULL) = (right(key, 1) = '/')),
     CHECK (strpos(key, '/') IN (0, length(key)))
 ) WITH (fillfactor = 90, autovacuum_vacuum_scale_factor = 0.02, autovacuum_analyze_scale_factor = 0.02);
 
+-- The planner expects one row in a space that is newer than the statistics. Any index that begins with `space` then
+-- looks as good as the right one, and each lookup may read the whole space. So the primary key begins with `entry`,
+-- and this index serves only statements with a condition on `parent`.
+CREATE UNIQUE INDEX entry_by_parent ON directory.entry (space, parent, key) WHERE parent IS NOT NULL;
 CREATE UNIQUE INDEX entry_without_parent ON directory.entry (space, key) WHERE parent IS NULL;
 -- Finds the subfolders of a folder without reading its files.
 CREATE INDEX folder_by_parent ON directory.entry (space, parent, key) WHERE right(key, 1) = '/';
@@ -113,7 +116,7 @@ CREATE TABLE directory.entry_tag (
     entry bigint           NOT NULL,
     tag   text COLLATE "C" NOT NULL,
     PRIMARY KEY (space, entry, tag),
-    FOREIGN KEY (space, entry) REFERENCES directory.entry ON DELETE CASCADE,
+    FOREIGN KEY (space, entry) REFERENCES directory.entry (space, entry) ON DELETE CASCADE,
     FOREIGN KEY (space, tag) REFERENCES directory.tag ON UPDATE CASCADE ON DELETE CASCADE
 );
 
@@ -181,7 +184,7 @@ CREATE TABLE directory.version (
     s3_checksum jsonb       NOT NULL DEFAULT '{}',
     is_counted  boolean     NOT NULL DEFAULT true,
     PRIMARY KEY (space, entry, version),
-    FOREIGN KEY (space, entry) REFERENCES directory.entry ON DELETE CASCADE,
+    FOREIGN KEY (space, entry) REFERENCES directory.entry (space, entry) ON DELETE CASCADE,
     FOREIGN KEY (space, content) REFERENCES directory.content ON UPDATE CASCADE
 );
 
@@ -222,7 +225,7 @@ CREATE TABLE directory.right (
     ends_at      timestamptz,
     CHECK (may_see OR NOT (may_read OR may_change OR may_delete)),
     PRIMARY KEY (space, entry, subject),
-    FOREIGN KEY (space, entry) REFERENCES directory.entry ON DELETE CASCADE
+    FOREIGN KEY (space, entry) REFERENCES directory.entry (space, entry) ON DELETE CASCADE
 );
 
 COMMENT ON TABLE directory.right IS 'One row per right: what a subject may do with a file or folder';
@@ -280,7 +283,7 @@ CREATE TABLE directory.trash (
     deleted_at timestamptz NOT NULL,
     ends_at    timestamptz NOT NULL,
     PRIMARY KEY (space, entry),
-    FOREIGN KEY (space, entry) REFERENCES directory.entry ON DELETE CASCADE
+    FOREIGN KEY (space, entry) REFERENCES directory.entry (space, entry) ON DELETE CASCADE
 );
 
 -- Finds entries whose time in the trash has ended.
@@ -305,7 +308,7 @@ CREATE TABLE directory.deleted_key (
     deleted_at timestamptz      NOT NULL,
     PRIMARY KEY (space, bucket, key, number),
     UNIQUE (space, entry),
-    FOREIGN KEY (space, bucket) REFERENCES directory.entry ON DELETE CASCADE,
+    FOREIGN KEY (space, bucket) REFERENCES directory.entry (space, entry) ON DELETE CASCADE,
     FOREIGN KEY (space, entry) REFERENCES directory.trash ON DELETE CASCADE
 );
 

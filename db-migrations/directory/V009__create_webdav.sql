@@ -38,7 +38,7 @@ CREATE TABLE directory.dead_properties (
     entry      bigint  NOT NULL,
     properties jsonb   NOT NULL,
     PRIMARY KEY (space, entry),
-    FOREIGN KEY (space, entry) REFERENCES directory.entry ON DELETE CASCADE
+    FOREIGN KEY (space, entry) REFERENCES directory.entry (space, entry) ON DELETE CASCADE
 );
 
 COMMENT ON TABLE directory.dead_properties IS 'One row per file or folder on which a WebDAV client has set properties';

@@ -145,7 +145,3 @@ BEGIN
     END LOOP;
 END
 $$;
-
--- The new index has told the planner that the table is tiny, but not that its numbers are unique. Until the first
--- autovacuum, each check of a foreign key would read the whole space, and a copy of a large folder take a minute.
-ANALYZE directory.entry;

@@ -19,7 +19,7 @@ public final class EntryRows {
             WITH created AS (
                 INSERT INTO directory.entry (space, parent, key, version, modified_at, created_at, owner)
                 VALUES (?, ?, ?, ?, ?, ?, ?)
-                    ON CONFLICT (space, parent, key) DO NOTHING
+                    ON CONFLICT (space, parent, key) WHERE parent IS NOT NULL DO NOTHING
                 RETURNING space, entry, owner),
             owned AS (
                 INSERT INTO directory.right (space, entry, subject, is_recursive,

@@ -42,7 +42,7 @@ public final class RowCountJob implements Job {
     private static final String COUNT = """
             SELECT added, (SELECT COALESCE(sum(%d + texts), 0) FROM (
                            SELECT space, %d * octet_length(key) + COALESCE(pg_column_size(attributes), 0) AS texts
-                             FROM directory.entry
+                             FROM directory.entry WHERE parent IS NOT NULL
                  UNION ALL SELECT space, octet_length(media_type) + pg_column_size(headers) + pg_column_size(metadata)
                                   + pg_column_size(s3_tags) FROM directory.version
                  UNION ALL SELECT space, 0 FROM directory.content

@@ -53,7 +53,8 @@ public final class Search {
             SELECT path, found.modified_at, current.*
               FROM (SELECT named.*, path
                       FROM (SELECT space, entry, parent, key, version, modified_at FROM %s
-                             WHERE space = ? AND lower_key LIKE ANY (?) AND length(substring(key FROM ?)) > 0
+                             WHERE space = ? AND parent IS NOT NULL
+                               AND lower_key LIKE ANY (?) AND length(substring(key FROM ?)) > 0
                             OFFSET 0) AS named
                      CROSS JOIN LATERAL (
                            WITH RECURSIVE up (parent, key, path) AS (

@@ -39,6 +39,8 @@ import apidrive.object.owner.StrangersShare;
 import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clients share the rows and the lock of a public space, and the job that purges the trash. Runs without a node. */
 class SharedSpaceTest {
@@ -206,8 +208,19 @@ class SharedSpaceTest {
         })).matches(FILE_EXISTS::matches);
     }
 
-    @Test
-    void copies_on_a_new_drive_read_each_row_only_a_few_times() {
+    /** The statistics know only another space. Long names there make the index of names look costly. */
+    @ParameterizedTest
+    @CsvSource({"0, 1", "20, 30", "100, 1", "100, 30", "5000, 30"})
+    void copies_in_a_new_space_read_each_row_only_a_few_times(int otherFolders, int hashesPerName) {
+        runner.update("""
+                INSERT INTO directory.entry (space, parent, key, modified_at)
+                SELECT space, entry, (SELECT string_agg(md5(folder || ' ' || part), '') || '/'
+                                        FROM generate_series(1, ?) AS part), now()
+                  FROM directory.space JOIN directory.entry USING (space), generate_series(1, ?) AS folder
+                 WHERE name = 'sos' AND key = '/'""", hashesPerName, otherFolders);
+        if (otherFolders > 0) {
+            database.execute("ANALYZE directory.entry");
+        }
         put(path("a/file"), EVE);
         String fetched = """
                 SELECT sum(idx_tup_fetch) FROM pg_stat_xact_all_tables WHERE relname IN ('entry', 'version')""";
@@ -220,7 +233,7 @@ class SharedSpaceTest {
         });
 
         assertThat(database.number("SELECT count(*) FROM directory.version")).isEqualTo(512);
-        assertThat(rows).isLessThan(30 * database.number(ENTRIES));
+        assertThat(rows).isLessThan(30 * (database.number(ENTRIES) - otherFolders));
     }
 
     private Connection lock(String space) throws SQLException {
