@@ -1,24 +1,23 @@
 package apidrive.directory;
 
+import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.SQLException;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
+import apidrive.directory.secret.Secret;
 
 /**
  * The advisory lock of a space, which lasts until the transaction ends. Waiters get it in the order of arrival. Each
  * method also disables sequential scans in the same round trip, as {@link Database#inTransactionByIndex} does.
  */
 final class SpaceLock {
-    private static final int SPACE_CLASS = 0x64697265;  // any numbers that no other advisory lock uses
-    private static final int ADDRESS_CLASS = 0x61646472;
-
     private static final String SELECT =
             "SELECT set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true), ";
-    private static final String EXCLUSIVE = "pg_advisory_xact_lock(?, hashtext(?))";
-    private static final String SHARED = "pg_advisory_xact_lock_shared(?, hashtext(?))";
+    private static final String EXCLUSIVE = "pg_advisory_xact_lock(?)";
+    private static final String SHARED = "pg_advisory_xact_lock_shared(?)";
     private static final String SHORT_STATEMENTS =
             ", set_config('statement_timeout', '%d', true)".formatted(TimeLimit.OF_REQUEST.toMillis());
     private static final String SHARED_SOON =
@@ -28,7 +27,7 @@ final class SpaceLock {
     }
 
     static void acquire(Connection connection, String space, boolean isExclusive) throws SQLException {
-        Sql.rows(connection, SELECT + (isExclusive ? EXCLUSIVE : SHARED), row -> row, SPACE_CLASS, space);
+        Sql.rows(connection, SELECT + (isExclusive ? EXCLUSIVE : SHARED), row -> row, key(space));
     }
 
     /**
@@ -40,9 +39,9 @@ final class SpaceLock {
         boolean isExclusive = action.isExclusive(path);
         if (isExclusive || action == Action.COPY && path.isFolder()) {
             Sql.rows(connection, SELECT + EXCLUSIVE + ", " + (isExclusive ? EXCLUSIVE : SHARED) + SHORT_STATEMENTS,
-                    row -> row, ADDRESS_CLASS, address + " " + path.space(), SPACE_CLASS, path.space());
+                    row -> row, key(address + " " + path.space()), key(path.space()));
         } else {
-            Sql.rows(connection, SELECT + SHARED + SHORT_STATEMENTS, row -> row, SPACE_CLASS, path.space());
+            Sql.rows(connection, SELECT + SHARED + SHORT_STATEMENTS, row -> row, key(path.space()));
         }
     }
 
@@ -51,6 +50,11 @@ final class SpaceLock {
      * refused folder moves, which any client can send for any space, would keep a job from ever getting the lock.
      */
     static void acquireSoon(Connection connection, String space) throws SQLException {
-        Sql.rows(connection, SELECT + SHARED_SOON, row -> row, SPACE_CLASS, space);
+        Sql.rows(connection, SELECT + SHARED_SOON, row -> row, key(space));
+    }
+
+    /** Not PostgreSQL's hashtext, with which a person could register a name that has the lock of another space. */
+    private static long key(String name) {
+        return ByteBuffer.wrap(Secret.sha256(name)).getLong();
     }
 }

@@ -102,6 +102,7 @@ class SharedSpaceTest {
         delete(put(path("free/file"), BOB).parent(), BOB);
 
         try (Connection lock = lock("sos")) {
+            SpaceLock.acquire(lock, "rfpalldm", true);  // has the same hashtext as "public"
             steps(2);
             lock.rollback();
         }

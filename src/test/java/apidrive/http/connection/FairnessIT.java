@@ -38,7 +38,8 @@ class FairnessIT {
     private static final String FROM = "X-Forwarded-For";
     private static final String OFFICE = "192.0.2.1";
     private static final String HOME = "198.51.100.1";
-    private static final String LOCK_SPACE = "SELECT pg_advisory_xact_lock(x'64697265'::int, hashtext('eve'))";
+    private static final String LOCK_SPACE =
+            "SELECT pg_advisory_xact_lock(('x' || encode(sha256('eve'), 'hex'))::bit(64)::bigint)";
     private static final String LOCK_FAILURES = "SELECT FROM directory.sign_in_failure FOR UPDATE";
     private static final String BLOCKED = """
             SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'""";
