@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
+import apidrive.common.owner.Owner;
 import apidrive.common.sql.Sql;
 import apidrive.common.tree.Label;
 import apidrive.directory.PathLookup.Found;
@@ -51,6 +52,7 @@ public final class Change {
     private final Instant releaseAt;
     private final EncryptionRule encryption;
     private final AddedRows rows = new AddedRows();
+    private final List<Owner> ownersOfMoved = new ArrayList<>();
     private long addedBytes;
 
     /** Pins of deleted contents are released at {@code releaseAt}. */
@@ -104,6 +106,17 @@ public final class Change {
     public void delete(int space, long file) throws SQLException {
         count(FileRows.deleteAll(connection, space, List.of(file), releaseAt));
         EntryRows.delete(connection, space, List.of(file));
+    }
+
+    /** Moves an entry into a folder, and counts its new key. Fails if the folder has an entry with this key. */
+    void move(long entry, Found folder, String key) throws SQLException {
+        EntryRows.move(connection, folder.space(), entry, folder.last(), key).ifPresent(ownersOfMoved::add);
+        rows.addName(key);
+    }
+
+    /** The owners of the public entries that this transaction has moved or restored. They pay for the new names. */
+    public List<Owner> ownersOfMoved() {
+        return ownersOfMoved;
     }
 
     /** Deletes a folder that is {@linkplain EntryRows#isEmpty empty}. */

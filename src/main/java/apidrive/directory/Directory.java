@@ -239,8 +239,7 @@ public final class Directory {
             }
             change.requireUnlocked(folder.space(), folder.path());
             FolderRows.requirePathsFit(change.connection(), source.space(), source.entry(), from, newPath);
-            EntryRows.move(change.connection(), folder.space(), source.entry(), folder.last(), newPath.key());
-            change.rows().addName(newPath.key());
+            change.move(source.entry(), folder, newPath.key());
         } else if (existing.get().entry() == source.entry()) {
             return newPath;
         } else {

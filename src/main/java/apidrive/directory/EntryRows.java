@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.common.owner.Owner;
 import apidrive.common.sql.Sql;
 
 /** Reads and changes rows of {@code entry}. The calling method owns the transaction. */
@@ -55,7 +56,7 @@ public final class EntryRows {
     private static final String MOVE = """
             UPDATE directory.entry
                SET moved_at = CASE WHEN parent = ? THEN moved_at ELSE now() END, parent = ?, key = ?
-             WHERE space = ? AND entry = ?""";
+             WHERE space = ? AND entry = ? RETURNING owner""";
     private static final String DELETE = "DELETE FROM directory.entry WHERE space = ? AND entry = ANY (?)";
     private static final String SET_EXPLICIT =
             "UPDATE directory.entry SET is_explicit = ? WHERE space = ? AND entry = ? AND is_explicit <> ?";
@@ -128,9 +129,14 @@ public final class EntryRows {
         return Sql.run(connection, SET_EXPLICIT, isExplicit, space, folder, isExplicit) > 0;
     }
 
-    /** Moves an entry with everything in it. Fails if the folder has an entry with this key. */
-    static void move(Connection connection, int space, long entry, long parent, String key) throws SQLException {
-        Sql.run(connection, MOVE, parent, parent, key, space, entry);
+    /**
+     * Moves an entry with everything in it, and returns its owner; empty in a private space. Fails if the folder has
+     * an entry with this key.
+     */
+    static Optional<Owner> move(Connection connection, int space, long entry, long parent, String key)
+            throws SQLException {
+        return Sql.first(connection, MOVE, row -> Optional.ofNullable(row.getString(1)), parent, parent, key, space,
+                entry).flatMap(id -> id.map(Owner::of));
     }
 
     /** Deletes files and empty folders. */

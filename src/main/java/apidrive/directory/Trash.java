@@ -126,7 +126,7 @@ public final class Trash {
             throw missing(number);
         }
         change.requireFree(folder, path);
-        EntryRows.move(change.connection(), folder.space(), number, folder.last(), path.key());
+        change.move(number, folder, path.key());
         if (path.key().isEmpty()) {
             EntryRows.setExplicit(change.connection(), folder.space(), folder.last(), false);
         }

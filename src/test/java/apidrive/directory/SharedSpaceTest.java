@@ -150,6 +150,17 @@ class SharedSpaceTest {
     }
 
     @Test
+    void another_client_cannot_lengthen_the_names_of_a_full_owner() {
+        Caller elsewhere =
+                new Caller("test", BOB.client(), false, Optional.empty(), EVE.secret(), BOB.otherSubjects());
+        directory.move(put(path("a"), EVE), path("bb"), elsewhere, Precondition.NONE, false);
+        database.execute("INSERT INTO directory.owner_usage VALUES ('address 192.0.2.1/32', NULL, 0, 25e7, 0, 0)");
+
+        assertThatThrownBy(() -> directory.move(path("bb"), path("ccc"), elsewhere, Precondition.NONE, false))
+                .matches(QUOTA_EXCEEDED::matches);
+    }
+
+    @Test
     void the_removal_of_an_address_leaves_it_no_row_of_the_trash() {
         Caller elsewhere = new Caller("test", BOB.client(), false, Optional.empty(), EVE.secret(), List.of());
         trash.add(put(path("file"), EVE), elsewhere, Precondition.NONE);

@@ -19,5 +19,10 @@ public record PublicLimit(OwnerLimits limits) implements Directory.OwnerCheck {
         } else {
             limits.check(change.connection(), owner, action == Action.WRITE, -1);
         }
+        for (Owner other : change.ownersOfMoved()) {
+            if (!other.id().equals(owner.id()) && !change.caller().isAdministrator()) {
+                limits.check(change.connection(), other, true, -1);
+            }
+        }
     }
 }
