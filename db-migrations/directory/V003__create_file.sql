@@ -183,13 +183,14 @@ CREATE TABLE directory.version (
     s3_tags     jsonb       NOT NULL DEFAULT '{}',
     s3_checksum jsonb       NOT NULL DEFAULT '{}',
     is_counted  boolean     NOT NULL DEFAULT true,
-    PRIMARY KEY (space, entry, version),
+    PRIMARY KEY (entry, space, version),
     FOREIGN KEY (space, entry) REFERENCES directory.entry (space, entry) ON DELETE CASCADE,
     FOREIGN KEY (space, content) REFERENCES directory.content ON UPDATE CASCADE
 );
 
 -- Checks whether any version still refers to a content; if none does, the content is deleted.
-CREATE INDEX version_by_content ON directory.version (space, content);
+-- Neither index begins with `space`, for the reason given at entry_by_parent.
+CREATE INDEX version_by_content ON directory.version (content, space);
 
 COMMENT ON TABLE directory.version IS 'One row per version of a file';
 COMMENT ON COLUMN directory.version.space IS 'Space that contains the file';

@@ -44,7 +44,10 @@ public final class RowCountJob implements Job {
                            SELECT space, %d * octet_length(key) + COALESCE(pg_column_size(attributes), 0) AS texts
                              FROM directory.entry WHERE parent IS NOT NULL
                  UNION ALL SELECT space, octet_length(media_type) + pg_column_size(headers) + pg_column_size(metadata)
-                                  + pg_column_size(s3_tags) FROM directory.version
+                                  + pg_column_size(s3_tags)
+                             FROM directory.content AS used, LATERAL (
+                                  SELECT media_type, headers, metadata, s3_tags FROM directory.version
+                                   WHERE space = used.space AND content = used.content OFFSET 0) AS version
                  UNION ALL SELECT space, 0 FROM directory.content
                  UNION ALL SELECT space, octet_length(path) FROM directory.change
                  UNION ALL SELECT space, octet_length(path) FROM directory.trash

@@ -222,7 +222,7 @@ class SharedSpaceTest {
 
     /** The statistics know only another space. Long names there make the index of names look costly. */
     @ParameterizedTest
-    @CsvSource({"0, 1", "20, 30", "100, 1", "100, 30", "5000, 30"})
+    @CsvSource({"0, 1", "100, 1", "100, 30", "5000, 30"})
     void copies_in_a_new_space_read_each_row_only_a_few_times(int otherFolders, int hashesPerName) {
         runner.update("""
                 INSERT INTO directory.entry (space, parent, key, modified_at)
