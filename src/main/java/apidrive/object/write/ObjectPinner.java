@@ -20,7 +20,7 @@ import apidrive.object.read.OpenObject;
 
 /** Adds a pin to an existing object, so that it survives the release of its other pins. Thread-safe. */
 public final class ObjectPinner {
-    private static final int PAGE = 1_000;  // chunks pinned at once
+    private static final int PAGE = 128;  // chunks locked at once; a batch of other uploads may wait for one of them
     private static final Duration RETRY = Duration.ofSeconds(2);
 
     private final ReplicatedChunks chunks;
