@@ -60,16 +60,11 @@ public final class Spaces {
             .formatted(RowUsage.COLUMNS);
     private static final String QUOTA =
             "SELECT quota, account FROM directory.space WHERE name = ? AND quota IS NOT NULL";
-    /** Includes the administrators that a reset suspends. PostgreSQL has room for only a few thousand locks. */
+    /** PostgreSQL has room for only a few thousand locks. */
     private static final String WITH_THINGS_OF = """
-            WITH affected AS (
-                SELECT person.account FROM directory.account AS me JOIN directory.account AS person
-                    ON person.account = me.account OR person.is_administrator AND me.name = ANY (person.sponsors)
-                 WHERE me.account = ?)
             SELECT name FROM (
                 SELECT name FROM directory.space
-                 WHERE account IN (TABLE affected)
-                    OR space IN (SELECT space FROM directory.origin JOIN affected USING (account))
+                 WHERE account = ? OR space IN (SELECT space FROM directory.origin WHERE account = ?)
                  ORDER BY account = ? DESC LIMIT 200) AS chosen
              ORDER BY name""";
     private static final String ADD_USED = """
@@ -250,10 +245,10 @@ public final class Spaces {
 
     /**
      * Stops all changes of an account's space, and of those where it has set something up, until the transaction ends.
-     * Otherwise deletions of shared files could make a reset lose deadlocks. Call it before locking the account.
+     * Otherwise deletions of shared files would often deadlock with a reset. Call it before locking the account.
      */
     public static void lockForRevocation(Connection connection, UUID account) throws SQLException {
-        for (String name : Sql.rows(connection, WITH_THINGS_OF, row -> row.getString(1), account, account)) {
+        for (String name : Sql.rows(connection, WITH_THINGS_OF, row -> row.getString(1), account, account, account)) {
             SpaceLock.acquire(connection, name, true);
         }
     }

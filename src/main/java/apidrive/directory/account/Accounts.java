@@ -164,7 +164,8 @@ public final class Accounts {
      * up and no longer manages, such as stores and tokens. Throws NOT_FOUND and MALFORMED.
      */
     public void update(String name, Update update, Audit.Actor actor) {
-        Revocation.run(database, connection -> update(connection, lockForRevocation(connection, name), update, actor));
+        new PriorityTransaction(database, actor.isAdministrator())
+                .run(connection -> update(connection, lockForRevocation(connection, name), update, actor));
     }
 
     /**
@@ -172,7 +173,7 @@ public final class Accounts {
      * it has set up. Throws NOT_FOUND.
      */
     public void distrust(String name, boolean disables, Audit.Actor actor) {
-        Revocation.run(database, connection -> {
+        new PriorityTransaction(database, actor.isAdministrator()).run(connection -> {
             Account account = lockForRevocation(connection, name);
             update(connection, account,
                     new Update(Optional.empty(), Optional.of(false), Optional.of(disables || account.isDisabled())),
@@ -217,7 +218,7 @@ public final class Accounts {
      */
     public void setEmail(String name, Optional<String> email, Audit.Actor actor) {
         database.run(connection -> {
-            Account account = lockForRevocation(connection, name);
+            Account account = lock(connection, name);
             setEmail(connection, account.id(), email);
             Origins.update(connection, Origins.Target.of(OriginKind.EMAIL, account.id()), email.isPresent(), actor);
             if (lock(connection, name).equals(account)) {
@@ -244,7 +245,7 @@ public final class Accounts {
      * KEY_CONFLICT if it has the last key of a group's encrypted files.
      */
     public void delete(String name, Audit.Actor actor) {
-        Revocation.inTransaction(database, connection -> {
+        new PriorityTransaction(database, actor.isAdministrator()).call(connection -> {
             Account account = find(connection, BY_NAME, name);
             Spaces.delete(connection, account.name());
             AccountKeys.requireDeletable(connection, account);
@@ -262,7 +263,7 @@ public final class Accounts {
      * NOT_FOUND and MALFORMED.
      */
     public void setMember(String groupName, String memberName, boolean isMember, Audit.Actor actor) {
-        Revocation.run(database, connection -> {
+        new PriorityTransaction(database, actor.isAdministrator()).run(connection -> {
             Account group = find(connection, BY_NAME, groupName);
             Account member = lockForRevocation(connection, memberName);
             if (!group.isGroup() || member.isGroup()) {

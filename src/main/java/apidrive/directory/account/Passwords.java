@@ -131,7 +131,7 @@ public final class Passwords {
 
     private void replace(Identity identity, String password, Ending ending, String client) {
         String hash = hash(password);
-        Revocation.run(database, connection -> {
+        new PriorityTransaction(database, identity.isAdministrator()).run(connection -> {
             Account account = Accounts.lockForRevocation(connection, identity.name());
             Credentials.lockSession(connection, identity.session().orElseThrow());
             UUID id = insert(connection, account, hash);
@@ -165,7 +165,7 @@ public final class Passwords {
      *                 the link is used, and can revoke it by changing the password
      */
     public Link createLink(String name, boolean locksOut, Audit.Actor actor) {
-        return Revocation.inTransaction(database, connection -> {
+        return new PriorityTransaction(database, actor.isAdministrator()).call(connection -> {
             Account account = Accounts.lockForRevocation(connection, name);
             if (account.isGroup()) {
                 throw MALFORMED.because("a group has no password");
@@ -218,7 +218,9 @@ public final class Passwords {
         Credential link = findLink(token);
         requireLength(password);
         String hash = hash(password);
-        return Revocation.inTransaction(database, connection -> {
+        boolean isAdministrator =
+                new Accounts(database).findByName(link.identity().name()).filter(Account::isAdministrator).isPresent();
+        return new PriorityTransaction(database, isAdministrator).call(connection -> {
             Account account = Accounts.lockForRevocation(connection, link.identity().name());
             Optional<UUID> issuer = Origins.creator(connection, link.id());
             if (account.isDisabled() || !Credentials.consume(connection, link)) {

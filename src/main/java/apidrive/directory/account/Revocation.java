@@ -2,13 +2,10 @@ package apidrive.directory.account;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
-import apidrive.common.sql.TimeLimit;
 import apidrive.directory.origin.Suspension;
 import apidrive.directory.right.Subjects;
 
@@ -18,8 +15,6 @@ import apidrive.directory.right.Subjects;
  * @param password id of a new password, which stays with its sessions
  */
 record Revocation(Connection connection, UUID account, Optional<UUID> password) {
-    /** For each statement. An intruder may have created very many shares, or have several slow changes waiting. */
-    private static final Duration TIMEOUT = Duration.ofHours(1);
     private static final String DELETE_ALL =
             "DELETE FROM directory.credential WHERE account = ? AND id IS DISTINCT FROM ?::uuid";
     private static final String DELETE_OLD = DELETE_ALL + " AND kind IN ('password', 'link')";
@@ -38,19 +33,6 @@ record Revocation(Connection connection, UUID account, Optional<UUID> password) 
     /** The URL of a resumable upload works without a credential. */
     private static final String END_UPLOADS = """
             UPDATE directory.upload SET expires_at = 'epoch', writer = NULL WHERE uploader = ? AND root IS NULL""";
-
-    /** Runs a transaction that takes access away, and must not time out. */
-    static <T> T inTransaction(Database database, Database.Work<T> work) {
-        return database.inTransaction(connection -> TimeLimit.extend(connection, TIMEOUT, work));
-    }
-
-    /** Runs {@link #inTransaction such a transaction} that has no result. */
-    static void run(Database database, Database.Step step) {
-        inTransaction(database, connection -> {
-            step.on(connection);
-            return null;
-        });
-    }
 
     /** Ends the old password, reset links, sign-ins with providers, and the sessions of all these. */
     void endSignIns() throws SQLException {

@@ -12,6 +12,7 @@ import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.createLink;
 import static apidrive.testing.TestFiles.share;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -35,6 +36,7 @@ import apidrive.app.TestNode;
 import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.Document;
 import apidrive.directory.origin.Reviews;
 import apidrive.directory.secret.TokenText;
@@ -471,6 +473,31 @@ class ResetTest {
     }
 
     @Test
+    void a_reset_wins_a_deadlock_that_postgresql_would_let_it_lose() throws SQLException {
+        appPassword(invite(admin, "tess"));
+        String account = "SELECT account FROM directory.account WHERE name = 'tess'";
+        CompletableFuture<Document> lockOut;
+
+        try (Connection thief = node.database().runner().getConnection();
+                Connection delay = node.database().owner().getConnection()) {
+            thief.setAutoCommit(false);
+            delay.setAutoCommit(false);
+            String credentials = "SELECT FROM directory.credential WHERE account = (" + account + ") AND kind = ?";
+            Sql.run(delay, credentials + " FOR UPDATE", "password");
+            Sql.run(thief, credentials + " FOR UPDATE", "app-password");
+            lockOut = startWaiting(1, () -> admin.ok("POST", "/api/admin/accounts/tess/password-link?lockOut=true"));
+            CompletableFuture<SQLException> loser = startWaiting(2, () ->
+                    catchThrowableOfType(SQLException.class, () -> Sql.run(thief, account + " FOR UPDATE")));
+            delay.rollback();
+
+            assertThat((Object) loser.join()).hasFieldOrPropertyWithValue("SQLState", SqlFailure.QUERY_CANCELED);
+            thief.rollback();
+        }
+
+        use(tokenOf(lockOut.join())).get("/api/drive/account").is(200);
+    }
+
+    @Test
     void the_administrator_who_resets_the_founder_keeps_the_rights() {
         TestClient founder = inviteAdministrator("ola");
         TestClient helper = appoint(founder, "ola-helper");
@@ -717,13 +744,13 @@ class ResetTest {
         assertThat(stranger.status("GET", link)).isEqualTo(200);
     }
 
-    /** Starts a request, and returns when {@code waiting} transactions wait for a lock. */
+    /** Starts a request, and returns when {@code waiting} transactions have waited beyond deadlock_timeout. */
     private static <T> CompletableFuture<T> startWaiting(int waiting, Supplier<T> request) {
         CompletableFuture<T> answer = CompletableFuture.supplyAsync(request, task -> Threads.start("request", task));
         await().until(() -> node.database().number("""
                 SELECT count(*) FROM pg_locks JOIN pg_stat_activity USING (pid)
                  WHERE datname = current_database() AND NOT granted
-                   AND waitstart < now() - interval '0.5 s'""") >= waiting);
+                   AND waitstart < now() - interval '1.2 s'""") >= waiting);
         return answer;
     }
 

@@ -1,0 +1,74 @@
+package apidrive.directory.account;
+
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+
+import apidrive.common.job.Threads;
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.common.sql.SqlFailure;
+import apidrive.common.sql.TimeLimit;
+import com.google.common.util.concurrent.Uninterruptibles;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A transaction that takes access away, such as a password reset. An intruder must not be able to make it time out or
+ * lose deadlocks.
+ *
+ * <p>PostgreSQL has no deadlock priority, and a client can choose the loser by timing its requests. So a second thread
+ * finds a deadlock before PostgreSQL does, and cancels the other statement. That statement waits for a lock, so it is
+ * never a commit. One order for all locks was rejected as the only defence: each cascading deletion has its own.
+ *
+ * @param isByAdministrator such transactions run one at a time, and have priority over those of other accounts
+ */
+record PriorityTransaction(Database database, boolean isByAdministrator) {
+    private static final Logger LOG = LoggerFactory.getLogger(PriorityTransaction.class);
+    /** For each statement. An intruder may have created very many shares, or have several slow changes waiting. */
+    private static final Duration TIMEOUT = Duration.ofHours(1);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);  // deadlock_timeout is 1 s by default
+    private static final int LOCK_CLASS = 0x61646d6e;  // any number that no other advisory lock uses
+
+    private static final String BEGIN = "SELECT pg_backend_pid(), CASE WHEN ? THEN pg_advisory_xact_lock(?, 0) END";
+    private static final String CANCEL_OPPONENTS = """
+            WITH RECURSIVE chain (blocker, waits_for) AS (
+                SELECT pid, pid FROM unnest(pg_blocking_pids(?)) AS pid
+                 UNION
+                SELECT blocker, unnest(pg_blocking_pids(waits_for)) FROM chain)
+            SELECT pg_cancel_backend(blocker) FROM chain
+             WHERE waits_for = ? AND blocker NOT IN (
+                   SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND classid = ?::integer AND granted)""";
+
+    /** Runs the work like {@link Database#inTransaction}. */
+    <T> T call(Database.Work<T> work) {
+        return database.inTransaction(connection -> TimeLimit.extend(connection, TIMEOUT, same -> {
+            int backend =
+                    Sql.first(connection, BEGIN, row -> row.getInt(1), isByAdministrator, LOCK_CLASS).orElseThrow();
+            CountDownLatch ended = new CountDownLatch(1);
+            Threads.start("deadlock-check", () -> winDeadlocks(backend, ended));
+            try {
+                return work.on(connection);
+            } finally {
+                ended.countDown();
+            }
+        }));
+    }
+
+    void run(Database.Step step) {
+        call(connection -> {
+            step.on(connection);
+            return null;
+        });
+    }
+
+    private void winDeadlocks(int backend, CountDownLatch ended) {
+        while (!Uninterruptibles.awaitUninterruptibly(ended, CHECK_INTERVAL)) {
+            try {
+                database.rows(CANCEL_OPPONENTS, row -> true, backend, backend, LOCK_CLASS);
+            } catch (SqlFailure | ProblemException e) {
+                LOG.debug("the check for deadlocks failed, so PostgreSQL may choose the loser", e);
+            }
+        }
+    }
+}
