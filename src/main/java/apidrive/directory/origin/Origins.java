@@ -43,12 +43,17 @@ public final class Origins {
             "DELETE FROM directory.origin WHERE kind = ? AND target = ? AND space IS NOT DISTINCT FROM ?::integer";
     private static final String DELETE_EARLIER =
             DELETE + " AND (? OR account IS NOT DISTINCT FROM ?::uuid) RETURNING needs_review";
-    /** Inserts nothing if the credential or session has ended since the request was authenticated. */
+    /**
+     * Inserts nothing if the credential or session has ended since the request was authenticated, or if the account
+     * behind a token is not the one that was locked: a token can be deleted and imported, or suspended and kept.
+     */
     private static final String INSERT = """
             INSERT INTO directory.origin (kind, target, space, account, actor, client, needs_review,
                                           credential, credential_kind, credential_name)
             SELECT ?, ?, ?::integer, ?::uuid, ?, ?::cidr, ?, used.* FROM (
                 SELECT id, kind, name FROM directory.credential WHERE id = ?::uuid AND NOT is_suspended
+                   AND COALESCE(account, (SELECT account FROM directory.origin WHERE token = id))
+                       IS NOT DISTINCT FROM ?::uuid
                  UNION ALL
                 SELECT credential.id,
                        COALESCE(credential.kind, CASE WHEN session.account IS NULL THEN 'link' ELSE 'provider' END),
@@ -97,7 +102,7 @@ public final class Origins {
                 space, !kind.hasSeveralOrigins(), account.orElse(null)).contains(true);
         boolean isAllowed = Sql.first(connection, INSERT, row -> row.getBoolean(1), kind.text(), target.id(), space,
                 account.orElse(null), actor.name(), actor.client(), wasInReview && kind.hasSeveralOrigins(),
-                credential, session, actor.account().orElse(null))
+                credential, account.orElse(null), session, actor.account().orElse(null))
                 .orElseThrow(() -> UNAUTHENTICATED.because("your session or credential has ended; sign in again"));
         if (!isAllowed) {
             throw FORBIDDEN.because("you no longer have the right to do this");

@@ -49,7 +49,7 @@ public record Caller(String name, String client, boolean isAdministrator, Option
                AND (sent.session IS NULL OR reset_at IS NULL OR reset_at < now() - interval '30 days'
                     OR EXISTS (SELECT FROM directory.session WHERE id = sent.session))""";
     private static final String IS_VALID = """
-            SELECT FROM directory.credential WHERE id = ?::uuid AND NOT is_suspended
+            SELECT FROM directory.credential WHERE id = ?::uuid AND NOT is_suspended AND (administers OR NOT ?)
              UNION ALL SELECT FROM directory.session WHERE id = ?::uuid""";
 
     /** A caller without lock tokens and without a credential. */
@@ -135,7 +135,7 @@ public record Caller(String name, String client, boolean isAdministrator, Option
         }
         List<String> own = accountAndGroups(connection);
         if (own.isEmpty() && isSignedIn() && (account.isPresent() || Sql.first(connection, IS_VALID, row -> true,
-                credential.orElse(null), session.orElse(null)).isEmpty())) {
+                credential.orElse(null), isAdministrator, session.orElse(null)).isEmpty())) {
             return List.of();
         }
         List<String> subjects = new ArrayList<>(otherSubjects);

@@ -498,6 +498,23 @@ class ResetTest {
     }
 
     @Test
+    void a_token_whose_creator_changes_during_a_request_sets_nothing_up() throws SQLException {
+        TestClient token = newToken(inviteAdministrator("uma"));
+
+        try (Connection lock = node.database().owner().getConnection()) {
+            lock.setAutoCommit(false);
+            Sql.run(lock, """
+                    UPDATE directory.origin SET account = NULL
+                     WHERE account = (SELECT account FROM directory.account WHERE name = 'uma' FOR UPDATE)""");
+            CompletableFuture<Integer> late =
+                    startWaiting(1, () -> token.json("POST", "/api/admin/tokens", "Name", "hidden").status());
+            lock.commit();
+
+            assertThat(late.join()).isEqualTo(401);
+        }
+    }
+
+    @Test
     void the_administrator_who_resets_the_founder_keeps_the_rights() {
         TestClient founder = inviteAdministrator("ola");
         TestClient helper = appoint(founder, "ola-helper");
