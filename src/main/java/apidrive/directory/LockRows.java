@@ -6,8 +6,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Sql;
@@ -73,7 +76,7 @@ public final class LockRows {
         List<Lock> inside = locks.stream().filter(lock -> path.contains(lock.path())).toList();
         if (!caller.isAdministrator()) {
             requireOneHeld(covering(locks, path.parent()), caller);
-            inside.forEach(lock -> requireOneHeld(covering(locks, lock.path()), caller));
+            requireCovered(inside, locks.stream().filter(lock -> lock.isHeldBy(caller)).toList());
         }
         return inside;
     }
@@ -93,6 +96,19 @@ public final class LockRows {
     private static void requireOneHeld(List<Lock> locks, Caller caller) {
         if (!locks.isEmpty() && locks.stream().noneMatch(lock -> lock.isHeldBy(caller))) {
             throw locked(locks.get(0));
+        }
+    }
+
+    /** Throws FILE_LOCKED unless a held lock covers the path of each lock. Comparing all pairs could take seconds. */
+    private static void requireCovered(List<Lock> locks, List<Lock> held) {
+        Map<List<String>, Boolean> isRecursive = held.stream()
+                .collect(Collectors.toMap(lock -> lock.path().keys(), Lock::isRecursive, Boolean::logicalOr));
+        for (Lock lock : locks) {
+            List<String> keys = lock.path().keys();
+            if (!isRecursive.containsKey(keys) && IntStream.range(0, keys.size())
+                    .noneMatch(depth -> isRecursive.getOrDefault(keys.subList(0, depth), false))) {
+                throw locked(lock);
+            }
         }
     }
 
