@@ -36,9 +36,10 @@ public final class Contents implements PinnedObjects {
                    LEFT JOIN directory.trash USING (space, entry)
                   WHERE content = COALESCE((SELECT content FROM directory.part WHERE pin = ?), ?) LIMIT 1)
                  UNION ALL
-                SELECT entry.space, entry.parent, COALESCE(trash.path, entry.key) || found.path
-                  FROM found JOIN directory.entry ON entry.space = found.space AND entry.entry = found.parent
-                  LEFT JOIN directory.trash ON trash.space = entry.space AND trash.entry = entry.entry)
+                SELECT space, above.parent, above.key || found.path
+                  FROM found, LATERAL (SELECT parent, COALESCE(trash.path, key) AS key
+                                         FROM directory.entry LEFT JOIN directory.trash USING (space, entry)
+                                        WHERE space = found.space AND entry = found.parent LIMIT 1) AS above)
             SELECT space.name || CASE WHEN path LIKE 'trash/%' THEN substr(path, 6) || ' (in the trash)' ELSE path END
               FROM found JOIN directory.space USING (space) WHERE parent IS NULL""";
 

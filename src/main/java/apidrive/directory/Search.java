@@ -92,7 +92,7 @@ public final class Search {
                                         ORDER BY key OFFSET 0) AS child
                  WHERE below.version IS NULL)
             """ + MATCHES.formatted("below", "true", FileRows.LISTED_COLUMNS);
-    /** Other clients decide how large the received shares and {@code public} are, so these are searched last. */
+    /** After this, no further space or share is searched. Other clients decide how large most of these are. */
     private static final Duration MAX_TIME = Duration.ofSeconds(10);
     private static final int MAX_TEXT_LENGTH = 255;
     private static final int LAST_ASCII = 127;

@@ -60,7 +60,7 @@ public final class Spaces {
             .formatted(RowUsage.COLUMNS);
     private static final String QUOTA =
             "SELECT quota, account FROM directory.space WHERE name = ? AND quota IS NOT NULL";
-    /** PostgreSQL has room for only a few thousand locks. */
+    /** PostgreSQL has room for only a few thousand locks. In further spaces, the reset wins its deadlocks. */
     private static final String WITH_THINGS_OF = """
             SELECT name FROM (
                 SELECT name FROM directory.space

@@ -23,15 +23,15 @@ public final class TimeLimit {
 
     /**
      * Runs work on this thread. After {@code limit}, each further statement through {@link Sql} fails like one that
-     * has timed out, with {@link SqlFailure#QUERY_CANCELED}. A running statement is not cancelled.
+     * has timed out, with {@link SqlFailure#QUERY_CANCELED}. A running statement is not cancelled. Calls must
+     * not be nested.
      */
     public static <T> T run(Connection connection, Duration limit, Database.Work<T> work) throws SQLException {
-        Long outer = END.get();
         END.set(System.nanoTime() + limit.toNanos());
         try {
             return work.on(connection);
         } finally {
-            END.set(outer);
+            END.remove();
         }
     }
 
