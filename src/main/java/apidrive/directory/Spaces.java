@@ -60,13 +60,14 @@ public final class Spaces {
             .formatted(RowUsage.COLUMNS);
     private static final String QUOTA =
             "SELECT quota, account FROM directory.space WHERE name = ? AND quota IS NOT NULL";
-    /** PostgreSQL has room for only a few thousand locks. In further spaces, the reset wins its deadlocks. */
+    /**
+     * The account's own space comes first, so that a group does not wait for slow changes there. PostgreSQL has room
+     * for only a few thousand locks; in further spaces, the reset relies on winning its deadlocks.
+     */
     private static final String WITH_THINGS_OF = """
-            SELECT name FROM (
-                SELECT name FROM directory.space
-                 WHERE account = ? OR space IN (SELECT space FROM directory.origin WHERE account = ?)
-                 ORDER BY account = ? DESC LIMIT 200) AS chosen
-             ORDER BY name""";
+            SELECT name FROM directory.space
+             WHERE account = ? OR space IN (SELECT space FROM directory.origin WHERE account = ?)
+             ORDER BY account IS DISTINCT FROM ?, name LIMIT 200""";
     private static final String ADD_USED = """
             UPDATE directory.space SET used = used + ? WHERE name = ? AND quota IS NOT NULL
             RETURNING used + directory.used_outside(account) > quota""";

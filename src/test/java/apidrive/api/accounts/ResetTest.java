@@ -515,6 +515,25 @@ class ResetTest {
     }
 
     @Test
+    void a_reset_that_waits_for_its_own_space_holds_up_no_group() throws SQLException {
+        TestClient vera = invite(admin, "vera");
+        createLink(vera, group("a-team", "vera") + "/");
+        vera.write(FILES + "vera/slow-change", "old");
+
+        try (Connection lock = node.database().owner().getConnection()) {
+            lock.setAutoCommit(false);
+            Sql.run(lock, "SELECT FROM directory.entry WHERE key = 'slow-change' FOR UPDATE");
+            CompletableFuture<Integer> slow = startWaiting(1, () -> vera.write(FILES + "vera/slow-change", "new"));
+            CompletableFuture<String> link = startWaiting(2, () -> resetLink("vera"));
+
+            assertThat(admin.write(FILES + "a-team/file", "text")).isEqualTo(201);
+            lock.rollback();
+            assertThat(slow.join()).as("it has not timed out meanwhile").isEqualTo(200);
+            link.join();
+        }
+    }
+
+    @Test
     void the_administrator_who_resets_the_founder_keeps_the_rights() {
         TestClient founder = inviteAdministrator("ola");
         TestClient helper = appoint(founder, "ola-helper");
