@@ -68,13 +68,25 @@ CREATE TABLE directory.release_count (
     payer text COLLATE "C" NOT NULL,
     day   date             NOT NULL,
     pins  bigint           NOT NULL,
+    bytes bigint           NOT NULL DEFAULT 0,
+    at    timestamptz      NOT NULL DEFAULT now(),
     PRIMARY KEY (payer, day)
 );
 
-COMMENT ON TABLE directory.release_count IS 'One row per account or address and day on which its pins were released';
-COMMENT ON COLUMN directory.release_count.payer IS 'account ID, address CIDR, or operator';
+COMMENT ON TABLE directory.release_count IS 'One row per payer and day on which its pins were released';
+COMMENT ON COLUMN directory.release_count.payer IS 'space NAME, account ID, address CIDR, or operator';
 COMMENT ON COLUMN directory.release_count.day IS 'Date of the releases; the row is deleted 60 days later';
 COMMENT ON COLUMN directory.release_count.pins IS 'Number of rows that they added to released_pin';
+COMMENT ON COLUMN directory.release_count.bytes IS 'Their bytes that probably waited for vacuum at the last release';
+COMMENT ON COLUMN directory.release_count.at IS 'Time of the last release';
+
+-- Autovacuum usually needs two minutes. The exponent has a bound, because exp fails on an underflow.
+CREATE FUNCTION directory.unvacuumed(bytes bigint, age interval) RETURNS bigint LANGUAGE sql IMMUTABLE AS $$
+    SELECT (bytes * exp(-least(abs(date_part('epoch', age)) / 120, 50)))::bigint
+$$;
+
+COMMENT ON FUNCTION directory.unvacuumed(bigint, interval) IS
+    'Estimates how many released bytes of this age still take room on disk';
 
 -- The DELETE waits for a transaction that is releasing the pin as unknown, and the next statement then sees that
 -- release. Both tables are often empty, and a plan from that time would go on scanning them.

@@ -89,7 +89,8 @@ CREATE TABLE apidrive.chunk_data (
 ALTER TABLE apidrive.chunk_data ALTER COLUMN data SET STORAGE EXTERNAL;
 
 -- Bytes of pinned chunks are written once and stay here until the last pin is released. They are vacuumed as usual.
-CREATE TABLE apidrive.chunk_data_0 PARTITION OF apidrive.chunk_data FOR VALUES IN (0);
+CREATE TABLE apidrive.chunk_data_0 PARTITION OF apidrive.chunk_data FOR VALUES IN (0)
+    WITH (toast.autovacuum_vacuum_scale_factor = 0.02, toast.autovacuum_vacuum_cost_limit = 1000);
 ALTER TABLE apidrive.chunk_data_0 ALTER COLUMN data SET STORAGE EXTERNAL;
 
 COMMENT ON TABLE apidrive.chunk_data IS

@@ -56,11 +56,13 @@ public final class PostgresDirectoryPins implements DirectoryPins {
                  ORDER BY due_at LIMIT ? FOR UPDATE SKIP LOCKED),
             deleted AS (
                 DELETE FROM directory.pending_release AS pending USING due WHERE pending.pin = due.pin
-                RETURNING pending.pin, payer),
+                RETURNING pending.pin, payer, size),
             counted AS (
                 INSERT INTO directory.release_count AS old
-                SELECT payer, current_date, count(*) FROM deleted WHERE payer NOT LIKE 'space %%' GROUP BY payer
-                    ON CONFLICT (payer, day) DO UPDATE SET pins = old.pins + excluded.pins)
+                SELECT payer, current_date, count(*), sum(size), now() FROM deleted WHERE payer IS NOT NULL
+                 GROUP BY payer
+                    ON CONFLICT (payer, day) DO UPDATE SET pins = old.pins + excluded.pins, at = now(),
+                       bytes = directory.unvacuumed(old.bytes, now() - old.at) + excluded.bytes)
             SELECT pin FROM deleted""".formatted(DeletionPause.IS_OVER);
     private static final String INSERT_RELEASED = """
             INSERT INTO directory.released_pin (pin, since) SELECT pin, %s FROM unnest(?) AS given (pin)

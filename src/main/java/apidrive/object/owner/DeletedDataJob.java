@@ -36,6 +36,9 @@ import org.slf4j.LoggerFactory;
  * take a tenth of the free space. Beyond that, the payer with the most loses the restore window of its oldest
  * deletions. While deletions pause, its uploads are refused instead; while they lag, its uploads wait. Counting
  * deleted bytes against the quota was rejected: deleting would not make room for two days.
+ *
+ * <p>Released bytes take room on disk until PostgreSQL vacuums them. So a payer's uploads also wait while its releases
+ * of the last minutes exceed its quota by more than a tenth of the free space.
  */
 public final class DeletedDataJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(DeletedDataJob.class);
@@ -43,6 +46,7 @@ public final class DeletedDataJob implements Job {
     /** Releases of one account or address that are remembered: about 100 MB in the directory, and on each node. */
     private static final long MAX_PINS = 1_000_000;
     private static final int FREE_DIVISOR = 10;
+    private static final long MIN_UNVACUUMED = 64 << 20;  // bytes that a payer may have also on a full drive
     private static final int MAX_PAYERS = 10_000;  // in one step
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final int PAUSE_FACTOR = 10;  // the job takes at most a tenth of the time
@@ -53,15 +57,20 @@ public final class DeletedDataJob implements Job {
     private static final String PAYERS = """
             WITH sums AS (
                 SELECT payer, sum(size) AS bytes, sum(pins) FILTER (WHERE payer NOT LIKE 'space %%') AS pins,
-                       min(due_at) < ? AS lags
-                  FROM (SELECT payer, size + %4$d AS size, 1 AS pins, due_at FROM directory.pending_release
-                         UNION ALL SELECT payer, 0, pins, NULL FROM directory.release_count) AS deleted
+                       min(due_at) < ? AS lags, sum(unvacuumed) - ? AS unvacuumed
+                  FROM (SELECT payer, size + %4$d AS size, 1 AS pins, due_at, 0 AS unvacuumed
+                          FROM directory.pending_release
+                         UNION ALL
+                        SELECT payer, 0, pins, NULL, directory.unvacuumed(bytes, now() - at)
+                          FROM directory.release_count) AS deleted
                  GROUP BY payer)
-            SELECT payer, bytes, greatest(0, bytes - COALESCE(quota, 0)) AS excess, pins >= %1$d, NOT %2$s, lags
+            SELECT payer, bytes, greatest(0, bytes - COALESCE(quota, 0)) AS excess, pins >= %1$d, NOT %2$s, lags,
+                   unvacuumed > COALESCE(quota, 0)
               FROM sums LEFT JOIN directory.space
                 ON name = CASE WHEN payer LIKE 'space %%' THEN substr(payer, 7) END
                 OR account = CASE WHEN payer LIKE 'account %%' THEN substr(payer, 9)::uuid END
-             WHERE (payer LIKE 'address %%' OR quota IS NOT NULL) AND (bytes > COALESCE(quota, 0) OR pins >= %1$d)
+             WHERE (payer LIKE 'address %%' OR quota IS NOT NULL)
+               AND (greatest(bytes, unvacuumed) > COALESCE(quota, 0) OR pins >= %1$d)
              ORDER BY pins >= %1$d IS TRUE DESC, excess DESC LIMIT %3$d"""
             .formatted(MAX_PINS, DeletionPause.IS_OVER, MAX_PAYERS, Slots.room(0));
     private static final String TOO_MANY = "too many of your uploads were deleted or have failed in the last 60 days; "
@@ -70,7 +79,7 @@ public final class DeletedDataJob implements Job {
             + "deletions pause for a backup or after a restore; try again later";
 
     private record Payer(Owner owner, long bytes, long excess, boolean hasTooManyPins, boolean isPaused,
-            boolean lags) {
+            boolean lags, boolean awaitsVacuum) {
     }
 
     private final Database directory;
@@ -128,10 +137,12 @@ public final class DeletedDataJob implements Job {
         }
     }
 
-    /** Returns the payers that have a limit, and an excess or too many pins; the largest excess first. */
+    /** Returns the payers that have a limit, and exceed it in any way; the largest excess first. */
     private List<Payer> payers(Instant now) {
+        long maxUnvacuumed = Math.max(MIN_UNVACUUMED, capacity.get().free() / FREE_DIVISOR);
         return directory.rows(PAYERS, row -> new Payer(Owner.of(row.getString(1)), row.getLong(2), row.getLong(3),
-                row.getBoolean(4), row.getBoolean(5), row.getBoolean(6)), now.minus(MAX_LAG)).stream()
+                row.getBoolean(4), row.getBoolean(5), row.getBoolean(6), row.getBoolean(7)),
+                now.minus(MAX_LAG), maxUnvacuumed).stream()
                 .filter(payer -> !payer.owner().isStranger() || !share.isExempt(payer.owner()))
                 .sorted(Comparator.comparingLong(Payer::excess).reversed()).toList();
     }
@@ -145,6 +156,9 @@ public final class DeletedDataJob implements Job {
             over -= payer.excess();
             if (payer.hasTooManyPins()) {
                 found.put(payer.owner().id(), TOO_MANY);
+            }
+            if (payer.awaitsVacuum()) {
+                lagging.add(payer.owner().id());
             }
             if (cut > 0 && payer.isPaused()) {
                 found.put(payer.owner().id(), PAUSED);

@@ -1,7 +1,9 @@
 package apidrive.object.owner;
 
+import static apidrive.common.problem.Problem.BUSY;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import java.io.ByteArrayInputStream;
@@ -11,6 +13,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +26,8 @@ import org.junit.jupiter.api.Test;
 
 import apidrive.app.TestNode;
 import apidrive.cluster.release.PendingReleases;
+import apidrive.cluster.status.Capacity;
+import apidrive.common.owner.Owner;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
@@ -185,6 +190,29 @@ class DeletedDataTest {
                 Instant.now().plusSeconds(3_600));
 
         assertThat(waiting("operator")).isZero();
+    }
+
+    @Test
+    void uploads_wait_while_many_released_bytes_wait_for_vacuum() {
+        String payer = "address 192.0.2.12/32";
+        Database directory = new Database(node.directory().runner());
+        storeAndDelete(from(12), FILES + "public/huge", 1);
+        directory.update("UPDATE directory.pending_release SET size = 1e12 WHERE payer = ?", payer);
+        releaseAll();
+        DeletedDataJob job = new DeletedDataJob(directory, () -> true,
+                new StrangersShare(Optional.of(10), () -> true, any -> false, () -> TENTH), () -> new Capacity(0, 0));
+
+        job.step(Instant.now());
+
+        job.requireAllowed(Owner.of("address 192.0.2.13/32"));
+        Thread.currentThread().interrupt();  // ends the wait at once
+        Throwable refusal = catchThrowable(() -> job.requireAllowed(Owner.of(payer)));
+        Thread.interrupted();
+        assertThat(refusal).matches(BUSY::matches);
+
+        directory.update("UPDATE directory.release_count SET at = at - interval '1 hour'");
+        job.step(Instant.now());
+        job.requireAllowed(Owner.of(payer));
     }
 
     @Test
