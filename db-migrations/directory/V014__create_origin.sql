@@ -51,7 +51,7 @@ COMMENT ON COLUMN directory.origin.account IS
 COMMENT ON COLUMN directory.origin.actor IS 'Name of the account, token or link that set the thing up';
 COMMENT ON COLUMN directory.origin.credential IS
     'Credential that was sent or opened the session, maybe deleted by now; null: none, or the owner has decided';
-COMMENT ON COLUMN directory.origin.credential_kind IS 'Kind of that credential, or provider';
+COMMENT ON COLUMN directory.origin.credential_kind IS 'Kind of that credential, or provider, or new-account';
 COMMENT ON COLUMN directory.origin.credential_name IS 'Name of that credential';
 COMMENT ON COLUMN directory.origin.client IS 'Address of the client; for IPv6 its /64 network';
 COMMENT ON COLUMN directory.origin.created_at IS 'When the thing was set up or last changed';

@@ -142,6 +142,9 @@ public final class Accounts {
                         draft.isGroup(), draft.isAdministrator());
         Spaces.create(connection, name, id.orElseThrow(() -> NAME_TAKEN.because("the name '" + name + "' is in use")));
         setEmail(connection, id.get(), draft.email());
+        if (draft.email().isPresent()) {
+            Origins.recordFirstEmail(connection, id.get(), actor);
+        }
         if (!draft.isGroup()) {
             Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, id.get()), actor);
         }

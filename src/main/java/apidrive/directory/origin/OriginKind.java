@@ -11,7 +11,7 @@ public enum OriginKind {
     SETTINGS(true),
     /** An OAuth application, to which other people may have granted access. */
     APPLICATION(true),
-    /** A changed e-mail address, which can reset the password. */
+    /** An e-mail address, which can reset the password. */
     EMAIL(true),
     /** A token of the drive, a link to the admin page, or an unused link that sets another person's password. */
     TOKEN(true),

@@ -62,6 +62,10 @@ public final class Origins {
                  WHERE session.id = ?::uuid) AS used
             RETURNING NOT EXISTS (SELECT FROM directory.account AS me WHERE me.account = ?::uuid AND NOT %s)"""
             .formatted(MANAGES);
+    private static final String INSERT_FIRST_EMAIL = """
+            INSERT INTO directory.origin (kind, target, account, actor, client, needs_review, credential_kind,
+                                          credential_name)
+            VALUES ('email', ?, ?, ?, ?::cidr, false, 'new-account', '')""";
 
     /** Identifies a thing. {@code space} is the number of the space that it belongs to. */
     public record Target(OriginKind kind, UUID id, Optional<Integer> space) {
@@ -108,6 +112,14 @@ public final class Origins {
             throw FORBIDDEN.because("you no longer have the right to do this");
         }
         return account;
+    }
+
+    /**
+     * Records the e-mail address of a new account as set up by that account, so that its reset suspends the address.
+     * An intruder may have deleted the account and created it again.
+     */
+    public static void recordFirstEmail(Connection connection, UUID account, Audit.Actor actor) throws SQLException {
+        Sql.run(connection, INSERT_FIRST_EMAIL, account, account, actor.name(), actor.client());
     }
 
     /**

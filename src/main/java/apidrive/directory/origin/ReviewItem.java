@@ -46,7 +46,7 @@ public record ReviewItem(long number, OriginKind kind, UUID target, Optional<Str
      * When and how a thing was set up or last changed.
      *
      * @param actor          name of the account, token or link
-     * @param credentialKind a {@link apidrive.directory.account.Credential.Kind}, password, or provider
+     * @param credentialKind a {@link apidrive.directory.account.Credential.Kind}, password, provider, or new-account
      * @param client         the client's address
      */
     public record Creation(Instant at, String actor, String credentialKind, String credentialName, String client) {

@@ -534,6 +534,16 @@ class ResetTest {
     }
 
     @Test
+    void the_address_that_an_account_was_created_with_is_suspended() {
+        expect(admin, 201, "POST /api/auth/user", "username", "wim", "password", PASSWORD, "email", "wim@example.org");
+
+        TestClient wim = reset("wim");
+
+        assertThat(expect(wim, 200, "GET /api/auth/me")).containsEntry("email", "");
+        assertThat(kinds(wim)).containsExactly("email");
+    }
+
+    @Test
     void the_administrator_who_resets_the_founder_keeps_the_rights() {
         TestClient founder = inviteAdministrator("ola");
         TestClient helper = appoint(founder, "ola-helper");
