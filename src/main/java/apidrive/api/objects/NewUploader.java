@@ -1,8 +1,12 @@
 package apidrive.api.objects;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
 
 import apidrive.common.owner.Owner;
+import apidrive.directory.account.Audit;
+import apidrive.directory.origin.Origins;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Subjects;
 import apidrive.directory.secret.Secret;
@@ -17,12 +21,18 @@ import jakarta.servlet.http.HttpServletRequest;
  * @param owner     against which the object counts
  * @param newSecret a secret generated for the client; null if the client is signed in or sent its own
  */
-record NewUploader(Uploader uploader, Owner owner, String newSecret) {
+record NewUploader(Uploader uploader, Owner owner, String newSecret, Audit.Actor actor) {
     static NewUploader of(HttpServletRequest request, Authenticator authenticator) {
         Caller caller = authenticator.caller(request, AuthHeaders.secret(request));
         List<String> known = caller.uploaders();
         String secret = known.isEmpty() ? Secret.random() : null;
         return new NewUploader(new Uploader(known.isEmpty() ? Subjects.secret(secret) : known.get(0)), caller.owner(),
-                secret);
+                secret, caller.actor());
+    }
+
+    /** Makes a reset wait for this transaction, so that it finds the upload. Throws UNAUTHENTICATED after a reset. */
+    void requireAccess(Connection connection) throws SQLException {
+        Origins.lockAccount(connection, actor);
+        actor.requireAccess(connection);
     }
 }

@@ -99,7 +99,8 @@ public final class UploadResource {
         NewUploader client = NewUploader.of(request, authenticator);
         rateLimit.admit(request);  // even without chunks, the release of its pin is remembered for months
         String id = uploads.create(length, UploadMetadata.label(metadata), metadata,
-                ObjectResource.writeConcern(chunks, copies, ack), client.uploader(), client.owner());
+                ObjectResource.writeConcern(chunks, copies, ack), client.uploader(), client.owner(),
+                client::requireAccess);
         boolean isPart = isPart(request);
         boolean isEmpty = length.isPresent() && length.getAsLong() == 0;
         InputStream part = isPart ? body : InputStream.nullInputStream();

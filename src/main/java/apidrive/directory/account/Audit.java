@@ -76,7 +76,7 @@ public final class Audit {
         }
 
         /** Throws UNAUTHENTICATED if the session, credential or administrator's rights of the request have ended. */
-        private void requireAccess(Connection connection) throws SQLException {
+        public void requireAccess(Connection connection) throws SQLException {
             boolean isSignedIn = session.isPresent() || credential.isPresent();
             if (isSignedIn && Sql.first(connection, HAS_ACCESS, row -> true, credential.orElse(null),
                     session.orElse(null), account.orElse(null), isAdministrator).isEmpty()) {

@@ -99,10 +99,11 @@ public final class Uploads {
      * node does not store the secret. Throws TOO_LARGE, MALFORMED, and QUOTA_EXCEEDED if the object would not
      * fit the limits of {@code owner}.
      *
-     * @param length size of the object in bytes; empty if the client sends it later
+     * @param length        size of the object in bytes; empty if the client sends it later
+     * @param requireAccess runs in the transaction, and throws if the client's access has ended
      */
     public String create(OptionalLong length, Label label, String metadata, WriteConcern writeConcern,
-            Uploader uploader, Owner owner) {
+            Uploader uploader, Owner owner, Database.Step requireAccess) {
         requireSize(length.orElse(0));
         if (metadata.length() > MAX_METADATA) {
             throw MALFORMED.because("the metadata has more than " + MAX_METADATA + " characters");
@@ -116,8 +117,10 @@ public final class Uploads {
         Upload upload = new Upload(0, length, metadata, expiry(now), Optional.empty());
         Label stored = contentKey(secret, upload).map(ContentKey::label).orElse(label);
         table.create(key(secret), new UploadTable.Row(upload, stored, writeConcern, ObjectChunker.State.EMPTY, now,
-                Optional.of(PinId.create(directory.get())), uploader, owner),
-                connection -> limits.check(connection, owner, false, length.orElse(0)));
+                Optional.of(PinId.create(directory.get())), uploader, owner), connection -> {
+                    requireAccess.on(connection);
+                    limits.check(connection, owner, false, length.orElse(0));
+                });
         return secret;
     }
 

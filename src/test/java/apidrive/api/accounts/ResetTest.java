@@ -425,7 +425,7 @@ class ResetTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"disable", "demote", "delete", "quota"})
+    @ValueSource(strings = {"disable", "demote", "delete", "upload", "quota"})
     void a_request_that_waits_behind_the_reset_changes_nothing(String way) throws SQLException {
         String name = "queued-" + way;
         String path = "/api/admin/accounts/" + name;
@@ -441,6 +441,8 @@ class ResetTest {
                 case "disable" -> thief.json("PUT", path, "IsDisabled", true).status();
                 case "demote" -> thief.json("PUT", path, "IsAdministrator", false).status();
                 case "delete" -> thief.status("DELETE", path);
+                case "upload" -> thief.with("Tus-Resumable", "1.0.0", "Upload-Length", "9")
+                        .status("POST", "/api/drive/upload");
                 default -> thief.json("PUT", "/api/admin/spaces/" + name, "Quota", 0).status();
             });
             lock.rollback();
