@@ -62,7 +62,7 @@ CREATE TABLE directory.entry (
     parent      bigint,
     key         text COLLATE "C" NOT NULL CHECK (octet_length(key) <= 1025),
     version     integer,
-    modified_at timestamptz      NOT NULL,
+    stored_at   timestamptz      NOT NULL,
     created_at  timestamptz      NOT NULL DEFAULT now(),
     moved_at    timestamptz,
     attributes  json,
@@ -91,7 +91,7 @@ COMMENT ON COLUMN directory.entry.parent IS
 COMMENT ON COLUMN directory.entry.key IS
     'Name in its folder, as the client sent it; the key of a folder ends in a slash';
 COMMENT ON COLUMN directory.entry.version IS 'Number of the current version of the file; null: a folder';
-COMMENT ON COLUMN directory.entry.modified_at IS 'When the file was last written, or the folder was created';
+COMMENT ON COLUMN directory.entry.stored_at IS 'When the file was last written, or the folder was created';
 COMMENT ON COLUMN directory.entry.created_at IS 'When the file or folder was created';
 COMMENT ON COLUMN directory.entry.moved_at IS
     'When the entry was last moved to another folder, to the trash or back; null: never';
@@ -176,7 +176,7 @@ CREATE TABLE directory.version (
     media_type  text        NOT NULL,
     headers     jsonb       NOT NULL DEFAULT '{}',
     metadata    jsonb       NOT NULL,
-    modified_at timestamptz NOT NULL,
+    stored_at   timestamptz NOT NULL,
     modified_by uuid,
     replaced_at timestamptz,
     s3_id       uuid        DEFAULT gen_random_uuid(),
@@ -200,7 +200,7 @@ COMMENT ON COLUMN directory.version.content IS 'Content of the version; copies o
 COMMENT ON COLUMN directory.version.media_type IS 'Media type that the client gave';
 COMMENT ON COLUMN directory.version.headers IS 'HTTP headers that each download repeats, such as Content-Encoding';
 COMMENT ON COLUMN directory.version.metadata IS 'Metadata that the client gave';
-COMMENT ON COLUMN directory.version.modified_at IS 'When the version was written';
+COMMENT ON COLUMN directory.version.stored_at IS 'When the version was written';
 COMMENT ON COLUMN directory.version.modified_by IS
     'Account that wrote the version, which may have been deleted since; null: the client had no account';
 COMMENT ON COLUMN directory.version.replaced_at IS
@@ -354,7 +354,7 @@ WITH space AS (
     INSERT INTO directory.space (name, max_versions) VALUES ('public', 10), ('sos', 10), ('dtfc', 1)
     RETURNING space, name),
 top AS (
-    INSERT INTO directory.entry (space, key, modified_at)
+    INSERT INTO directory.entry (space, key, stored_at)
     SELECT space, key, now() FROM space, (VALUES ('/'), ('trash/')) AS folder (key)
     RETURNING space, entry, key)
 INSERT INTO directory.right (space, entry, subject, is_recursive, may_see, may_read, may_add, may_change, may_delete)

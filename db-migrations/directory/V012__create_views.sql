@@ -15,9 +15,9 @@ WITH RECURSIVE folder AS (
     SELECT entry.space, entry.entry, folder.path || entry.key
       FROM folder JOIN directory.entry ON entry.space = folder.space AND entry.parent = folder.entry
      WHERE version IS NULL)
-SELECT space, entry, path, NULL::integer AS version, NULL::timestamptz AS modified_at FROM folder
+SELECT space, entry, path, NULL::integer AS version, NULL::timestamptz AS stored_at FROM folder
  UNION ALL
-SELECT entry.space, entry.entry, folder.path || entry.key, entry.version, entry.modified_at
+SELECT entry.space, entry.entry, folder.path || entry.key, entry.version, entry.stored_at
   FROM folder JOIN directory.entry ON entry.space = folder.space AND entry.parent = folder.entry
  WHERE version IS NOT NULL;
 
@@ -26,13 +26,13 @@ COMMENT ON COLUMN directory.entry_path.space IS 'Number of the space';
 COMMENT ON COLUMN directory.entry_path.entry IS 'Number of the entry';
 COMMENT ON COLUMN directory.entry_path.path IS 'Path below the space';
 COMMENT ON COLUMN directory.entry_path.version IS 'Number of the current version; null: a folder';
-COMMENT ON COLUMN directory.entry_path.modified_at IS 'When the current version was written; null: a folder';
+COMMENT ON COLUMN directory.entry_path.stored_at IS 'When the current version was written; null: a folder';
 
 CREATE VIEW apidrive_view.files AS
 SELECT space.name AS space, file.path, content.size,
        (SELECT count(*) FROM directory.version AS kept
          WHERE kept.space = file.space AND kept.entry = file.entry) AS versions,
-       version.media_type, file.modified_at
+       version.media_type, file.stored_at
   FROM directory.entry_path AS file
   JOIN directory.space ON space.space = file.space
   JOIN directory.version ON (version.space, version.entry, version.version) = (file.space, file.entry, file.version)
@@ -44,7 +44,7 @@ COMMENT ON COLUMN apidrive_view.files.path IS 'Path below the space';
 COMMENT ON COLUMN apidrive_view.files.size IS 'Size of the current version in bytes';
 COMMENT ON COLUMN apidrive_view.files.versions IS 'Number of versions, the current one included';
 COMMENT ON COLUMN apidrive_view.files.media_type IS 'Media type that the client gave for the current version';
-COMMENT ON COLUMN apidrive_view.files.modified_at IS 'When the current version was written';
+COMMENT ON COLUMN apidrive_view.files.stored_at IS 'When the current version was written';
 
 -- Does not count the view files, which builds the paths of all folders: the admin page reads this one often.
 CREATE VIEW apidrive_view.spaces AS

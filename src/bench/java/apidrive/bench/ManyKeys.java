@@ -27,11 +27,11 @@ record ManyKeys(Testbed testbed) implements Section {
     /** Keys are FOLDER/FILE, both of six digits. A folder has the number of its first file. */
     private static final String FOLDERS = """
             WITH folder AS (
-                INSERT INTO directory.entry (space, parent, key, modified_at)
+                INSERT INTO directory.entry (space, parent, key, stored_at)
                 SELECT space, entry, to_char(first, 'FM000000/'), now()
                   FROM directory.entry, generate_series(%1$d, %2$d - 1, %3$d) AS first WHERE key = 'bucket/'
                 RETURNING space, entry, left(key, 6)::integer AS first)
-            INSERT INTO directory.entry (space, parent, key, version, modified_at)
+            INSERT INTO directory.entry (space, parent, key, version, stored_at)
             SELECT space, entry, to_char(number, 'FM000000'), 1, now()
               FROM folder, generate_series(first, first + %3$d - 1) AS number""";
     private static final String CONTENTS = """
@@ -40,7 +40,7 @@ record ManyKeys(Testbed testbed) implements Section {
                    substr(hash, 1, 16)
               FROM directory.entry, sha256(int8send(entry)) AS hash WHERE version = 1""";
     private static final String VERSIONS = """
-            INSERT INTO directory.version (space, entry, version, content, media_type, metadata, modified_at)
+            INSERT INTO directory.version (space, entry, version, content, media_type, metadata, stored_at)
             SELECT space, entry, 1, md5(entry::text)::uuid, 'text/plain', '{}', now()
               FROM directory.entry WHERE version = 1""";
 

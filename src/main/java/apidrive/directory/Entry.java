@@ -12,7 +12,7 @@ import apidrive.common.sql.PageLimit;
  * @param version the current version of a file, without {@linkplain FileRows#LISTED_COLUMNS metadata}; empty for a
  *                folder
  */
-public record Entry(String name, Instant modifiedAt, Optional<FileVersion> version) {
+public record Entry(String name, Instant storedAt, Optional<FileVersion> version) {
     public boolean isFolder() {
         return version.isEmpty();
     }

@@ -18,7 +18,7 @@ public final class EntryRows {
      */
     private static final String INSERT = """
             WITH created AS (
-                INSERT INTO directory.entry (space, parent, key, version, modified_at, created_at, owner)
+                INSERT INTO directory.entry (space, parent, key, version, stored_at, created_at, owner)
                 VALUES (?, ?, ?, ?, ?, ?, ?)
                     ON CONFLICT (space, parent, key) WHERE parent IS NOT NULL DO NOTHING
                 RETURNING space, entry, owner),
@@ -29,7 +29,7 @@ public final class EntryRows {
                   FROM created, (SELECT ?::text) AS given (uploader) WHERE uploader IS NOT NULL)""";
     private static final String INSERT_FOLDER = INSERT + "SELECT entry FROM created";
     private static final String INSERT_FILE = INSERT + """
-            INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata, modified_at,
+            INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata, stored_at,
                                           modified_by, owner)
             SELECT space, entry, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?::uuid, owner FROM created
             RETURNING entry""";
@@ -40,7 +40,7 @@ public final class EntryRows {
     private static final String FIND = "SELECT entry FROM directory.entry WHERE space = ? AND parent = ? AND key = ?";
     private static final String SET_VERSION = """
             WITH file AS (
-                UPDATE directory.entry SET version = ?, modified_at = ? WHERE space = ? AND entry = ?
+                UPDATE directory.entry SET version = ?, stored_at = ? WHERE space = ? AND entry = ?
                 RETURNING space, entry, version)
             UPDATE directory.version AS old SET replaced_at = now()
               FROM file WHERE (old.space, old.entry, old.version) = (file.space, file.entry, file.version - 1)""";
@@ -51,7 +51,7 @@ public final class EntryRows {
                 UPDATE directory.version AS old SET replaced_at = NULL FROM newest
                  WHERE (old.space, old.entry, old.version) = (newest.space, newest.entry, newest.version)
                    AND old.replaced_at IS NOT NULL)
-            UPDATE directory.entry SET version = newest.version, modified_at = newest.modified_at
+            UPDATE directory.entry SET version = newest.version, stored_at = newest.stored_at
               FROM newest WHERE entry.space = newest.space AND entry.entry = newest.entry""";
     private static final String MOVE = """
             UPDATE directory.entry
@@ -90,9 +90,9 @@ public final class EntryRows {
     public static Optional<Long> insertFile(Connection connection, int space, long parent, String key, String uploader,
             String owner, FileVersion version, Optional<UUID> author) throws SQLException {
         return Sql.first(connection, INSERT_FILE, row -> row.getLong(1), space, parent, key, version.number(),
-                version.modifiedAt(), version.modifiedAt(), owner, uploader, version.number(), version.content(),
+                version.storedAt(), version.storedAt(), owner, uploader, version.number(), version.content(),
                 version.object().label().mediaType(), FileRows.json(version.object().label().headers()),
-                FileRows.json(version.metadata()), version.modifiedAt(), author.orElse(null));
+                FileRows.json(version.metadata()), version.storedAt(), author.orElse(null));
     }
 
     public static Optional<Long> find(Connection connection, int space, long parent, String key) throws SQLException {
@@ -112,7 +112,7 @@ public final class EntryRows {
     }
 
     static void setVersion(Connection connection, int space, long entry, FileVersion version) throws SQLException {
-        Sql.run(connection, SET_VERSION, version.number(), version.modifiedAt(), space, entry);
+        Sql.run(connection, SET_VERSION, version.number(), version.storedAt(), space, entry);
     }
 
     /** Makes the newest version of a file the current one; returns false if the file has none. */

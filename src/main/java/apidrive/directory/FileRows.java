@@ -40,7 +40,7 @@ public final class FileRows {
      */
     public static final String COLUMNS = """
             version.version AS file_version, root, size, sha1, sha256, sha512, media_type, metadata::text,
-            version.modified_at AS file_modified_at, content, aes_key, deflated, md5, headers::text, multipart_tag""";
+            version.stored_at AS file_stored_at, content, aes_key, deflated, md5, headers::text, multipart_tag""";
 
     /** The {@link #COLUMNS} for lists: no metadata, and no header but Content-Encoding. These can have 40 KB. */
     public static final String LISTED_COLUMNS = COLUMNS.replace("metadata::text", "'{}' AS metadata")
@@ -57,7 +57,7 @@ public final class FileRows {
             WHERE NOT EXISTS (SELECT FROM directory.content WHERE content = ?)
                AND NOT EXISTS (SELECT FROM directory.part WHERE pin = ?)""";
     private static final String INSERT_VERSION = """
-            INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata, modified_at,
+            INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata, stored_at,
                                           modified_by, is_counted, owner)
             VALUES (?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?::uuid, ?, ?)""";
     /**
@@ -121,7 +121,7 @@ public final class FileRows {
                 new Label(row.getString("media_type"), Optional.of(name), metadata(row.getString("headers"))));
         Optional<PrivateContent> encrypted = privateContent(row);
         return new FileVersion(row.getInt("file_version"), row.getObject("content", UUID.class), object, encrypted,
-                metadata(row.getString("metadata")), Instants.instant(row, "file_modified_at"));
+                metadata(row.getString("metadata")), Instants.instant(row, "file_stored_at"));
     }
 
     private static Optional<PrivateContent> privateContent(ResultSet row) throws SQLException {
@@ -170,7 +170,7 @@ public final class FileRows {
             Optional<UUID> author, boolean isCounted, String owner) throws SQLException {
         Sql.run(connection, INSERT_VERSION, space, entry, version.number(), version.content(),
                 version.object().label().mediaType(), json(version.object().label().headers()),
-                json(version.metadata()), version.modifiedAt(), author.orElse(null), isCounted, owner);
+                json(version.metadata()), version.storedAt(), author.orElse(null), isCounted, owner);
     }
 
     public static Map<String, String> metadata(String json) {

@@ -18,7 +18,7 @@ import apidrive.common.tree.StoredObject;
  * @param metadata  the client's metadata; names are in lower case
  */
 public record FileVersion(int number, UUID content, StoredObject object, Optional<PrivateContent> encrypted,
-        Map<String, String> metadata, Instant modifiedAt) {
+        Map<String, String> metadata, Instant storedAt) {
     /** The {@linkplain PageLimit#bytes(String) bytes} of the name and the media type, which every list shows. */
     public int textBytes() {
         return PageLimit.bytes(object.label().fileName().orElse("")) + PageLimit.bytes(object.label().mediaType());

@@ -74,7 +74,7 @@ final class FolderRows {
                 SELECT ?::integer AS space, ?::bigint AS folder, ?::text AS key, ?::timestamptz AS now,
                        ?::text AS uploader, ?::text AS owner),
             entries AS (
-                INSERT INTO directory.entry (space, entry, parent, key, version, modified_at, created_at, is_explicit,
+                INSERT INTO directory.entry (space, entry, parent, key, version, stored_at, created_at, is_explicit,
                                             owner)
                 SELECT space, copy.number, coalesce(above.number, folder),
                        CASE WHEN above.number IS NULL THEN given.key ELSE copy.key END,
@@ -82,7 +82,7 @@ final class FolderRows {
                   FROM given, numbered AS copy LEFT JOIN numbered AS above ON above.entry = copy.parent),
             versions AS (
                 INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata,
-                                              modified_at, modified_by, owner)
+                                              stored_at, modified_by, owner)
                 SELECT space, number, 1, content, media_type, headers, metadata, now, ?::uuid, given.owner
                   FROM given, numbered,
                        LATERAL (SELECT content, media_type, headers, metadata FROM directory.version

@@ -14,7 +14,7 @@ import apidrive.common.sql.PageLimit;
 final class FolderWalk {
     /** LATERAL with its own LIMIT makes PostgreSQL look up each version by index, even with stale statistics. */
     private static final String CHILDREN = """
-            SELECT page.entry, page.key, page.modified_at, current.*
+            SELECT page.entry, page.key, page.stored_at, current.*
               FROM (SELECT * FROM directory.entry
                      WHERE space = ? AND parent = ? AND key > ? AND key >= ? AND key < ? ORDER BY key LIMIT ?) AS page
               LEFT JOIN LATERAL (

@@ -50,9 +50,9 @@ public final class Search {
      * would run the slow regular expression before LIKE.
      */
     private static final String MATCHES = """
-            SELECT path, found.modified_at, current.*
+            SELECT path, found.stored_at, current.*
               FROM (SELECT named.*, path
-                      FROM (SELECT space, entry, parent, key, version, modified_at FROM %s
+                      FROM (SELECT space, entry, parent, key, version, stored_at FROM %s
                              WHERE space = ? AND parent IS NOT NULL
                                AND lower_key LIKE ANY (?) AND length(substring(key FROM ?)) > 0
                             OFFSET 0) AS named

@@ -42,7 +42,7 @@ public final class Spaces {
                   FROM directory.account LEFT JOIN directory.policy ON NOT is_group WHERE account = ?
                 RETURNING space),
             top AS (
-                INSERT INTO directory.entry (space, key, modified_at)
+                INSERT INTO directory.entry (space, key, stored_at)
                 SELECT space, key, now() FROM created, (VALUES ('/'), ('trash/')) AS folder (key)
                 RETURNING space, entry, key)
             INSERT INTO directory.right

@@ -32,7 +32,7 @@ public final class ZipArchive implements AutoCloseable {
     private static final int SELECTED_NAME_BYTES = 100;  // a string in a list and a set, without its characters
 
     /** {@code path} is relative to the folder, and {@code name} is its safe form. */
-    private record Item(String path, String name, Instant modifiedAt) {
+    private record Item(String path, String name, Instant storedAt) {
     }
 
     private final Drive drive;
@@ -95,7 +95,7 @@ public final class ZipArchive implements AutoCloseable {
         String path = entry.path();
         String name = names.assign(path, suffix(entry));  // numbers for equal names can make it much longer
         reserve(1 + Math.max(path.length(), name.length()) / PATH_CHARACTERS_PER_KIB);
-        items.add(new Item(path, name, entry.modifiedAt()));
+        items.add(new Item(path, name, entry.storedAt()));
     }
 
     private void reserve(int kib) {
@@ -104,7 +104,7 @@ public final class ZipArchive implements AutoCloseable {
     }
 
     private void write(Item item, ZipOutputStream zip) throws IOException {
-        ZipEntry entry = new ZipEntry(item.name()).setLastModifiedTime(FileTime.from(item.modifiedAt()));
+        ZipEntry entry = new ZipEntry(item.name()).setLastModifiedTime(FileTime.from(item.storedAt()));
         zip.putNextEntry(entry);
         if (!entry.isDirectory()) {
             OpenObject file = drive.open(folder.resolve(item.path()), Optional.empty()).object();

@@ -101,7 +101,7 @@ class CostlyTreesTest {
     private void createWideFolder(String path) {
         directory.createFolder(path(path), ADMIN);
         runner.update("""
-                INSERT INTO directory.entry (space, parent, key, modified_at)
+                INSERT INTO directory.entry (space, parent, key, stored_at)
                 SELECT space, entry, 'report ' || 10000 + generate_series(1, ?) || '/', now() FROM directory.entry
                  WHERE key = 'wide/'""", FOLDERS);
         database.execute("ANALYZE directory.entry");

@@ -269,7 +269,7 @@ class DirectoryTest {
     void a_longer_name_for_a_folder_reads_none_of_its_files() {
         put("a/b/file", "x");
         database.execute("""
-                INSERT INTO directory.entry (space, parent, key, version, modified_at)
+                INSERT INTO directory.entry (space, parent, key, version, stored_at)
                 SELECT space, parent, generate_series(1, 5000), 1, now() FROM directory.entry WHERE key = 'file';
                 ANALYZE directory.entry""");
         String fetched = "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_all_tables WHERE relname = 'entry'";
@@ -289,7 +289,7 @@ class DirectoryTest {
     void a_page_that_ends_by_bytes_does_not_read_the_next_one() {
         put("a/file", "x");
         database.execute("""
-                INSERT INTO directory.entry (space, parent, key, modified_at)
+                INSERT INTO directory.entry (space, parent, key, stored_at)
                 SELECT space, parent, generate_series(1, 8000) || '/', now() FROM directory.entry WHERE key = 'file';
                 ANALYZE directory.entry""");
         String fetched = "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_all_tables WHERE relname = 'entry'";
@@ -326,7 +326,7 @@ class DirectoryTest {
     void the_cleanup_deletes_very_many_versions_in_several_steps() {
         put("a/file", "x");
         database.execute("""
-                INSERT INTO directory.version (space, entry, version, content, media_type, metadata, modified_at)
+                INSERT INTO directory.version (space, entry, version, content, media_type, metadata, stored_at)
                 SELECT space, entry, generate_series(2, 10005), content, 'a/a', '{}', now() FROM directory.version;
                 UPDATE directory.entry SET version = 10005 WHERE key = 'file'""");
         directory.delete(file("a/"), CALLER, Precondition.NONE, true);

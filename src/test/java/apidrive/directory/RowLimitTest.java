@@ -152,7 +152,7 @@ class RowLimitTest {
         String ben = Subjects.account(UUID.randomUUID());
         database.execute("""
                 WITH folders AS (
-                    INSERT INTO directory.entry (space, parent, key, modified_at, created_at)
+                    INSERT INTO directory.entry (space, parent, key, stored_at, created_at)
                     SELECT space, entry, number || '/', now(), now()
                       FROM directory.entry, generate_series(1, 1000) AS number WHERE key = 'bucket/'
                     RETURNING space, entry),

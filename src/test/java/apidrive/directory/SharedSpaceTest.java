@@ -76,10 +76,10 @@ class SharedSpaceTest {
         trash.add(put(path("restorable/file"), EVE).parent(), EVE, Precondition.NONE);
         database.execute("""
                 WITH wide AS (
-                    INSERT INTO directory.entry (space, parent, key, modified_at)
+                    INSERT INTO directory.entry (space, parent, key, stored_at)
                     SELECT space, entry, generate_series(1, 1100) || '/', now() FROM directory.entry
                      WHERE key = 'wide/' RETURNING space, entry)
-                INSERT INTO directory.entry (space, parent, key, modified_at)
+                INSERT INTO directory.entry (space, parent, key, stored_at)
                 SELECT space, entry, 'leaf/', now() FROM wide;
                 ANALYZE directory.entry""");
         delete(path("big/"), ADMIN);
@@ -209,7 +209,7 @@ class SharedSpaceTest {
     void the_versions_that_a_change_deletes_count_as_written_rows() {
         put(path("file"), EVE);
         database.execute("""
-                INSERT INTO directory.version (space, entry, version, content, media_type, metadata, modified_at)
+                INSERT INTO directory.version (space, entry, version, content, media_type, metadata, stored_at)
                 SELECT space, entry, generate_series(2, 100), content, 'a/a', '{}', now() FROM directory.version""");
 
         assertThatThrownBy(() -> directory.run(Action.DELETE, path("file"), EVE, change -> {
@@ -225,7 +225,7 @@ class SharedSpaceTest {
     @CsvSource({"0, 1", "100, 1", "100, 30", "5000, 30"})
     void copies_in_a_new_space_read_each_row_only_a_few_times(int otherFolders, int hashesPerName) {
         runner.update("""
-                INSERT INTO directory.entry (space, parent, key, modified_at)
+                INSERT INTO directory.entry (space, parent, key, stored_at)
                 SELECT space, entry, (SELECT string_agg(md5(folder || ' ' || part), '') || '/'
                                         FROM generate_series(1, ?) AS part), now()
                   FROM directory.space JOIN directory.entry USING (space), generate_series(1, ?) AS folder

@@ -132,7 +132,7 @@ final class DavRequest {
             return current -> Conditions.require(http, Optional.of(Conditions.FOLDER_TAG), Optional.empty());
         }
         return current -> {
-            Conditions.require(http, current.map(EntityTags::of), current.map(FileVersion::modifiedAt));
+            Conditions.require(http, current.map(EntityTags::of), current.map(FileVersion::storedAt));
             ifCondition(target).require(current);
         };
     }

@@ -44,7 +44,7 @@ record FileMethods(Directory directory, ObjectResponder responder) {
         }
         FileVersion file = found.orElseThrow(() -> FILE_NOT_FOUND.because("there is no file '" + path + "'"));
         return responder.of(request.drive().open(path, file), EntityTags.of(file), file.object().label(),
-                file.modifiedAt(), Map.of(), request.http());
+                file.storedAt(), Map.of(), request.http());
     }
 
     Answer put(DavRequest request) throws IOException {

@@ -106,7 +106,7 @@ final class Propfind {
                 xml.of(new ResourceType(path.isFolder() ? ResourceType.COLLECTION : ResourceType.DEFAULT_RESOURCE)),
                 xml.text("displayname", path.isTop() ? path.space() : path.name()),
                 xml.text("creationdate", resource.createdAt().truncatedTo(ChronoUnit.SECONDS)),
-                xml.text("getlastmodified", HttpDate.of(resource.modifiedAt())),
+                xml.text("getlastmodified", HttpDate.of(resource.storedAt())),
                 xml.of(supportedLock),
                 LockMethods.discovery(resource.locks(), xml, request.urls())));
         resource.version().ifPresent(version -> {

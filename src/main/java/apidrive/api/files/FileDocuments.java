@@ -29,12 +29,12 @@ public final class FileDocuments {
     public static Document entry(Entry entry) {
         return entry.version().map(version -> file(entry.name(), version))
                 .orElseGet(() -> new Document().with("Name", entry.name())
-                .with("Kind", "folder").with("ModifiedAt", entry.modifiedAt()));
+                .with("Kind", "folder").with("ModifiedAt", entry.storedAt()));
     }
 
     static Document file(String name, FileVersion version) {
         Document file = new Document().with("Name", name).with("Kind", "file").with("Size", version.object().size())
-                .with("MediaType", version.object().label().mediaType()).with("ModifiedAt", version.modifiedAt())
+                .with("MediaType", version.object().label().mediaType()).with("ModifiedAt", version.storedAt())
                 .with("ETag", tag(version)).with("Version", version.number())
                 .with("Root", version.encrypted().isPresent() ? null : version.object().id());
         version.object().label().contentEncoding().ifPresent(encoding -> file.with("ContentEncoding", encoding));

@@ -77,7 +77,7 @@ public abstract class FileRoutes implements Handler {
         if (request.isSet("download")) {
             fields.put("Content-Disposition", Disposition.of(true, Optional.of(request.path().name())));
         }
-        return parts.responder().of(file.object(), version.object().label(), version.modifiedAt(), fields,
+        return parts.responder().of(file.object(), version.object().label(), version.storedAt(), fields,
                 request.http());
     }
 

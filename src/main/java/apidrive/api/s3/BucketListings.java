@@ -60,7 +60,7 @@ record BucketListings(S3Storage storage, S3Call call, HandlerResponse response) 
         for (int count = 0; count < limit.orElse(Integer.MAX_VALUE) && buckets.hasNext(); count++) {
             Entry bucket = buckets.next();
             out.write(("<Bucket>" + element("Name", bucket.name())
-                    + element("CreationDate", Xml.TIME.format(bucket.modifiedAt())) + "</Bucket>").getBytes(UTF_8));
+                    + element("CreationDate", Xml.TIME.format(bucket.storedAt())) + "</Bucket>").getBytes(UTF_8));
             last = bucket.path();
         }
         out.write(("</Buckets>" + (buckets.hasNext() ? element("ContinuationToken", last) : "")

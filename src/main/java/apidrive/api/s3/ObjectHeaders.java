@@ -84,7 +84,7 @@ final class ObjectHeaders {
 
     /** The time of a version, with the precision of HTTP dates. */
     static Instant lastModified(KeyVersion version) {
-        return version.modifiedAt().truncatedTo(ChronoUnit.SECONDS);
+        return version.storedAt().truncatedTo(ChronoUnit.SECONDS);
     }
 
     static Label label(KeyVersion version) {

@@ -55,10 +55,10 @@ record ObjectListings(KeyListing listing, S3Call call) {
         page.items().forEach(line -> line.value().ifPresent(version -> {
             if (version.isDeleteMarker()) {
                 markers.add(DeleteMarkerEntry.builder().key(line.name()).versionId(version.id())
-                        .isLatest(version.isLatest()).lastModified(version.modifiedAt()).build());
+                        .isLatest(version.isLatest()).lastModified(version.storedAt()).build());
             } else {
                 versions.add(ObjectVersion.builder().key(line.name()).versionId(version.id())
-                        .isLatest(version.isLatest()).lastModified(version.modifiedAt()).size(version.size())
+                        .isLatest(version.isLatest()).lastModified(version.storedAt()).size(version.size())
                         .eTag(ObjectHeaders.entityTag(version.file())).build());
             }
         }));
@@ -75,7 +75,7 @@ record ObjectListings(KeyListing listing, S3Call call) {
 
     private static List<S3Object> objects(Page<Line<Entry>> page) {
         return page.items().stream().flatMap(line -> line.value().stream())
-                .map(entry -> S3Object.builder().key(entry.name()).lastModified(entry.modifiedAt())
+                .map(entry -> S3Object.builder().key(entry.name()).lastModified(entry.storedAt())
                         .size(entry.version().map(file -> file.object().size()).orElse(0L))
                         .eTag(ObjectHeaders.entityTag(entry.version())).storageClass(ObjectStorageClass.STANDARD)
                         .build()).toList();

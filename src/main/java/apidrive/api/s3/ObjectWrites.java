@@ -43,7 +43,7 @@ record ObjectWrites(S3Storage storage, S3Call call) {
         return CopyObjectResponse.builder().copySourceVersionId(ObjectHeaders.versionId(copied.source()))
                 .versionId(ObjectHeaders.newVersionId(copied.copy()))
                 .copyObjectResult(result -> result.eTag(ObjectHeaders.entityTag(copied.copy().file()))
-                        .lastModified(copied.copy().modifiedAt())).build();
+                        .lastModified(copied.copy().storedAt())).build();
     }
 
     private Keys.Copy parse(CopyObjectRequest copy) {

@@ -84,7 +84,7 @@ final class SpaceExport {
         Path target = place(child, path, parent);
         if (child.file().isEmpty()) {
             writeChildren(child.entry(), path, DiskFiles.createFolder(target));
-            Files.setLastModifiedTime(target, FileTime.from(child.modifiedAt()));
+            Files.setLastModifiedTime(target, FileTime.from(child.storedAt()));
             return;
         }
         FileVersion file = child.file().get();
@@ -147,7 +147,7 @@ final class SpaceExport {
             if (!matches(file, draft)) {
                 throw DIGEST_MISMATCH.because("its bytes do not match the SHA-256 in the directory");
             }
-            Files.setLastModifiedTime(draft, FileTime.from(file.modifiedAt()));
+            Files.setLastModifiedTime(draft, FileTime.from(file.storedAt()));
             DiskFiles.replace(draft, target);
             writtenBytes += file.object().size();
         } finally {

@@ -25,7 +25,7 @@ public final class SpaceTree {
               FROM directory.space JOIN directory.entry USING (space)
              WHERE name = ? AND parent IS NULL AND key = '/'""";
     private static final String CHILDREN = """
-            SELECT page.entry, page.key, page.modified_at, current.*
+            SELECT page.entry, page.key, page.stored_at, current.*
               FROM (SELECT * FROM directory.entry
                      WHERE space = ? AND parent = ? AND key %s ? ORDER BY key LIMIT ?) AS page
               LEFT JOIN LATERAL (
@@ -44,7 +44,7 @@ public final class SpaceTree {
      * @param key  its name; that of a folder ends in a slash
      * @param file empty for a folder
      */
-    public record Child(long entry, String key, Instant modifiedAt, Optional<FileVersion> file) {
+    public record Child(long entry, String key, Instant storedAt, Optional<FileVersion> file) {
         public String name() {
             return file.isPresent() ? key : key.substring(0, key.length() - 1);
         }

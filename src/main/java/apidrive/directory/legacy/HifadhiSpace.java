@@ -62,7 +62,7 @@ public final class HifadhiSpace {
             """;
     private static final String WITH_FILES = WITH_FOLDERS + """
             , file AS (
-                SELECT space, entry, version, key, size, metadata, version.modified_at
+                SELECT space, entry, version, key, size, metadata, version.stored_at
                   FROM directory.entry JOIN directory.version USING (space, entry, version)
                   JOIN directory.content USING (space, content)
                  WHERE (space, parent) = (SELECT space, entry FROM folder WHERE key = ?))
@@ -70,7 +70,7 @@ public final class HifadhiSpace {
     private static final String FOLDERS = WITH_FOLDERS + "SELECT left(key, -1) FROM folder ORDER BY key";
     private static final String TOTAL = WITH_FILES + "SELECT count(*), sum(size) FROM file";
     private static final String SELECT = WITH_FILES + """
-            SELECT entry, key, size, modified_at, metadata::text,
+            SELECT entry, key, size, stored_at, metadata::text,
                    EXISTS (SELECT FROM directory.right WHERE space = file.space AND entry = file.entry
                               AND subject = 'everybody' AND may_read AND ends_at IS NULL)
               FROM file
@@ -95,7 +95,7 @@ public final class HifadhiSpace {
      * @param entry    changes when {@link #put} replaces the file
      * @param isPublic whether the file is shared with everybody
      */
-    public record FileInfo(long entry, String name, long size, Instant modifiedAt, Map<String, String> metadata,
+    public record FileInfo(long entry, String name, long size, Instant storedAt, Map<String, String> metadata,
             boolean isPublic) {
     }
 

@@ -44,20 +44,20 @@ record KeyHistory(Connection connection, Bucket bucket, String key, long entry) 
     private static final String DETAILS = JOIN.formatted("s3_tags::text", FileRows.COLUMNS);
     private static final String LISTED = JOIN.formatted("'{}' AS s3_tags", FileRows.LISTED_COLUMNS);
     private static final String CURRENT = """
-            SELECT 0 AS number, entry, item.version, s3_id AS id, true AS is_first, item.modified_at AS at, details.*
+            SELECT 0 AS number, entry, item.version, s3_id AS id, true AS is_first, item.stored_at AS at, details.*
               FROM directory.entry AS item JOIN directory.version USING (space, entry, version) %s
              WHERE space = ? AND entry = ?""".formatted(DETAILS);
     private static final String HISTORY = """
             WITH place AS (
-                SELECT space, NULL::integer AS number, entry, NULL::uuid AS marker, modified_at AS at
+                SELECT space, NULL::integer AS number, entry, NULL::uuid AS marker, stored_at AS at
                   FROM directory.entry WHERE space = ? AND entry = ? AND (version IS NOT NULL OR is_explicit)
                  UNION ALL
                 SELECT space, number, entry, marker, deleted_at FROM directory.deleted_key AS deleted
                  WHERE space = ? AND bucket = ? AND key = ? AND %s),
             history AS (
-                SELECT space, number, entry, version, COALESCE(s3_id, marker) AS id, COALESCE(modified_at, at) AS at,
+                SELECT space, number, entry, version, COALESCE(s3_id, marker) AS id, COALESCE(stored_at, at) AS at,
                        row_number() OVER (ORDER BY number DESC NULLS FIRST, version DESC) AS rank
-                  FROM place LEFT JOIN LATERAL (SELECT version, s3_id, modified_at FROM directory.version
+                  FROM place LEFT JOIN LATERAL (SELECT version, s3_id, stored_at FROM directory.version
                                                  WHERE space = place.space AND entry = place.entry OFFSET 0) v ON true)
             SELECT number, entry, item.version, id, rank = 1 AS is_first, at, details.*
               FROM (SELECT * FROM history WHERE %s ORDER BY rank LIMIT ?) AS item %s

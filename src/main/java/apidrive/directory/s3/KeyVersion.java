@@ -13,7 +13,7 @@ import apidrive.directory.FileVersion;
  * @param id   a random UUID, or {@link #NULL_ID}
  * @param file empty for a delete marker, and for a folder that was created through another protocol
  */
-public record KeyVersion(Bucket bucket, String id, boolean isLatest, boolean isDeleteMarker, Instant modifiedAt,
+public record KeyVersion(Bucket bucket, String id, boolean isLatest, boolean isDeleteMarker, Instant storedAt,
         Optional<FileVersion> file, KeyAttributes attributes) {
 
     /** The id of a version that is written while versioning is not enabled. The next such version replaces it. */

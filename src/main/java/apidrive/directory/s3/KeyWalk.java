@@ -37,7 +37,7 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
     private static final String WALK = """
             WITH RECURSIVE given AS NOT MATERIALIZED (
                 SELECT ?::integer AS space, ?::text AS prefix, NULLIF(?::text, '') AS delimiter),
-            walk (step, folders, lengths, depth, lowest, name, entry, version, modified_at) AS (
+            walk (step, folders, lengths, depth, lowest, name, entry, version, stored_at) AS (
                 SELECT 0, ?::bigint[], ?::integer[], ?::integer, ?::text COLLATE "C", NULL::text COLLATE "C",
                        NULL::bigint, NULL::integer, NULL::timestamptz
                  UNION ALL
@@ -49,12 +49,12 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
                        COALESCE(common || chr(1114111), path || CASE WHEN is_key THEN chr(1) ELSE '' END,
                                 left(lowest, lengths[depth]) || chr(1114111)),
                        CASE WHEN is_key THEN COALESCE(common, path) END,
-                       CASE WHEN common IS NULL THEN child.entry END, child.version, child.modified_at
+                       CASE WHEN common IS NULL THEN child.entry END, child.version, child.stored_at
                   FROM given, walk
                   LEFT JOIN LATERAL (
                        SELECT *, CASE WHEN is_key THEN left(path, length(prefix) + length(delimiter) - 1
                                  + NULLIF(strpos(substr(path, length(prefix) + 1), delimiter), 0)) END AS common
-                         FROM (SELECT entry, version, modified_at, left(lowest, lengths[depth]) || key AS path,
+                         FROM (SELECT entry, version, stored_at, left(lowest, lengths[depth]) || key AS path,
                                       version IS NOT NULL OR is_explicit AS is_key
                                  FROM directory.entry
                                 WHERE space = given.space AND parent = folders[depth]
@@ -62,7 +62,7 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
                                 ORDER BY key LIMIT 1) AS first OFFSET 0) AS child ON true
                  WHERE depth > 0 AND step < %2$d AND (path IS NULL OR starts_with(path, prefix)))
             SELECT page.*, current.*
-              FROM given, (SELECT name, entry, modified_at, version,
+              FROM given, (SELECT name, entry, stored_at, version,
                                   CASE WHEN step = %2$d THEN lowest END AS resume_at
                              FROM walk WHERE name IS NOT NULL OR step = %2$d LIMIT ?) AS page
               LEFT JOIN LATERAL (

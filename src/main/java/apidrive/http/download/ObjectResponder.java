@@ -67,7 +67,7 @@ public final class ObjectResponder {
     /** Returns the conditions of a request that changes a file. They refer to its ETag and Last-Modified. */
     public static Precondition precondition(HttpServletRequest request) {
         return current -> Conditions.require(request, current.map(version -> tag(version.object())),
-                current.map(FileVersion::modifiedAt));
+                current.map(FileVersion::storedAt));
     }
 
     /** The strong tag of an object's bytes, in its quotes. */

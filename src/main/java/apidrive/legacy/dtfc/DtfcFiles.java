@@ -120,7 +120,7 @@ public final class DtfcFiles {
      */
     boolean purge(String sha512, Instant before, Caller caller) {
         boolean isDeleted = deleteFile(sha512, caller, current -> {
-            if (current.isPresent() && !current.get().modifiedAt().isBefore(before)) {
+            if (current.isPresent() && !current.get().storedAt().isBefore(before)) {
                 throw PRECONDITION_FAILED.because("the bytes were stored again meanwhile");
             }
         });
@@ -156,7 +156,7 @@ public final class DtfcFiles {
     }
 
     private static DtfcFile content(FileVersion file) {
-        return new DtfcFile(file.metadata().getOrDefault(FILE_NAME, ""), file.object(), file.modifiedAt());
+        return new DtfcFile(file.metadata().getOrDefault(FILE_NAME, ""), file.object(), file.storedAt());
     }
 
     private static FilePath path(String sha512) {

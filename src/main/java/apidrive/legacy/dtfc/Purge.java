@@ -67,7 +67,7 @@ public final class Purge {
                 while (line.isPresent() && line.get().compareTo(name) < 0) {
                     line = tracked.next();
                 }
-                if (!line.equals(Optional.of(name)) && entry.modifiedAt().isBefore(before)) {
+                if (!line.equals(Optional.of(name)) && entry.storedAt().isBefore(before)) {
                     old.add(name);
                 }
             }

@@ -126,7 +126,7 @@ final class FileCache {
         Map<String, Long> counts = new HashMap<>(reads);
         Iterator<HifadhiSpace.FileInfo> victims = space.list(FOLDER, "").limit(MAX_COPIES + 1)
                 .filter(copy -> !spared.contains(copy.name()))
-                .sorted(Comparator.comparing(HifadhiSpace.FileInfo::modifiedAt))
+                .sorted(Comparator.comparing(HifadhiSpace.FileInfo::storedAt))
                 .sorted(Comparator.comparing(copy -> counts.getOrDefault(copy.name(), 1L) * (1.0 + priority(copy))))
                 .iterator();
         while ((excessBytes > 0 || excessCopies > 0) && victims.hasNext()) {

@@ -58,7 +58,7 @@ final class ReadRoutes {
         OpenFile open = local.open(file, request.reader());
         hotFiles.countRead(file);
         return isDownload ? attachment(open, file, request) : asStream(file,
-                responder.of(open.object(), file.label(), open.version().modifiedAt(), Map.of(), request.http()));
+                responder.of(open.object(), file.label(), open.version().storedAt(), Map.of(), request.http()));
     }
 
     private Answer readRemote(QueryString file, HifadhiRequest request) {
@@ -84,13 +84,13 @@ final class ReadRoutes {
         Caller caller = isInternal ? request.owner() : request.remoteReader();
         OpenFile open = local.open(file, caller);
         return attachment(open, file, request).with("Cache-Control", CACHE_CONTROL)
-                .with("Last-Updated", Answers.stamp(open.version().modifiedAt()));
+                .with("Last-Updated", Answers.stamp(open.version().storedAt()));
     }
 
     private Answer attachment(OpenFile open, QueryString file, HifadhiRequest request) {
         String disposition = file.name().matches("[\\w.+-]+") ? "attachment; filename=" + file.name()
                 : Disposition.of(true, Optional.of(file.name()));
-        return responder.of(open.object(), Label.NONE, open.version().modifiedAt(), Map.of(DISPOSITION, disposition),
+        return responder.of(open.object(), Label.NONE, open.version().storedAt(), Map.of(DISPOSITION, disposition),
                 request.http());
     }
 

@@ -53,7 +53,7 @@ record RemoteFiles(ShardClient client, FileCache cache, ObjectResponder responde
         }
         OpenFile open = copy.orElseThrow(() -> HifadhiError.unreachable(file));
         cache.countRead(file);
-        return responder.of(open.object(), file.label(), open.version().modifiedAt(), Map.of(), request.http());
+        return responder.of(open.object(), file.label(), open.version().storedAt(), Map.of(), request.http());
     }
 
     /** Copies a public or private file, unless the cache has it already. */

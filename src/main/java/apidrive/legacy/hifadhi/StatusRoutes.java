@@ -70,7 +70,7 @@ record StatusRoutes(HifadhiSpace space, Registration registration, InstanceStati
     }
 
     private static Document describe(String nameMember, HifadhiSpace.FileInfo file, boolean isPublic) {
-        return new Document().with(nameMember, file.name()).with("stored", Answers.stamp(file.modifiedAt()))
+        return new Document().with(nameMember, file.name()).with("stored", Answers.stamp(file.storedAt()))
                 .with("public", isPublic).with("size", file.size());
     }
 

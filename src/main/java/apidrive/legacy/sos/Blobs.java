@@ -94,7 +94,7 @@ public final class Blobs {
         if (found.isPresent()) {
             FileVersion file = found.get();
             return Optional.of(responder.of(drive.open(file),
-                    Label.of(file.object().label().mediaType(), null), file.modifiedAt(),
+                    Label.of(file.object().label().mediaType(), null), file.storedAt(),
                     Metadata.fields(file.metadata()), request));
         }
         Optional<OpenObject> other = isSha1(id) ? drive.openByHash(id) : Optional.empty();

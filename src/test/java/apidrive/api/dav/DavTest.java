@@ -291,7 +291,7 @@ class DavTest {
     @Test
     void lists_a_large_folder_completely_but_never_a_whole_tree() {
         node.database().execute("""
-                INSERT INTO directory.entry (space, parent, key, modified_at)
+                INSERT INTO directory.entry (space, parent, key, stored_at)
                 SELECT space, entry, number || '/', now() FROM directory.entry, generate_series(1, 1999) AS number
                  WHERE key = '%s'""".formatted(name));
 

@@ -181,7 +181,7 @@ class BrowsingIT {
         String url = FILES + "ada/large/";
         ada.ok("PUT", url);
         first.database().execute("""
-                INSERT INTO directory.entry (space, parent, key, modified_at)
+                INSERT INTO directory.entry (space, parent, key, stored_at)
                 SELECT space, entry, generate_series(1001, 2100) || '/', now()
                   FROM directory.entry WHERE key = 'large/'""");
 

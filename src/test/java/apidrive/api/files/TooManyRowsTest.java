@@ -84,10 +84,10 @@ class TooManyRowsTest {
                 WITH first AS (SELECT * FROM directory.entry JOIN directory.version USING (space, entry, version)
                                 WHERE key = 'first'),
                 added AS (
-                    INSERT INTO directory.entry (space, parent, key, version, modified_at)
+                    INSERT INTO directory.entry (space, parent, key, version, stored_at)
                     SELECT space, parent, rpad(gen_random_uuid()::text, 1000, 'x'), 1, now()
                       FROM first, generate_series(1, %1$d) RETURNING entry)
-                INSERT INTO directory.version (space, entry, version, content, media_type, metadata, modified_at)
+                INSERT INTO directory.version (space, entry, version, content, media_type, metadata, stored_at)
                 SELECT space, added.entry, 1, content, media_type, metadata, now() FROM first, added;
                 UPDATE directory.row_usage SET added = added + 3500 * %1$d""".formatted(count));
     }

@@ -50,7 +50,7 @@ class ViewsTest {
                     "root uuid, size int8, sha1 text, sha256 text, sha512 text, media_type text, file_name text, "
                     + "stored_at timestamptz"),
             entry("unreachable_owners", "owner uuid, since timestamptz, url text, chunks int8"),
-            entry("files", "space text, path text, size int8, versions int8, media_type text, modified_at "
+            entry("files", "space text, path text, size int8, versions int8, media_type text, stored_at "
                     + "timestamptz"),
             entry("accounts", "name text, display_name text, is_group bool, is_administrator bool, is_disabled bool, "
                     + "quota int8, files int8, current_bytes int8, bytes int8"),
@@ -169,13 +169,13 @@ class ViewsTest {
     @Test
     void show_files_with_their_paths_and_count_those_of_each_space() throws SQLException {
         node.database().execute("""
-                INSERT INTO directory.entry (space, entry, parent, key, version, modified_at)
+                INSERT INTO directory.entry (space, entry, parent, key, version, stored_at)
                 SELECT space, row.entry, coalesce(row.parent, top.entry), row.key, row.version, now()
                   FROM (VALUES (100, NULL, 'a/', NULL), (101, 100, 'b', 2), (102, NULL, 'c', 1))
                            AS row (entry, parent, key, version),
                        directory.entry AS top
                  WHERE top.key = '/' AND top.space = (SELECT space FROM directory.space WHERE name = 'public');
-                INSERT INTO directory.entry (space, entry, parent, key, version, modified_at)
+                INSERT INTO directory.entry (space, entry, parent, key, version, stored_at)
                 SELECT space, 103, trash.entry, '103', 1, now()
                   FROM directory.entry JOIN directory.entry AS trash USING (space)
                   WHERE entry.entry = 100 AND trash.key = 'trash/';
@@ -185,7 +185,7 @@ class ViewsTest {
                 SELECT space, md5(size::text)::uuid, sha256(''), size, substr(sha256(''), 1, 20),
                        sha256(''), sha512(''), now()
                   FROM directory.entry, (VALUES (3), (7)) AS given (size) WHERE entry = 100;
-                INSERT INTO directory.version (space, entry, version, content, media_type, metadata, modified_at)
+                INSERT INTO directory.version (space, entry, version, content, media_type, metadata, stored_at)
                 SELECT space, given.entry, given.version, md5(size::text)::uuid, 'text/plain', '{}', now()
                   FROM directory.entry,
                        (VALUES (101, 1, 3), (101, 2, 7), (102, 1, 7), (103, 1, 7)) AS given (entry, version, size)

@@ -141,14 +141,14 @@ class OriginalClientsIT {
             web.post("/blob/id000000", random(100));
             node.database().execute("""
                     WITH first AS (SELECT * FROM directory.entry
-                                     JOIN directory.version USING (space, entry, version, modified_at)
+                                     JOIN directory.version USING (space, entry, version, stored_at)
                                     WHERE key = 'id000000'),
-                         added AS (INSERT INTO directory.entry (space, parent, key, version, modified_at)
-                                   SELECT space, parent, 'id' || lpad(i::text, 6, '0'), version, modified_at
+                         added AS (INSERT INTO directory.entry (space, parent, key, version, stored_at)
+                                   SELECT space, parent, 'id' || lpad(i::text, 6, '0'), version, stored_at
                                      FROM first, generate_series(1, 99999) AS i
                                    RETURNING entry)
-                    INSERT INTO directory.version (space, entry, version, content, media_type, metadata, modified_at)
-                    SELECT space, added.entry, version, content, media_type, metadata, modified_at
+                    INSERT INTO directory.version (space, entry, version, content, media_type, metadata, stored_at)
+                    SELECT space, added.entry, version, content, media_type, metadata, stored_at
                       FROM first, added""");
             String list = web.get("/blobs").text();
             String[] ids = list.substring(2, list.length() - 2).split("\",\"");

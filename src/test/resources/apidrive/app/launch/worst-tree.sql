@@ -9,17 +9,17 @@ CREATE FUNCTION pg_temp.top(space_name text, top_key text DEFAULT '/') RETURNS d
      WHERE name = space_name AND parent IS NULL AND key = top_key $$;
 
 CREATE FUNCTION pg_temp.folder(above directory.entry, name text) RETURNS directory.entry LANGUAGE sql AS $$
-    INSERT INTO directory.entry (space, parent, key, modified_at) VALUES (above.space, above.entry, name || '/', now())
+    INSERT INTO directory.entry (space, parent, key, stored_at) VALUES (above.space, above.entry, name || '/', now())
     RETURNING * $$;
 
 -- Adds a file with the largest metadata, headers, attributes and dead properties.
 CREATE FUNCTION pg_temp.file(folder directory.entry, name text) RETURNS directory.entry LANGUAGE sql AS $$
     WITH file AS (
-        INSERT INTO directory.entry (space, parent, key, version, modified_at, attributes)
+        INSERT INTO directory.entry (space, parent, key, version, stored_at, attributes)
         VALUES (folder.space, folder.entry, name, 1, now(), ('{"a":[' || repeat('{},', 670) || '{}]}')::json)
         RETURNING *),
     version AS (
-        INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata, modified_at)
+        INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata, stored_at)
         SELECT space, entry, 1, content, rpad('a/', 255, 'a'),
                (SELECT jsonb_object_agg(header, repeat('"', 2048))
                   FROM unnest('{Cache-Control,Content-Disposition,Content-Language,Expires}'::text[]) AS header),
@@ -69,7 +69,7 @@ BEGIN
             comb := pg_temp.folder(comb, 'a');
         END IF;
 
-        INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata, modified_at)
+        INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata, stored_at)
         SELECT space, entry, n + 1, content, 'a/' || pg_temp.item(n, 250, 'a'), headers, metadata, now()
           FROM directory.version WHERE (space, entry, version) = (ada.space, many_versions.entry, 1);
         PERFORM pg_temp.folder(ada, pg_temp.item(n, 255, 'a'));

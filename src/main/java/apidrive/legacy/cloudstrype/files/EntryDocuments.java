@@ -58,7 +58,7 @@ final class EntryDocuments {
 
     private static Document version(EntryDetails file, FileVersion version) {
         return withContent(new Document().with("uid", Uids.of(file.id(), version)), version)
-                .with("created", version.modifiedAt());
+                .with("created", version.storedAt());
     }
 
     private static Document withContent(Document document, FileVersion version) {

@@ -60,7 +60,7 @@ record FileBytes(FilesParts parts) {
         String disposition = Disposition.of(call.query("download").isPresent() || !isHarmless, label.fileName());
         Map<String, String> fields = Map.of("Cache-Control", "private, no-cache, no-transform",
                 "Content-Disposition", disposition.replaceFirst("^inline; ", ""));  // Cloudstrype omits "inline"
-        return parts.responder().of(file.object(), label, file.version().modifiedAt(), fields, call.request());
+        return parts.responder().of(file.object(), label, file.version().storedAt(), fields, call.request());
     }
 
     private Drive drive(Call call, UploadBody body) {

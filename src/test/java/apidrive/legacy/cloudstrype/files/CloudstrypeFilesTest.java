@@ -354,7 +354,7 @@ class CloudstrypeFilesTest {
     void a_list_of_many_pages_is_complete() {
         post(bob, "dirs/by-path:/many:", "").is(200);
         node.database().texts("""
-                INSERT INTO directory.entry (space, parent, key, modified_at)
+                INSERT INTO directory.entry (space, parent, key, stored_at)
                 SELECT space, entry, n || '/', now() FROM directory.entry, generate_series(1, 1200) AS n
                  WHERE key = 'many/' RETURNING key""");
         upload(bob, "/many/one-more", "x");
