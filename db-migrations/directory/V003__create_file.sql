@@ -177,6 +177,8 @@ CREATE TABLE directory.version (
     headers     jsonb       NOT NULL DEFAULT '{}',
     metadata    jsonb       NOT NULL,
     stored_at   timestamptz NOT NULL,
+    mtime       numeric,
+    executable  boolean     NOT NULL DEFAULT false,
     modified_by uuid,
     replaced_at timestamptz,
     s3_id       uuid        DEFAULT gen_random_uuid(),
@@ -201,6 +203,9 @@ COMMENT ON COLUMN directory.version.media_type IS 'Media type that the client ga
 COMMENT ON COLUMN directory.version.headers IS 'HTTP headers that each download repeats, such as Content-Encoding';
 COMMENT ON COLUMN directory.version.metadata IS 'Metadata that the client gave';
 COMMENT ON COLUMN directory.version.stored_at IS 'When the version was written';
+COMMENT ON COLUMN directory.version.mtime IS
+    'The client''s time of modification in seconds since 1970, because a timestamp has no nanoseconds; null: not sent';
+COMMENT ON COLUMN directory.version.executable IS 'Whether the file is executable on the client';
 COMMENT ON COLUMN directory.version.modified_by IS
     'Account that wrote the version, which may have been deleted since; null: the client had no account';
 COMMENT ON COLUMN directory.version.replaced_at IS
@@ -343,7 +348,7 @@ COMMENT ON COLUMN directory.change.at IS 'When the change was made; the row stay
 COMMENT ON COLUMN directory.change.actor IS 'Name of the account, token or protocol; link and its id; or everybody';
 COMMENT ON COLUMN directory.change.client IS 'Address of the client; for IPv6 its /64 network';
 COMMENT ON COLUMN directory.change.action IS
-    'What the client did: write, create, move, copy, trash, restore, delete, annotate, tag, configure, share, unshare';
+    'One of write, touch, create, move, copy, trash, restore, delete, annotate, tag, configure, share, unshare';
 COMMENT ON COLUMN directory.change.path IS
     'Path of the file or folder; for a move or copy also the new path, after an arrow. A deletion may abbreviate it';
 

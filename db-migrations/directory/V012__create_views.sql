@@ -32,7 +32,7 @@ CREATE VIEW apidrive_view.files AS
 SELECT space.name AS space, file.path, content.size,
        (SELECT count(*) FROM directory.version AS kept
          WHERE kept.space = file.space AND kept.entry = file.entry) AS versions,
-       version.media_type, file.stored_at
+       version.media_type, COALESCE(to_timestamp(version.mtime), file.stored_at) AS modified_at, file.stored_at
   FROM directory.entry_path AS file
   JOIN directory.space ON space.space = file.space
   JOIN directory.version ON (version.space, version.entry, version.version) = (file.space, file.entry, file.version)
@@ -44,6 +44,7 @@ COMMENT ON COLUMN apidrive_view.files.path IS 'Path below the space';
 COMMENT ON COLUMN apidrive_view.files.size IS 'Size of the current version in bytes';
 COMMENT ON COLUMN apidrive_view.files.versions IS 'Number of versions, the current one included';
 COMMENT ON COLUMN apidrive_view.files.media_type IS 'Media type that the client gave for the current version';
+COMMENT ON COLUMN apidrive_view.files.modified_at IS 'The client''s time of modification; without one, stored_at';
 COMMENT ON COLUMN apidrive_view.files.stored_at IS 'When the current version was written';
 
 -- Does not count the view files, which builds the paths of all folders: the admin page reads this one often.

@@ -20,7 +20,7 @@ const panel = document.getElementById('panel');
 let shown = null;
 let opener = null;
 
-const timeOf = (entry) => dateAndTime.format(new Date(entry.ModifiedAt));
+const timeOf = (text) => text && dateAndTime.format(new Date(text));
 const line = (text, note, ...buttons) => el('li', {}, el('span', {}, text, el('small', {}, note)), buttons);
 const copyButton = (label, subject, text) => button(label,
   ({ currentTarget }) => copyWithFeedback(currentTarget, text), '', subject);
@@ -101,7 +101,7 @@ function versionList(file, all) {
         title: 'Download', 'aria-label': `Download: version ${version}` }, icon('download')),
     may('change', file) && button('Restore', () => restoreVersion(file, version), '', `version ${version}`)];
   return [el('h3', {}, 'Versions'), el('ul', {}, all.sort((one, other) => other.Version - one.Version)
-    .map((entry, index) => line(timeOf(entry),
+    .map((entry, index) => line(timeOf(entry.StoredAt),
       [entry.ModifiedBy, bytes(entry.Size), index === 0 && 'current'].filter(Boolean).join(' · '),
       ...index > 0 && may('read', file) ? buttons(entry.Version) : [])))];
 }
@@ -109,7 +109,7 @@ function versionList(file, all) {
 function about(item) {
   const type = item.MediaType === 'application/octet-stream' ? 'File' : item.MediaType;
   const facts = { Type: isFolder(item) ? 'Folder' : type, Size: item.Size >= 0 && plural(item.Size, 'byte'),
-    Changed: item.ModifiedAt && timeOf(item), Location: locationOf(item) };
+    Changed: timeOf(item.ModifiedAt), Uploaded: timeOf(item.StoredAt), Location: locationOf(item) };
   return [el('h3', {}, 'About'), el('dl', {}, Object.entries(facts).filter(([, value]) => value)
     .flatMap(([name, value]) => [el('dt', {}, name), el('dd', {}, value)]))];
 }

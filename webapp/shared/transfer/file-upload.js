@@ -15,6 +15,13 @@ const HASHED_BYTES_PER_MS = 1_000; // the rate at which a very slow server turns
 /** The statuses after which a request is worth repeating. */
 export const TRANSIENT = [408, 429, 502, 503, 504];
 
+/** Omits a date that the server would refuse. */
+function dateHeader(file) {
+  const date = new Date(file.lastModified);
+  const year = date.getUTCFullYear();
+  return year >= 1 && year <= 9999 ? { 'Apidrive-Modified-At': date.toISOString() } : {};
+}
+
 export class FileUpload {
   /** The ?info of a different file that has the wanted name, if there is one. */
   other = null;
@@ -80,7 +87,7 @@ export class FileUpload {
     if (this.path.endsWith('/')) {
       return this.#send('PUT', '');
     }
-    const headers = { 'Content-Type': file.type || 'application/octet-stream',
+    const headers = { 'Content-Type': file.type || 'application/octet-stream', ...dateHeader(this.#item.file),
       ...(this.#tag ? { 'If-Match': this.#tag } : { 'If-None-Match': '*' }) };
     // a refusal that comes before the body is sent can look like a broken connection
     if (file.size > MAX_SINGLE_REQUEST_BYTES || this.#failures > 0) {

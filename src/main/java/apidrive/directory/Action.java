@@ -17,6 +17,8 @@ public enum Action {
     LOCK,
     /** Refreshes or releases a WebDAV lock. */
     CHANGE_LOCK,
+    /** Sets the {@link FileStat} of a file. */
+    TOUCH,
     SHARE, ANNOTATE, TAG,
     /** Renames or deletes a tag on all entries that have it. */
     RETAG,
@@ -29,7 +31,7 @@ public enum Action {
      */
     boolean isExclusive(FilePath path) {
         return switch (this) {
-            case WRITE, CREATE, COPY, UPLOAD, CHANGE_LOCK, SHARE, ANNOTATE, TAG -> false;
+            case WRITE, CREATE, COPY, UPLOAD, CHANGE_LOCK, TOUCH, SHARE, ANNOTATE, TAG -> false;
             case MOVE, TRASH, DELETE, TRANSFER -> path.isFolder();
             case RESTORE, PURGE, REPLACE, LOCK, RETAG, CONFIGURE -> true;
         };
@@ -42,7 +44,7 @@ public enum Action {
     boolean isAllowedIfEncrypted() {
         return switch (this) {
             case WRITE, CREATE, COPY, MOVE, TRASH, RESTORE, DELETE, PURGE, TRANSFER, REPLACE, UPLOAD, LOCK,
-                    CHANGE_LOCK -> true;
+                    CHANGE_LOCK, TOUCH -> true;
             case SHARE, ANNOTATE, TAG, RETAG, CONFIGURE -> false;
         };
     }

@@ -235,10 +235,13 @@ public final class Change {
             Rights rights = folder.inherited().has(Right.CHANGE) ? folder.inherited()
                     : PathLookup.find(connection, folder.path().child(key), caller).rights();
             if (rights.has(Right.SEE)) {
-                condition.require(current(folder.space(), existing.get(), key));
+                Optional<FileVersion> current = current(folder.space(), existing.get(), key);
+                condition.require(current);
                 rights.require(folder.path(), Right.CHANGE);
                 requireUnlocked(folder.space(), folder.path().child(key));
-                return new WrittenVersion(replace(folder, existing.get(), draft, rights.has(Right.DELETE)), false);
+                VersionDraft next =
+                        draft.withDefaults(new FileStat(Optional.empty(), current.map(FileVersion::isExecutable)));
+                return new WrittenVersion(replace(folder, existing.get(), next, rights.has(Right.DELETE)), false);
             }
         }
         folder.require(Right.ADD);
@@ -254,6 +257,26 @@ public final class Change {
         rows.addEntry(folder.path(), key);
         rows.addVersion(version);
         return new WrittenVersion(version, true);
+    }
+
+    /**
+     * Finds and locks a file or folder whose date or properties the caller is about to change. Throws FILE_NOT_FOUND,
+     * FORBIDDEN, FILE_LOCKED, and what {@code condition} throws.
+     */
+    public Found lockForAnnotation(FilePath path, Precondition condition) throws SQLException {
+        Found found = PathLookup.require(connection, path, caller);
+        found.require(Right.CHANGE);
+        EntryRows.lockForAnnotation(connection, found);
+        condition.require(FileLookup.ifFile(connection, found));
+        requireUnlocked(found.space(), path);
+        return found;
+    }
+
+    /** Sets the values that {@code stat} has on the current version of a file from {@link #lockForAnnotation}. */
+    public void touch(Found file, FileStat stat) throws SQLException {
+        if (FileRows.setStat(connection, file.space(), file.last(), FileLookup.current(connection, file), stat)) {
+            log(file.space(), Action.TOUCH, file.path().toString());
+        }
     }
 
     private String freeName(Found folder, String name) throws SQLException {

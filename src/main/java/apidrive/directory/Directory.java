@@ -117,8 +117,7 @@ public final class Directory {
     public void requireSource(FilePath path, FilePath to, Caller caller, Precondition condition, boolean isMove) {
         database.inSnapshot(connection -> {
             Found source = FileLookup.requireRead(connection, path, caller);
-            condition.require(path.isFolder() ? Optional.empty()
-                    : Optional.of(FileLookup.current(connection, source)));
+            condition.require(FileLookup.ifFile(connection, source));
             if (isMove) {
                 source.rights().require(path, Right.CHANGE, Right.DELETE);
                 LockRows.requireRemovable(connection, source.space(), path, caller);
@@ -159,6 +158,12 @@ public final class Directory {
         WrittenVersion written = change.write(folder, path.key(), draft, condition);
         change.log(folder.space(), Action.WRITE, path.toString());
         return written;
+    }
+
+    /** Sets the values that {@code stat} has on the current version of a file. Makes no new version. */
+    public void touch(FilePath path, Caller caller, Precondition condition, FileStat stat) {
+        requireFile(path);
+        run(Action.TOUCH, path, caller, change -> change.touch(change.lockForAnnotation(path, condition), stat));
     }
 
     /** Creates a folder, and the missing folders above it; returns false if it exists and the caller may see it. */

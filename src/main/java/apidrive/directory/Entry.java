@@ -17,6 +17,11 @@ public record Entry(String name, Instant storedAt, Optional<FileVersion> version
         return version.isEmpty();
     }
 
+    /** The {@linkplain FileVersion#modifiedAt date} of a file, or when a folder was created. */
+    public Instant modifiedAt() {
+        return version.map(FileVersion::modifiedAt).orElse(storedAt);
+    }
+
     /** The name, with a slash at its end for a folder. */
     public String path() {
         return isFolder() ? name + "/" : name;

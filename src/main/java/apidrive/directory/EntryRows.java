@@ -30,8 +30,8 @@ public final class EntryRows {
     private static final String INSERT_FOLDER = INSERT + "SELECT entry FROM created";
     private static final String INSERT_FILE = INSERT + """
             INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata, stored_at,
-                                          modified_by, owner)
-            SELECT space, entry, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?::uuid, owner FROM created
+                                          mtime, executable, modified_by, owner)
+            SELECT space, entry, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?::numeric, ?, ?::uuid, owner FROM created
             RETURNING entry""";
     private static final String LOCK = """
             SELECT entry, version FROM directory.entry WHERE space = ? AND parent = ? AND key = ? FOR UPDATE""";
@@ -92,7 +92,8 @@ public final class EntryRows {
         return Sql.first(connection, INSERT_FILE, row -> row.getLong(1), space, parent, key, version.number(),
                 version.storedAt(), version.storedAt(), owner, uploader, version.number(), version.content(),
                 version.object().label().mediaType(), FileRows.json(version.object().label().headers()),
-                FileRows.json(version.metadata()), version.storedAt(), author.orElse(null));
+                FileRows.json(version.metadata()), version.storedAt(), version.stat().seconds().orElse(null),
+                version.isExecutable(), author.orElse(null));
     }
 
     public static Optional<Long> find(Connection connection, int space, long parent, String key) throws SQLException {

@@ -39,6 +39,11 @@ public final class FileLookup {
                 file.last()).orElseThrow(() -> PathLookup.notFound(file.path()));
     }
 
+    /** Returns the {@link #current} version of a file; empty for a folder. */
+    public static Optional<FileVersion> ifFile(Connection connection, Found found) throws SQLException {
+        return found.path().isFolder() ? Optional.empty() : Optional.of(current(connection, found));
+    }
+
     /**
      * Returns a version of a file; the current one if {@code number} is empty. Throws FILE_NOT_FOUND if the file does
      * not have this version, or if it is not in the caller's {@link VisibleHistory}.

@@ -40,6 +40,7 @@ public final class FileRows {
      */
     public static final String COLUMNS = """
             version.version AS file_version, root, size, sha1, sha256, sha512, media_type, metadata::text,
+            mtime, executable,
             version.stored_at AS file_stored_at, content, aes_key, deflated, md5, headers::text, multipart_tag""";
 
     /** The {@link #COLUMNS} for lists: no metadata, and no header but Content-Encoding. These can have 40 KB. */
@@ -58,8 +59,11 @@ public final class FileRows {
                AND NOT EXISTS (SELECT FROM directory.part WHERE pin = ?)""";
     private static final String INSERT_VERSION = """
             INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata, stored_at,
-                                          modified_by, is_counted, owner)
-            VALUES (?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?::uuid, ?, ?)""";
+                                          mtime, executable, modified_by, is_counted, owner)
+            VALUES (?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?::numeric, ?, ?::uuid, ?, ?)""";
+    private static final String SET_STAT = """
+            UPDATE directory.version SET mtime = ?::numeric, executable = ?
+             WHERE space = ? AND entry = ? AND version = ?""";
     /**
      * Counts rows, because S3 leaves gaps in the numbers. The version that an S3 write replaces does not count. In a
      * public space the last version of each owner stays, so that the file outlives the removal of another's data.
@@ -120,8 +124,10 @@ public final class FileRows {
                 ObjectDigests.of(row.getBytes("sha1"), row.getBytes("sha256"), row.getBytes("sha512")),
                 new Label(row.getString("media_type"), Optional.of(name), metadata(row.getString("headers"))));
         Optional<PrivateContent> encrypted = privateContent(row);
+        FileStat stat = new FileStat(Optional.ofNullable(row.getBigDecimal("mtime")).map(FileStat::ofSeconds),
+                Optional.of(row.getBoolean("executable")));
         return new FileVersion(row.getInt("file_version"), row.getObject("content", UUID.class), object, encrypted,
-                metadata(row.getString("metadata")), Instants.instant(row, "file_stored_at"));
+                metadata(row.getString("metadata")), stat, Instants.instant(row, "file_stored_at"));
     }
 
     private static Optional<PrivateContent> privateContent(ResultSet row) throws SQLException {
@@ -170,7 +176,16 @@ public final class FileRows {
             Optional<UUID> author, boolean isCounted, String owner) throws SQLException {
         Sql.run(connection, INSERT_VERSION, space, entry, version.number(), version.content(),
                 version.object().label().mediaType(), json(version.object().label().headers()),
-                json(version.metadata()), version.storedAt(), author.orElse(null), isCounted, owner);
+                json(version.metadata()), version.storedAt(), version.stat().seconds().orElse(null),
+                version.isExecutable(), author.orElse(null), isCounted, owner);
+    }
+
+    /** Sets the values that {@code given} has on a version of a locked file; returns whether this is a change. */
+    static boolean setStat(Connection connection, int space, long entry, FileVersion version, FileStat given)
+            throws SQLException {
+        FileStat stat = given.or(version.stat());
+        return !stat.equals(version.stat()) && Sql.run(connection, SET_STAT, stat.seconds().orElse(null),
+                stat.isExecutable().orElseThrow(), space, entry, version.number()) > 0;
     }
 
     public static Map<String, String> metadata(String json) {

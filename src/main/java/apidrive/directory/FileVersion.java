@@ -16,9 +16,24 @@ import apidrive.common.tree.StoredObject;
  * @param object    its bytes and media type
  * @param encrypted empty in a public space
  * @param metadata  the client's metadata; names are in lower case
+ * @param storedAt  when a node wrote the version; conditional requests use this time
  */
 public record FileVersion(int number, UUID content, StoredObject object, Optional<PrivateContent> encrypted,
-        Map<String, String> metadata, Instant storedAt) {
+        Map<String, String> metadata, FileStat stat, Instant storedAt) {
+    /** The client's time of modification; without one, the time of storing. */
+    public Instant modifiedAt() {
+        return stat.modifiedAt().orElse(storedAt);
+    }
+
+    public boolean isExecutable() {
+        return stat.isExecutable().orElse(false);
+    }
+
+    /** The stat that gives a copy the same date and executable bit. */
+    public FileStat statOfCopy() {
+        return new FileStat(Optional.of(modifiedAt()), Optional.of(isExecutable()));
+    }
+
     /** The {@linkplain PageLimit#bytes(String) bytes} of the name and the media type, which every list shows. */
     public int textBytes() {
         return PageLimit.bytes(object.label().fileName().orElse("")) + PageLimit.bytes(object.label().mediaType());

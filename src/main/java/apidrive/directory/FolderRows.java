@@ -82,10 +82,12 @@ final class FolderRows {
                   FROM given, numbered AS copy LEFT JOIN numbered AS above ON above.entry = copy.parent),
             versions AS (
                 INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata,
-                                              stored_at, modified_by, owner)
-                SELECT space, number, 1, content, media_type, headers, metadata, now, ?::uuid, given.owner
+                                              mtime, executable, stored_at, modified_by, owner)
+                SELECT space, number, 1, current.*, now, ?::uuid, given.owner
                   FROM given, numbered,
-                       LATERAL (SELECT content, media_type, headers, metadata FROM directory.version
+                       LATERAL (SELECT content, media_type, headers, metadata,
+                                       COALESCE(mtime, extract(epoch FROM stored_at)::numeric), executable
+                                  FROM directory.version
                                  WHERE space = given.space AND entry = numbered.entry AND version <= numbered.version
                                  ORDER BY version DESC LIMIT 1) AS current)
             INSERT INTO directory.right (space, entry, subject, is_recursive,

@@ -15,12 +15,24 @@ import apidrive.common.tree.StoredObject;
  * @param encrypted empty in a public space
  */
 public record VersionDraft(UUID content, StoredObject object, Optional<PrivateContent> encrypted,
-        Map<String, String> metadata) {
+        Map<String, String> metadata, FileStat stat) {
+    /** A draft without a date and an executable bit. */
+    public VersionDraft(UUID content, StoredObject object, Optional<PrivateContent> encrypted,
+            Map<String, String> metadata) {
+        this(content, object, encrypted, metadata, FileStat.NONE);
+    }
+
     public static VersionDraft of(FileVersion version) {
-        return new VersionDraft(version.content(), version.object(), version.encrypted(), version.metadata());
+        return new VersionDraft(version.content(), version.object(), version.encrypted(), version.metadata(),
+                version.statOfCopy());
+    }
+
+    /** Returns the draft with the values of {@code defaults} that its own stat lacks. */
+    public VersionDraft withDefaults(FileStat defaults) {
+        return new VersionDraft(content, object, encrypted, metadata, stat.or(defaults));
     }
 
     public FileVersion version(int number, Instant now) {
-        return new FileVersion(number, content, object, encrypted, metadata, now);
+        return new FileVersion(number, content, object, encrypted, metadata, stat, now);
     }
 }

@@ -16,6 +16,7 @@ import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.directory.Entry;
 import apidrive.directory.FilePath;
+import apidrive.directory.FileStat;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Listing;
 import apidrive.directory.Precondition;
@@ -114,6 +115,11 @@ public final class Drive {
     /** Makes the bytes that a {@link Destination} receives the current version of a file in its space. */
     public WrittenVersion commit(FilePath path, VersionDraft draft, Precondition condition) {
         return file(path, condition).commit().apply(draft);
+    }
+
+    /** Changes the date or the executable bit of a file, without a new version. */
+    public void touch(FilePath path, FileStat stat, Precondition condition) {
+        services.directory().touch(path, caller, condition, stat);
     }
 
     /** Joins the parts of multipart uploads. */

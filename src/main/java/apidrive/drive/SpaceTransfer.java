@@ -20,6 +20,7 @@ import apidrive.directory.right.Caller;
 import apidrive.drive.upload.ContentWriter;
 import apidrive.drive.upload.Upload;
 import apidrive.object.read.RangeReader;
+import apidrive.object.write.UploadPreconditions;
 
 /**
  * One copy or move to another space. Each space has its own contents and keys, so the bytes are stored again, file by
@@ -104,7 +105,7 @@ record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FileP
         try (RangeReader all = services().open(version).openRange(0, size)) {
             return contents.write(services().file(copy, caller, onCopy),
                     new Upload(all.stream(), size, version.object().label().withFileName(copy.name()),
-                            version.metadata()));
+                            version.metadata(), UploadPreconditions.NONE, version.statOfCopy()));
         }
     }
 

@@ -14,25 +14,27 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.zip.Deflater;
-import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
-import java.util.zip.ZipOutputStream;
 
 import apidrive.directory.Entry;
 import apidrive.directory.FilePath;
-import apidrive.object.read.OpenObject;
+import apidrive.directory.FileVersion;
 import apidrive.object.read.RangeReader;
+import org.apache.commons.compress.archivers.zip.UnixStat;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 
 /**
  * A zip file of the files and folders in one folder. Their bytes are streamed, but their names stay in memory, because
  * a zip file ends with a list of them. Adding entries throws TOO_LARGE and BUSY if that memory is used up.
  */
 public final class ZipArchive implements AutoCloseable {
-    private static final int PATH_CHARACTERS_PER_KIB = 100;  // each path is kept in several forms
+    private static final int ENTRY_BYTES = 950;  // the library's objects take 670 of them
+    private static final int CHARACTER_BYTES = 8;  // each path is kept in several forms
     private static final int SELECTED_NAME_BYTES = 100;  // a string in a list and a set, without its characters
 
-    /** {@code path} is relative to the folder, and {@code name} is its safe form. */
-    private record Item(String path, String name, Instant storedAt) {
+    /** {@code path} is relative to the folder, and {@code name} is its safe form. Only folders use the time. */
+    private record Item(String path, String name, Instant createdAt) {
     }
 
     private final Drive drive;
@@ -40,7 +42,7 @@ public final class ZipArchive implements AutoCloseable {
     private final ZipMemory memory;
     private final ZipNames names = new ZipNames();
     private final List<Item> items = new ArrayList<>();
-    private int usedKib;
+    private long usedBytes;
 
     /** {@code memory} is shared by all archives. */
     public ZipArchive(Drive drive, FilePath folder, ZipMemory memory) {
@@ -56,7 +58,7 @@ public final class ZipArchive implements AutoCloseable {
 
     /** Adds some of the folder's files and subfolders, such as {@code a} and {@code b/}. Throws FILE_NOT_FOUND. */
     public void add(List<String> selection) {
-        reserve(selection.stream().mapToInt(name -> SELECTED_NAME_BYTES + 2 * name.length()).sum() / 1_024);
+        reserve(selection.stream().mapToInt(name -> SELECTED_NAME_BYTES + 2 * name.length()).sum());
         Set<String> missing = new HashSet<>(selection);
         drive.listAll(folder, "", false).forEach(entry -> {
             if (missing.remove(entry.path())) {
@@ -73,7 +75,7 @@ public final class ZipArchive implements AutoCloseable {
 
     /** Writes the archive, with ZIP64 where needed. Checks the caller's rights to each file before reading it. */
     public void writeTo(OutputStream out) throws IOException {
-        try (ZipOutputStream zip = new Output(new BufferedOutputStream(out))) {
+        try (Output zip = new Output(new BufferedOutputStream(out))) {
             zip.setLevel(Deflater.NO_COMPRESSION);  // most large files are compressed already
             for (Item item : items) {
                 write(item, zip);
@@ -87,31 +89,36 @@ public final class ZipArchive implements AutoCloseable {
 
     @Override
     public void close() {
-        memory.release(drive.caller().client(), usedKib);
-        usedKib = 0;
+        memory.release(drive.caller().client(), usedBytes);
+        usedBytes = 0;
     }
 
     private void add(Entry entry) {
         String path = entry.path();
         String name = names.assign(path, suffix(entry));  // numbers for equal names can make it much longer
-        reserve(1 + Math.max(path.length(), name.length()) / PATH_CHARACTERS_PER_KIB);
+        reserve(ENTRY_BYTES + CHARACTER_BYTES * Math.max(path.length(), name.length()));
         items.add(new Item(path, name, entry.storedAt()));
     }
 
-    private void reserve(int kib) {
-        memory.acquire(drive.caller().client(), usedKib, kib);
-        usedKib += kib;
+    private void reserve(int bytes) {
+        memory.acquire(drive.caller().client(), usedBytes, bytes);
+        usedBytes += bytes;
     }
 
-    private void write(Item item, ZipOutputStream zip) throws IOException {
-        ZipEntry entry = new ZipEntry(item.name()).setLastModifiedTime(FileTime.from(item.storedAt()));
-        zip.putNextEntry(entry);
-        if (!entry.isDirectory()) {
-            OpenObject file = drive.open(folder.resolve(item.path()), Optional.empty()).object();
-            try (RangeReader all = file.openRange(0, file.object().size())) {
+    private void write(Item item, Output zip) throws IOException {
+        ZipArchiveEntry entry = new ZipArchiveEntry(item.name());
+        if (entry.isDirectory()) {
+            zip.begin(entry, item.createdAt(), UnixStat.DIR_FLAG | UnixStat.DEFAULT_DIR_PERM, 0);
+        } else {
+            OpenFile file = drive.open(folder.resolve(item.path()), Optional.empty());
+            FileVersion version = file.version();
+            long size = version.object().size();
+            zip.begin(entry, version.modifiedAt(), UnixStat.FILE_FLAG | (version.isExecutable() ? 0755 : 0644), size);
+            try (RangeReader all = file.object().openRange(0, size)) {
                 all.writeTo(zip);
             }
         }
+        zip.closeArchiveEntry();
     }
 
     /** Returns {@code .gz} or the like for a file with a Content-Encoding, because its bytes stay encoded. */
@@ -123,9 +130,17 @@ public final class ZipArchive implements AutoCloseable {
     }
 
     /** Closing only frees native memory. The usual close would make an archive look complete after a failure. */
-    private static final class Output extends ZipOutputStream {
+    private static final class Output extends ZipArchiveOutputStream {
         Output(OutputStream out) {
             super(out);
+        }
+
+        void begin(ZipArchiveEntry entry, Instant modifiedAt, int mode, long size) throws IOException {
+            entry.setLastModifiedTime(FileTime.from(modifiedAt));
+            entry.setUnixMode(mode);
+            entry.setSize(size);
+            entry.setCompressedSize(size + size / 100);  // an upper bound, by which the library decides on ZIP64
+            putArchiveEntry(entry);
         }
 
         @Override

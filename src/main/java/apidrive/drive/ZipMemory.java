@@ -14,34 +14,34 @@ import java.util.Map;
 public final class ZipMemory {
     private static final Duration RETRY = Duration.ofMinutes(1);
 
-    private final long totalKib;
-    private final Map<String, Long> kibByAddress = new HashMap<>();
-    private long usedKib;
+    private final long totalBytes;
+    private final Map<String, Long> bytesByAddress = new HashMap<>();
+    private long usedBytes;
 
     /** Offers a quarter of the heap. */
     public ZipMemory() {
-        this(Runtime.getRuntime().maxMemory() / 4 / 1_024);
+        this(Runtime.getRuntime().maxMemory() / 4);
     }
 
-    ZipMemory(long totalKib) {
-        this.totalKib = totalKib;
+    ZipMemory(long totalBytes) {
+        this.totalBytes = totalBytes;
     }
 
-    /** Gives {@code kib} more to an archive that has {@code archiveKib}. Throws TOO_LARGE and BUSY. */
-    synchronized void acquire(String address, long archiveKib, long kib) {
-        if (archiveKib + kib > totalKib / 2) {
+    /** Gives more {@code bytes} to an archive that has {@code archiveBytes}. Throws TOO_LARGE and BUSY. */
+    synchronized void acquire(String address, long archiveBytes, long bytes) {
+        if (archiveBytes + bytes > totalBytes / 2) {
             throw TOO_LARGE.because("these are too many files for one zip file; download them in parts");
         }
-        long own = kibByAddress.getOrDefault(address, 0L) + kib;
-        if (own > totalKib - usedKib - kib) {
+        long own = bytesByAddress.getOrDefault(address, 0L) + bytes;
+        if (own > totalBytes - usedBytes - bytes) {
             throw BUSY.because("this node is sending other large zip files; try again when they have ended", RETRY);
         }
-        kibByAddress.put(address, own);
-        usedKib += kib;
+        bytesByAddress.put(address, own);
+        usedBytes += bytes;
     }
 
-    synchronized void release(String address, long kib) {
-        kibByAddress.computeIfPresent(address, (same, own) -> own == kib ? null : own - kib);
-        usedKib -= kib;
+    synchronized void release(String address, long bytes) {
+        bytesByAddress.computeIfPresent(address, (same, own) -> own == bytes ? null : own - bytes);
+        usedBytes -= bytes;
     }
 }

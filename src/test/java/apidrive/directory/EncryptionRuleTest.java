@@ -97,7 +97,8 @@ class EncryptionRuleTest {
     void copies_a_folder_from_another_space_without_its_properties() {
         FilePath from = FilePath.parse("public", "folder/");
         directory.createFolder(from, CALLER);
-        new DeadProperties(directory).patch(from, CALLER, Precondition.NONE, Set.of(), PLAIN);
+        new DeadProperties(directory).patch(from, CALLER, Precondition.NONE, Set.of(), PLAIN,
+                FileStat.NONE);
 
         new DavCopyOrMove(directory, CALLER, from, KEY.path().parent().child(NAME + "/"), Optional.empty(),
                 Precondition.NONE, Precondition.NONE).copyFolderOnly();

@@ -173,7 +173,8 @@ class RowLimitTest {
     @Test
     void refuses_a_copy_whose_properties_do_not_fit() {
         put("folder/file");
-        properties.patch(path("folder/file"), ada, Precondition.NONE, Set.of(), Map.of("a", noise(15_000)));
+        properties.patch(path("folder/file"), ada, Precondition.NONE, Set.of(), Map.of("a", noise(15_000)),
+                FileStat.NONE);
         setCounted(LIMIT - 10_000);
 
         assertRefused(new DavCopyOrMove(directory, ada, path("folder/"), path("copy/"), Optional.empty(),
@@ -197,7 +198,7 @@ class RowLimitTest {
                 "links", i -> shares.createLink(new Shares.Grant(path("bucket/"), new Rights(Set.of(Right.READ)),
                         Optional.empty()), Optional.empty(), Optional.empty(), ada),
                 "properties", i -> properties.patch(put("p" + i), ada, Precondition.NONE, Set.of(),
-                        Map.of("a", noise(2_000))),
+                        Map.of("a", noise(2_000)), FileStat.NONE),
                 "tags", i -> annotations.edit(put("t" + i), ada, (tags, attributes) -> {
                     tags.addAll(List.of(noise(9), noise(9)));
                     attributes.put("a", noise(1_000));
@@ -379,7 +380,7 @@ class RowLimitTest {
             directory.move(KEY.path(), KEY.path(), ada, Precondition.NONE, true);
             buckets.setVersioning("ada", "bucket", ada, true);
             keys.setTags(KEY, "null", ada, Map.of("a", "b"));
-            properties.patch(KEY.path(), ada, Precondition.NONE, Set.of("c"), Map.of("a", "b"));
+            properties.patch(KEY.path(), ada, Precondition.NONE, Set.of("c"), Map.of("a", "b"), FileStat.NONE);
             annotations.edit(KEY.path(), ada, (tags, attributes) -> attributes.put("a", "b"));
             annotations.createTag("ada", "b", ada);
             annotations.renameTag("ada", "b", "b", ada);

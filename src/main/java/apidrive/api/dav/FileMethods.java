@@ -59,9 +59,10 @@ record FileMethods(Directory directory, ObjectResponder responder) {
         UploadRequest sent = UploadRequest.of(request.http(), "");  // the path gives the name
         PutBody body = new PutBody(request.http());
         Upload upload = new Upload(body, body.length(), label(sent.label(), path), Map.of(),
-                UploadPreconditions.ofSha256(sent.condition().expected()));
+                UploadPreconditions.ofSha256(sent.condition().expected()), StatProperties.read(request.http()));
         WrittenVersion written = request.drive().write(path, upload, request.condition(path));
-        return Answer.of(written.isNew() ? 201 : 204).with("ETag", EntityTags.of(written.version()));
+        Answer answer = Answer.of(written.isNew() ? 201 : 204).with("ETag", EntityTags.of(written.version()));
+        return upload.stat().modifiedAt().isPresent() ? answer.with(StatProperties.MTIME, "accepted") : answer;
     }
 
     /** Stores an empty content for the request's path; {@code commit} then adds the file. */

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import apidrive.directory.FilePath;
+import apidrive.directory.FileVersion;
 import apidrive.directory.dav.Resource;
 import apidrive.directory.dav.Resources;
 import apidrive.http.AbortedResponseFilter;
@@ -106,13 +107,14 @@ final class Propfind {
                 xml.of(new ResourceType(path.isFolder() ? ResourceType.COLLECTION : ResourceType.DEFAULT_RESOURCE)),
                 xml.text("displayname", path.isTop() ? path.space() : path.name()),
                 xml.text("creationdate", resource.createdAt().truncatedTo(ChronoUnit.SECONDS)),
-                xml.text("getlastmodified", HttpDate.of(resource.storedAt())),
+                xml.text("getlastmodified", HttpDate.of(resource.modifiedAt())),
                 xml.of(supportedLock),
                 LockMethods.discovery(resource.locks(), xml, request.urls())));
         resource.version().ifPresent(version -> {
             live.add(xml.text("getcontentlength", version.object().size()));
             live.add(xml.text("getcontenttype", version.object().label().mediaType()));
             live.add(xml.text("getetag", EntityTags.of(version)));
+            named.forEach(property -> extension(property, version).ifPresent(live::add));
         });
         // The quota is not a part of allprop (RFC 4331 §2). Without a limit, any number would be wrong.
         if (path.isFolder() && named.stream().anyMatch(Propfind::isQuota)) {
@@ -122,6 +124,18 @@ final class Propfind {
             });
         }
         return live;
+    }
+
+    /** Returns a live property that is not in RFC 4918, and so not a part of allprop (§9.1). */
+    private Optional<Element> extension(Element name, FileVersion version) {
+        if (Checksums.isProperty(name)) {
+            return Optional.of(Checksums.property(version, xml));
+        }
+        return StatProperties.value(name, version).map(text -> {
+            Element property = xml.nameOnly(name);
+            property.setTextContent(text);
+            return property;
+        });
     }
 
     private static boolean isQuota(Element property) {

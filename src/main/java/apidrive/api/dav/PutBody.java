@@ -10,12 +10,14 @@ import jakarta.servlet.http.HttpServletRequest;
 /**
  * The body of a PUT. Finder sends it in chunks, and announces its length in a header of its own. If another number
  * of bytes arrives, as behind a proxy that drops such bodies, reading throws MALFORMED and the file is unchanged.
+ * Reading throws DIGEST_MISMATCH if the bytes do not match their {@link Checksums}.
  */
 final class PutBody extends BulkInput {
     private static final String EXPECTED_LENGTH = "X-Expected-Entity-Length";
 
     private final HttpServletRequest http;
     private final long length;
+    private final Checksums checksums;
     private long received;
 
     /** Throws MALFORMED. */
@@ -25,6 +27,7 @@ final class PutBody extends BulkInput {
             throw MALFORMED.because(EXPECTED_LENGTH + " is not a number");
         }
         this.http = http;
+        this.checksums = new Checksums(http);
         this.length = expected == null ? http.getContentLengthLong() : Long.parseLong(expected);
     }
 
@@ -40,6 +43,11 @@ final class PutBody extends BulkInput {
         received += Math.max(0, read);
         if (length >= 0 && (read < 0 ? received < length : received > length)) {
             throw MALFORMED.because("the body does not have the announced " + length + " bytes");
+        }
+        if (read < 0) {
+            checksums.verify();
+        } else {
+            checksums.update(into, offset, read);
         }
         return read;
     }

@@ -132,6 +132,10 @@ final class Xml {
         return element;
     }
 
+    Element elementIn(String namespace, String prefixedName) {
+        return document.createElementNS(namespace, prefixedName);
+    }
+
     /** Returns an element with a text, in which characters that XML does not allow are replaced. */
     Element text(String name, Object value) {
         return DomUtil.createElement(document, name, DavConstants.NAMESPACE,

@@ -29,12 +29,13 @@ public final class FileDocuments {
     public static Document entry(Entry entry) {
         return entry.version().map(version -> file(entry.name(), version))
                 .orElseGet(() -> new Document().with("Name", entry.name())
-                .with("Kind", "folder").with("ModifiedAt", entry.storedAt()));
+                .with("Kind", "folder").with("ModifiedAt", entry.modifiedAt()));
     }
 
     static Document file(String name, FileVersion version) {
         Document file = new Document().with("Name", name).with("Kind", "file").with("Size", version.object().size())
-                .with("MediaType", version.object().label().mediaType()).with("ModifiedAt", version.storedAt())
+                .with("MediaType", version.object().label().mediaType()).with("ModifiedAt", version.modifiedAt())
+                .with("StoredAt", version.storedAt()).with("IsExecutable", version.isExecutable())
                 .with("ETag", tag(version)).with("Version", version.number())
                 .with("Root", version.encrypted().isPresent() ? null : version.object().id());
         version.object().label().contentEncoding().ifPresent(encoding -> file.with("ContentEncoding", encoding));
@@ -74,6 +75,7 @@ public final class FileDocuments {
     static Map<String, String> fields(FileVersion version) {
         Map<String, String> fields = new HashMap<>(MetadataHeaders.fields(version.metadata()));
         fields.put("Apidrive-Version", Integer.toString(version.number()));
+        fields.putAll(StatHeaders.fields(version));
         return fields;
     }
 }

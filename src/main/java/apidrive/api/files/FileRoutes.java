@@ -92,7 +92,8 @@ public abstract class FileRoutes implements Handler {
         HttpServletRequest http = request.http();
         UploadRequest sent = UploadRequest.of(http, "");  // the path gives the name, not Content-Disposition
         Upload upload = new Upload(new LazyBody(http), sent.length(), sent.label().withFileName(request.path().name()),
-                MetadataHeaders.read(http), UploadPreconditions.ofSha256(sent.condition().expected()));
+                MetadataHeaders.read(http), UploadPreconditions.ofSha256(sent.condition().expected()),
+                StatHeaders.read(http));
         if (!request.has("root")) {
             return withCopies(drive, request).write(request.path(), upload, request.condition());
         }

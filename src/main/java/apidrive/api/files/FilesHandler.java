@@ -13,6 +13,7 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Page;
 import apidrive.common.wire.Document;
 import apidrive.directory.FilePath;
+import apidrive.directory.FileStat;
 import apidrive.directory.FileVersion;
 import apidrive.directory.Listing;
 import apidrive.directory.Precondition;
@@ -116,7 +117,7 @@ public final class FilesHandler extends FileRoutes {
                 .with("ETag", FileDocuments.tag(written.version())).with("Location", FileUrl.of(request.http(), path));
     }
 
-    /** Moves or copies a file or folder, moves it to the trash, or restores it. */
+    /** Moves or copies a file or folder, moves it to the trash, restores it, or sets a file's date. */
     private Answer change(FileRequest request, Drive drive, String secret) throws IOException {
         FilePath path = request.path();
         Precondition condition = request.condition();
@@ -136,7 +137,19 @@ public final class FilesHandler extends FileRoutes {
         if (request.has("restore")) {
             return moved(request, drive.restore(path.space(), request.number("restore")), secret);
         }
-        throw MALFORMED.because("the query needs one of the parameters move, copy, trash, restore and zip");
+        if (request.has("touch")) {
+            return touch(request, drive);
+        }
+        throw MALFORMED.because("the query needs one of the parameters move, copy, trash, restore, touch and zip");
+    }
+
+    private static Answer touch(FileRequest request, Drive drive) {
+        FileStat stat = StatHeaders.read(request.http());
+        if (stat.equals(FileStat.NONE)) {
+            throw MALFORMED.because("send the header " + StatHeaders.MODIFIED_AT + " or " + StatHeaders.EXECUTABLE);
+        }
+        drive.touch(request.path(), stat, request.condition());
+        return Answer.of(204);
     }
 
     private Answer delete(FileRequest request, Drive drive) {

@@ -22,6 +22,7 @@ import apidrive.common.wire.HeaderText;
 import apidrive.directory.Bucket;
 import apidrive.directory.FileVersion;
 import apidrive.directory.s3.KeyVersion;
+import apidrive.directory.s3.StatMetadata;
 import apidrive.http.MetadataHeaders;
 import org.gaul.s3proxy.checksum.FlexChecksum;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
@@ -107,7 +108,7 @@ final class ObjectHeaders {
     /** S3Proxy expects the checksum among the metadata. */
     private static Map<String, String> responseMetadata(KeyVersion version) {
         Map<String, String> fields = new HashMap<>();
-        version.file().map(FileVersion::metadata).orElse(Map.of()).forEach((name, value) -> {
+        version.file().map(StatMetadata::of).orElse(Map.of()).forEach((name, value) -> {
             if (MetadataHeaders.isHeaderName(name) && !name.startsWith(FlexChecksum.METADATA_PREFIX)) {
                 fields.put(name, encode(value));
             }

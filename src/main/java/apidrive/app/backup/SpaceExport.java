@@ -93,6 +93,10 @@ final class SpaceExport {
         } else {
             writeFile(file, target);
         }
+        Files.setLastModifiedTime(target, FileTime.from(file.modifiedAt()));
+        if (file.isExecutable() && !target.toFile().setExecutable(true, false)) {
+            warn("exported without its executable bit: " + path);
+        }
         files++;
     }
 
@@ -147,7 +151,6 @@ final class SpaceExport {
             if (!matches(file, draft)) {
                 throw DIGEST_MISMATCH.because("its bytes do not match the SHA-256 in the directory");
             }
-            Files.setLastModifiedTime(draft, FileTime.from(file.storedAt()));
             DiskFiles.replace(draft, target);
             writtenBytes += file.object().size();
         } finally {

@@ -95,7 +95,7 @@ public record DavCopyOrMove(Directory directory, Caller caller, FilePath from, F
         directory.run(replaced.isPresent() ? Action.REPLACE : Action.TRANSFER, to, caller, change -> {
             if (isNewVersion()) {
                 Connection connection = change.connection();
-                toCondition.require(Resources.version(connection, PathLookup.require(connection, to, caller)));
+                toCondition.require(FileLookup.ifFile(connection, PathLookup.require(connection, to, caller)));
             } else if (replaced.isPresent()) {
                 Trash.add(change, replaced.get(), toCondition);
             }

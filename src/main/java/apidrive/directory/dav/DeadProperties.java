@@ -13,10 +13,10 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.Action;
 import apidrive.directory.Change;
 import apidrive.directory.Directory;
-import apidrive.directory.EntryRows;
 import apidrive.directory.FileLookup;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileRows;
+import apidrive.directory.FileStat;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.Precondition;
@@ -67,18 +67,21 @@ public final class DeadProperties {
     }
 
     /**
-     * Removes and then sets properties, all or none. Throws FILE_NOT_FOUND, FORBIDDEN, FILE_LOCKED, TOO_LARGE, and
-     * what the condition throws.
+     * Removes and then sets properties, and sets the stat of a file: all or nothing. Throws FILE_NOT_FOUND, FORBIDDEN,
+     * FILE_LOCKED, TOO_LARGE, and what the condition throws.
      */
     public void patch(FilePath path, Caller caller, Precondition condition, Set<String> removed,
-            Map<String, String> set) {
-        directory.run(Action.ANNOTATE, path, caller, change -> {
+            Map<String, String> set, FileStat stat) {
+        boolean isOnlyStat = removed.isEmpty() && set.isEmpty();
+        directory.run(isOnlyStat ? Action.TOUCH : Action.ANNOTATE, path, caller, change -> {
             Connection connection = change.connection();
-            Found found = PathLookup.require(connection, path, caller);
-            found.require(Right.CHANGE);
-            EntryRows.lockForAnnotation(connection, found);
-            condition.require(Resources.version(connection, found));
-            change.requireUnlocked(found.space(), path);
+            Found found = change.lockForAnnotation(path, condition);
+            if (!stat.equals(FileStat.NONE)) {
+                change.touch(found, stat);
+            }
+            if (isOnlyStat) {
+                return;
+            }
             Array names = connection.createArrayOf("text", removed.toArray());
             Optional<Integer> bytes = Sql.first(connection, PATCH, row -> row.getInt(1), found.space(), found.last(),
                     caller.ownerId(path), FileRows.json(set), names, names);

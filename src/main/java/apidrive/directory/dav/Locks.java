@@ -16,6 +16,7 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.Action;
 import apidrive.directory.Change;
 import apidrive.directory.Directory;
+import apidrive.directory.FileLookup;
 import apidrive.directory.FilePath;
 import apidrive.directory.Lock;
 import apidrive.directory.LockRows;
@@ -57,7 +58,7 @@ public final class Locks {
     public void create(Lock lock, Caller caller, Precondition condition) {
         directory.run(Action.LOCK, lock.path(), caller, change -> {
             Found found = requireChange(change, lock.path(), caller);
-            condition.require(Resources.version(change.connection(), found));
+            condition.require(FileLookup.ifFile(change.connection(), found));
             insert(change, found, lock);
         });
     }

@@ -19,8 +19,8 @@ import apidrive.directory.Lock;
  */
 public record Resource(FilePath path, Instant createdAt, Optional<FileVersion> version,
         Map<String, String> properties, List<Lock> locks) {
-    public Instant storedAt() {
-        return version.map(FileVersion::storedAt).orElse(createdAt);
+    public Instant modifiedAt() {
+        return version.map(FileVersion::modifiedAt).orElse(createdAt);
     }
 
     /** The {@linkplain PageLimit#bytes(String) bytes} of the name, the properties and the locks. */

@@ -2,7 +2,6 @@ package apidrive.directory.dav;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -17,10 +16,8 @@ import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Digest;
-import apidrive.directory.FileLookup;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileRows;
-import apidrive.directory.FileVersion;
 import apidrive.directory.Lock;
 import apidrive.directory.LockRows;
 import apidrive.directory.PathLookup;
@@ -109,12 +106,6 @@ public final class Resources {
                     ? Sql.first(connection, QUOTA, row -> new Quota(row.getLong(1), row.getLong(2)), top.space())
                     : Optional.empty();
         });
-    }
-
-    /** Returns the current version of an existing file; empty for a folder. */
-    static Optional<FileVersion> version(Connection connection, Found found) throws SQLException {
-        return found.path().isFolder() ? Optional.empty()
-                : Optional.of(FileLookup.current(connection, found));
     }
 
     private Page<Resource> page(FilePath folder, Caller caller, String after) {

@@ -19,6 +19,7 @@ import apidrive.directory.EntryRows;
 import apidrive.directory.FileLookup;
 import apidrive.directory.FilePath;
 import apidrive.directory.FileRows;
+import apidrive.directory.FileStat;
 import apidrive.directory.FileVersion;
 import apidrive.directory.LockRows;
 import apidrive.directory.PathLookup;
@@ -101,12 +102,13 @@ public final class Keys {
             Optional<KeyHistory.Item> found =
                     KeyHistory.of(change.connection(), copy.source(), caller, Right.READ).find(copy.versionId());
             copy.check().accept(found.map(KeyHistory.Item::version));
-            VersionDraft original = VersionDraft.of(requireFile(copy.source(), found));
+            FileVersion original = requireFile(copy.source(), found);
             KeyVersion source = found.orElseThrow().version();
             StoredObject object = original.object();
             VersionDraft draft = new VersionDraft(original.content(), new StoredObject(object.root(), object.size(),
                     object.digests(), copy.label().orElse(object.label())), original.encrypted(),
-                    copy.metadata().orElse(original.metadata()));
+                    copy.metadata().orElse(original.metadata()),
+                    copy.metadata().isPresent() ? FileStat.NONE : original.stat());
             KeyAttributes attributes =
                     new KeyAttributes(copy.tags().orElse(source.attributes().tags()), source.attributes().checksum());
             return new Copied(source, write(change, to, draft, attributes, condition));
@@ -140,7 +142,8 @@ public final class Keys {
         Connection connection = change.connection();
         FilePath path = key.path();
         Bucket bucket = Bucket.require(connection, folder, Right.SEE);
-        WrittenVersion written = change.write(folder, path.key(), draft, condition);
+        WrittenVersion written =
+                change.write(folder, path.key(), draft.withDefaults(StatMetadata.stat(draft.metadata())), condition);
         if (!attributes.tags().isEmpty()) {
             change.require(Action.ANNOTATE);
         }

@@ -88,7 +88,8 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
                     () -> key.map(secret -> privateContent(new ContentEncoding(secret, false), md5))));
         }
         try (RangeReader all = plain.openRange(0, size)) {
-            return write(destination, new Upload(all.stream(), size, upload.label(), upload.metadata()));
+            return write(destination, new Upload(all.stream(), size, upload.label(), upload.metadata(),
+                    UploadPreconditions.NONE, upload.stat()));
         }
     }
 
@@ -111,7 +112,7 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
             Supplier<Optional<PrivateContent>> encrypted) {
         Optional<Uploader> uploader = caller.uploaders().stream().findFirst().map(Uploader::new)
                 .filter(any -> FilePath.isPublic(destination.space()));
-        return new DirectoryCommitter<>(services.directory(), caller, uploader, (object, pin) ->
-                destination.commit().apply(new VersionDraft(pin, object, encrypted.get(), upload.metadata())));
+        return new DirectoryCommitter<>(services.directory(), caller, uploader, (object, pin) -> destination.commit()
+                .apply(new VersionDraft(pin, object, encrypted.get(), upload.metadata(), upload.stat())));
     }
 }

@@ -4,6 +4,7 @@ import java.io.InputStream;
 import java.util.Map;
 
 import apidrive.common.tree.Label;
+import apidrive.directory.FileStat;
 import apidrive.object.write.UploadPreconditions;
 
 /**
@@ -14,7 +15,13 @@ import apidrive.object.write.UploadPreconditions;
  * @param condition condition on the bytes, such as their hash
  */
 public record Upload(InputStream bytes, long length, Label label, Map<String, String> metadata,
-        UploadPreconditions condition) {
+        UploadPreconditions condition, FileStat stat) {
+    /** An upload without a date and an executable bit. */
+    public Upload(InputStream bytes, long length, Label label, Map<String, String> metadata,
+            UploadPreconditions condition) {
+        this(bytes, length, label, metadata, condition, FileStat.NONE);
+    }
+
     /** An upload without a condition on its bytes. */
     public Upload(InputStream bytes, long length, Label label, Map<String, String> metadata) {
         this(bytes, length, label, metadata, UploadPreconditions.NONE);

@@ -13,6 +13,7 @@ import java.util.Random;
 import apidrive.DocumentedCommands;
 import apidrive.app.TestNode;
 import apidrive.testing.Ports;
+import apidrive.testing.TestAccounts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -128,6 +129,29 @@ class ClientsIT {
                 rclone check files dav:rclone --download""".formatted(password));
 
         assertThat(out).contains("5 matching files").doesNotContain("could not be checked", "ERROR");
+    }
+
+    @Test
+    void rclone_keeps_dates_and_finds_a_change_of_equal_size() throws Exception {
+        run("/usr/bin/rclone", """
+                export RCLONE_RETRIES=1 RCLONE_LOW_LEVEL_RETRIES=1
+                rclone config create s3 s3 provider=Other env_auth=true endpoint=$node/s3 upload_cutoff=5M
+                rclone config create dav webdav url=$node/dav/ada/ vendor=owncloud user=ada pass=%s --obscure
+                dates() { find $1 -type f -printf '%%P %%T@\\n' | sort; }
+                find files -type f -exec touch -d @1293840000 {} +
+                rclone copy files s3:dates
+                rclone copy dav:dates second
+                diff <(dates files) <(dates second)
+                rclone bisync second dav:dates --resync
+                printf 'A NOTE' > files/note.txt
+                touch -d @1300000000 files/note.txt
+                rclone copy files dav:dates
+                rclone bisync second dav:dates
+                diff -r files second
+                rclone copy s3:dates third
+                diff <(dates files) <(dates third)""".formatted(TestAccounts.appPassword(s3.person())));
+
+        assertThat(folder.resolve("second/note.txt")).hasContent("A NOTE");
     }
 
     @Test

@@ -50,7 +50,8 @@ class ViewsTest {
                     "root uuid, size int8, sha1 text, sha256 text, sha512 text, media_type text, file_name text, "
                     + "stored_at timestamptz"),
             entry("unreachable_owners", "owner uuid, since timestamptz, url text, chunks int8"),
-            entry("files", "space text, path text, size int8, versions int8, media_type text, stored_at "
+            entry("files", "space text, path text, size int8, versions int8, media_type text, modified_at "
+                    + "timestamptz, stored_at "
                     + "timestamptz"),
             entry("accounts", "name text, display_name text, is_group bool, is_administrator bool, is_disabled bool, "
                     + "quota int8, files int8, current_bytes int8, bytes int8"),

@@ -1,0 +1,49 @@
+package apidrive.api.files;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.Map;
+import java.util.Optional;
+
+import apidrive.directory.FileStat;
+import apidrive.directory.FileVersion;
+import jakarta.servlet.http.HttpServletRequest;
+
+/** Converts between a {@link FileStat} and the header fields of the native API. */
+final class StatHeaders {
+    static final String MODIFIED_AT = "Apidrive-Modified-At";
+    static final String EXECUTABLE = "Apidrive-Executable";
+
+    private StatHeaders() {
+    }
+
+    /** Throws MALFORMED. */
+    static FileStat read(HttpServletRequest request) {
+        return new FileStat(Optional.ofNullable(request.getHeader(MODIFIED_AT)).map(StatHeaders::time),
+                Optional.ofNullable(request.getHeader(EXECUTABLE)).map(StatHeaders::isExecutable));
+    }
+
+    static Map<String, String> fields(FileVersion version) {
+        String time = version.modifiedAt().toString();
+        return version.isExecutable() ? Map.of(MODIFIED_AT, time, EXECUTABLE, "true") : Map.of(MODIFIED_AT, time);
+    }
+
+    private static Instant time(String value) {
+        try {
+            return OffsetDateTime.parse(value).toInstant();
+        } catch (DateTimeException e) {
+            throw MALFORMED.because(MODIFIED_AT + " must be a time like 2026-03-01T14:30:00Z (RFC 3339)", e);
+        }
+    }
+
+    private static boolean isExecutable(String value) {
+        return switch (value) {
+            case "true" -> true;
+            case "false" -> false;
+            default -> throw MALFORMED.because(EXECUTABLE + " must be true or false");
+        };
+    }
+}
