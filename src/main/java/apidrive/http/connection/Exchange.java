@@ -45,12 +45,11 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private static final Duration THREAD_START_TIME = Duration.ofSeconds(5);  // on an overloaded machine
     private static final Duration MAX_TURN = Duration.ofSeconds(2);  // a longer request waits for something
     private static final int WAITING_ROUTE_BYTES = 1 << 20;  // the parsed request, and a page of a streamed list
-    private static final int DISCARD_BYTES = 16 * 1024;
     private static final Runnable NOTHING = () -> { };
 
     private enum State { RECEIVING, QUEUED, RUNNING, SENDING, LINGERING, DONE }
 
-    /** The parts that all exchanges share. {@code discarder} reads the unwanted bodies of cancelled requests. */
+    /** The parts that all exchanges share. {@code discarder} is the one thread that reads unwanted bodies. */
     record Shared(NodeConfig.Transfers limits, ClientAddresses addresses, Workers workers, Executor discarder,
             Set<Exchange> open) {
     }
@@ -76,6 +75,7 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
     private Thread routeThread;
     private boolean mayBlock;
     private boolean hasPermit;
+    private boolean isDiscardQueued;
     private ProblemException cancellation;
 
     Exchange(Shared shared, HttpServletRequest request, HttpServletResponse response, FilterChain route)
@@ -317,32 +317,29 @@ final class Exchange implements BodyOwner, Workers.Task, AsyncListener {
             return finish(true);
         }
         enter(State.LINGERING);
-        // The thread that cancels may be the timer, and a client that keeps sending must not occupy it.
-        return cancellation == null ? this::discardBody : () -> shared.discarder().execute(this::discardBody);
+        return queueDiscard();
     }
 
     private Runnable advanceLingering() {
         boolean shouldAbort = out.hasFailed() || in.isBroken();
-        return shouldAbort || !in.isPending() ? finish(shouldAbort) : this::discardBody;
+        return shouldAbort || !in.isPending() ? finish(shouldAbort) : queueDiscard();
+    }
+
+    /** Clients that keep sending take turns on one thread, so they occupy neither the container's nor the timer. */
+    private Runnable queueDiscard() {
+        boolean wasQueued = isDiscardQueued;
+        isDiscardQueued = true;
+        return wasQueued ? NOTHING : () -> shared.discarder().execute(this::discardBody);
     }
 
     /** Closing a socket with unread bytes resets the connection, and the client may lose the answer. */
     private void discardBody() {
-        if (isDone()) {
-            return;
-        }
-        in.listen();
-        byte[] scratch = new byte[DISCARD_BYTES];
-        boolean hasRead = true;
-        while (hasRead) {  // the timer ends this after LINGER_TIME
-            hasRead = in.discard(scratch);
-        }
         synchronized (this) {
-            if (in.isPending()) {
-                return;
-            }
+            isDiscardQueued = false;
         }
-        update(NOTHING);
+        if (!isDone() && in.discard()) {
+            update(NOTHING);  // the timer ends this after LINGER_TIME
+        }
     }
 
     private synchronized boolean hasRunLong() {

@@ -23,6 +23,9 @@ final class RequestBody extends ServletInputStream implements ReadListener {
     private static final int SMALL_BYTES = 128 * 1024;  // a chunk in JSON fits
     private static final int START_BYTES = 16 * 1024;  // of a larger body, received before its route runs
     private static final int MIN_BUFFER_BYTES = 1024;
+    private static final int DISCARD_BYTES = 16 * 1024;
+    /** In a row, outside a route, where no share limits a client. Each HTTP chunk of one byte costs a read. */
+    private static final int MAX_READS = 64;
 
     private final BodyOwner exchange;
     private final HttpServletRequest request;
@@ -78,7 +81,7 @@ final class RequestBody extends ServletInputStream implements ReadListener {
     /** Buffers the bytes that have arrived; returns whether the route should run now. */
     boolean prefetch() {
         int wanted = declared >= 0 && declared <= SMALL_BYTES ? (int) declared : START_BYTES;
-        while (source != null && isPending() && limit < wanted) {
+        for (int reads = 0; reads < MAX_READS && source != null && isPending() && limit < wanted; reads++) {
             if (limit == buffer.length) {  // a client that has sent little gets little memory
                 buffer = Arrays.copyOf(buffer, Math.min(wanted, Math.max(MIN_BUFFER_BYTES, 2 * limit)));
             }
@@ -91,9 +94,18 @@ final class RequestBody extends ServletInputStream implements ReadListener {
         return true;
     }
 
-    /** Drops some of the bytes that have arrived; returns false if there were none. */
-    boolean discard(byte[] scratch) {
-        return receive(scratch, 0, scratch.length) > 0;
+    /** Drops some of the bytes that have arrived; returns false if the node must now wait for the client. */
+    boolean discard() {
+        listen();
+        byte[] scratch = new byte[DISCARD_BYTES];
+        for (int reads = 0; reads < MAX_READS; reads++) {
+            if (receive(scratch, 0, scratch.length) == 0) {
+                synchronized (exchange) {
+                    return !isPending();
+                }
+            }
+        }
+        return true;
     }
 
     /** Makes the route's reads fail once it has read the buffer. */

@@ -12,6 +12,7 @@ import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +97,26 @@ class FairnessIT {
         }
 
         assertThat(statuses()).containsOnly(201);
+    }
+
+    @Test
+    void bodies_in_chunks_of_one_byte_occupy_no_thread_of_the_container() throws Exception {
+        String head = "PUT /api/none HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n";
+        byte[] chunks = "1\r\nx\r\n".repeat(10_000).getBytes(US_ASCII);
+        for (int i = 0; i < 10; i++) {
+            Socket socket = new Socket("127.0.0.1", node.uri("").getPort());
+            flood.add(socket);
+            socket.getOutputStream().write(head.getBytes(US_ASCII));
+            socket.getOutputStream().write(chunks);
+        }
+        assertThat(statuses()).as("the route runs before 16 KiB have arrived").containsOnly(404);
+
+        for (Socket socket : flood) {
+            socket.getOutputStream().write(chunks);
+        }
+
+        assertThat(Thread.getAllStackTraces().values())
+                .filteredOn(stack -> Arrays.toString(stack).contains("RequestBody.discard")).hasSizeLessThan(2);
     }
 
     @Test
