@@ -77,11 +77,15 @@ public final class Audit {
 
         /** Throws UNAUTHENTICATED if the session, credential or administrator's rights of the request have ended. */
         public void requireAccess(Connection connection) throws SQLException {
-            boolean isSignedIn = session.isPresent() || credential.isPresent();
-            if (isSignedIn && Sql.first(connection, HAS_ACCESS, row -> true, credential.orElse(null),
-                    session.orElse(null), account.orElse(null), isAdministrator).isEmpty()) {
+            if (!hasAccess(connection)) {
                 throw UNAUTHENTICATED.because("your access has ended since this request began; sign in again");
             }
+        }
+
+        /** Whether {@link #requireAccess} would pass; always true for an actor that has not signed in. */
+        public boolean hasAccess(Connection connection) throws SQLException {
+            return session.isEmpty() && credential.isEmpty() || Sql.first(connection, HAS_ACCESS, row -> true,
+                    credential.orElse(null), session.orElse(null), account.orElse(null), isAdministrator).isPresent();
         }
 
         /** A token of the drive can have any name, so the name alone does not tell. */

@@ -48,9 +48,6 @@ public record Caller(String name, String client, boolean isAdministrator, Option
                     SELECT FROM directory.credential WHERE id = sent.credential AND account = account.account))
                AND (sent.session IS NULL OR reset_at IS NULL OR reset_at < now() - interval '30 days'
                     OR EXISTS (SELECT FROM directory.session WHERE id = sent.session))""";
-    private static final String IS_VALID = """
-            SELECT FROM directory.credential WHERE id = ?::uuid AND NOT is_suspended AND (administers OR NOT ?)
-             UNION ALL SELECT FROM directory.session WHERE id = ?::uuid""";
 
     /** A caller without lock tokens and without a credential. */
     public Caller(String name, String client, boolean isAdministrator, Optional<UUID> account,
@@ -134,8 +131,7 @@ public record Caller(String name, String client, boolean isAdministrator, Option
             return List.of();
         }
         List<String> own = accountAndGroups(connection);
-        if (own.isEmpty() && isSignedIn() && (account.isPresent() || Sql.first(connection, IS_VALID, row -> true,
-                credential.orElse(null), isAdministrator, session.orElse(null)).isEmpty())) {
+        if (own.isEmpty() && isSignedIn() && (account.isPresent() || !actor().hasAccess(connection))) {
             return List.of();
         }
         List<String> subjects = new ArrayList<>(otherSubjects);
