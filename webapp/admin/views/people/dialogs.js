@@ -53,7 +53,9 @@ export async function edit(account, accounts, tools) {
     dialog.close();
     tools.attempt(() => action(account, tools));
   };
-  dialog.show(usage(space), form([
+  const outside = space.Outside > 0
+    ? [el('p', {}, button('Delete what is stored elsewhere', instead(removeOutside), 'quiet danger'))] : [];
+  dialog.show(usage(space), ...outside, form([
     el('div', { class: 'columns' }, displayNameField(account.DisplayName), field('Storage limit in GB', {
       name: 'quota', type: 'number', min: 0, max: 1e6, step: 'any', placeholder: 'No limit',
       value: space.Quota === null ? null : space.Quota / GB,
@@ -134,6 +136,17 @@ async function remove({ Name }, { reload, notify }) {
     await api.remove(`accounts/${Name}`);
     await reload();
     notify(`${Name} is deleted.`);
+  }
+}
+
+async function removeOutside({ Name }, { notify }) {
+  if (await confirmByTyping({
+    title: `Delete what ${Name} has stored elsewhere?`, button: 'Delete', word: Name,
+    text: 'This deletes all that the account has stored outside its own and shared folders, such as after a '
+      + 'break-in. You cannot undo it.',
+  })) {
+    await api.remove(`accounts/${Name}/outside`);
+    notify(`What ${Name} had stored elsewhere is deleted.`);
   }
 }
 

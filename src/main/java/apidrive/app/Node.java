@@ -278,7 +278,7 @@ public final class Node implements AutoCloseable {
         all.addAll(admin.resources(access.authenticator(), traffic, drive, pieces));
         all.addAll(keys.resources(access.authenticator()));
         all.add(backup.resource());
-        all.add(owners.resource(drive.directory()));
+        all.addAll(owners.resources(drive.directory()));
         all.addAll(objects.resources());
         all.addAll(stores.resources());
         all.addAll(pieces.resources());

@@ -3,6 +3,7 @@ package apidrive.app;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
+import apidrive.api.admin.drive.OutsideDataResource;
 import apidrive.api.admin.drive.StrangerResource;
 import apidrive.chunk.ChunkService;
 import apidrive.chunk.postgres.LeaseOwnerTable;
@@ -11,6 +12,7 @@ import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.job.JobRunner;
 import apidrive.common.wire.Chunk;
 import apidrive.directory.Directory;
+import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.connection.DirectoryConnection;
 import apidrive.directory.owner.StrangersRemoval;
@@ -57,13 +59,17 @@ final class OwnerModule {
         return leases.routes();
     }
 
-    Object resource(Directory directory) {
+    List<Object> resources(Directory directory) {
         DirectoryConnection connection = context.directory().connection();
         StrangersRemoval rows = new StrangersRemoval(directory, context.directoryDatabase());
-        return new StrangerResource(limits, usage, share, (strangers, administrator) -> {
+        StrangerResource.Remover remover = (strangers, administrator) -> {
             rows.remove(strangers, administrator);
             leases.remove(strangers, connection.identity());
-        }, new Audit(connection, context.config().url()));
+            limits.recount();
+        };
+        Audit audit = new Audit(connection, context.config().url());
+        return List.of(new StrangerResource(limits, usage, share, remover, audit),
+                new OutsideDataResource(new Accounts(context.directoryDatabase()), remover, audit));
     }
 
     void start(JobRunner jobs) {

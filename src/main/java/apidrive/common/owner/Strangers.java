@@ -1,7 +1,9 @@
 package apidrive.common.owner;
 
+import java.util.UUID;
+
 /**
- * One address, all addresses, or one deleted account, as an inclusive range of {@linkplain Owner#id ids} that an index
+ * One address, all addresses, or one account, as an inclusive range of {@linkplain Owner#id ids} that an index
  * can search.
  */
 public record Strangers(String first, String last) {
@@ -17,5 +19,11 @@ public record Strangers(String first, String last) {
     /** {@code client} has the form that {@link Owner#ofAddress} needs. */
     public static Strangers at(String client) {
         return new Strangers(Owner.ADDRESS + client, Owner.ADDRESS + client);
+    }
+
+    /** Selects what an account has stored outside its space. */
+    public static Strangers ofAccount(UUID account) {
+        String id = Owner.ofAccount(account).id();
+        return new Strangers(id, id);
     }
 }

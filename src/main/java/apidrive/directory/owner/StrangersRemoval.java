@@ -80,6 +80,7 @@ public final class StrangersRemoval {
         }
         database.inTransactionByIndex(connection ->
                 Sql.run(connection, PASS_ON_NAMES, strangers.first(), strangers.last()));
+        deleteAll("dead_properties", "NULL::uuid", strangers);
         deleteAll("dtfc_name", "NULL::uuid", strangers);
         deleteAll("dtfc_tombstone", "NULL::uuid", strangers);
     }

@@ -96,6 +96,23 @@ class StrangersTest {
     }
 
     @Test
+    void an_administrator_frees_the_quota_that_an_intruder_used_outside_the_space() {
+        TestClient rosa = account("rosa", null);
+        rosa.put(FILES + "rosa/own", "private").is(201);
+        eve.put(FILES + "public/hostage", "of eve").is(201);
+        rosa.with(TestFiles.UPLOADER).put(FILES + "public/hostage", "paid by rosa").is(200);
+        rosa.put("/api/drive/object", random(100)).is(201);
+        rosa.put("/api/drive/chunk", random(100)).is(200);
+        rosa.delete(FILES + "public/hostage").is(403);
+
+        admin.delete("accounts/rosa/outside").is(204);
+
+        await().untilAsserted(() -> assertThat(admin.get("spaces/rosa").ok().number("Outside")).hasValue(0));
+        assertThat(bob.read(FILES + "public/hostage")).isEqualTo("of eve");
+        assertThat(rosa.read(FILES + "rosa/own")).isEqualTo("private");
+    }
+
+    @Test
     void removal_keeps_the_files_and_copies_of_others() {
         TestClient ida = account("ida", null);
         eve.put(FILES + "public/shared/deep/own.txt", "own").is(201);

@@ -100,8 +100,8 @@ public final class StrangerResource {
     @Path("{address}")
     public void remove(@PathParam("address") String address, @Context HttpServletRequest request) {
         if (ACCOUNT_ID.matcher(address).matches() && usage.isDeleted(UUID.fromString(address))) {
-            String id = Owner.ofAccount(UUID.fromString(address)).id();
-            remove(new Strangers(id, id), id, request);
+            Strangers account = Strangers.ofAccount(UUID.fromString(address));
+            remove(account, account.first(), request);
             return;
         }
         String client = ClientAddresses.canonical(address)
@@ -122,7 +122,7 @@ public final class StrangerResource {
     private void remove(Strangers strangers, String subject, HttpServletRequest request) {
         actions.run(AccessFilter.actor(request), "remove-anonymous-data", subject, () -> {
             remover.remove(strangers, AccessFilter.admin(request));
-            return limits.recount();
+            return strangers;
         });
     }
 }

@@ -1,0 +1,39 @@
+package apidrive.api.admin.drive;
+
+import apidrive.api.admin.AuditedActions;
+import apidrive.common.owner.Strangers;
+import apidrive.directory.account.Accounts;
+import apidrive.directory.account.Audit;
+import apidrive.http.auth.AccessFilter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+
+/**
+ * Removes what an account has stored outside its space. An intruder can use up its quota with chunks, objects and
+ * versions of public files that the account can neither find nor delete.
+ */
+@Path("/api/admin/accounts/{name}/outside")
+public final class OutsideDataResource {
+    private final Accounts accounts;
+    private final StrangerResource.Remover remover;
+    private final AuditedActions actions;
+
+    public OutsideDataResource(Accounts accounts, StrangerResource.Remover remover, Audit audit) {
+        this.accounts = accounts;
+        this.remover = remover;
+        this.actions = new AuditedActions(audit);
+    }
+
+    /** Returns when all is deleted. Throws NOT_FOUND. */
+    @DELETE
+    public void remove(@PathParam("name") String name, @Context HttpServletRequest request) {
+        Strangers owner = Strangers.ofAccount(accounts.get(name).id());
+        actions.run(AccessFilter.actor(request), "remove-outside-data", name, () -> {
+            remover.remove(owner, AccessFilter.admin(request));
+            return owner;
+        });
+    }
+}
