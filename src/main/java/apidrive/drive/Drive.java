@@ -135,10 +135,10 @@ public final class Drive {
 
     /** Opens a version that the directory has returned for this path. A reset that takes the right ends the read. */
     public OpenObject open(FilePath path, FileVersion version) {
-        return path.isPublic() ? open(version) : open(version).withCheck(new DownloadCheck(services, path, caller));
+        return services.open(path, version, caller);
     }
 
-    /** Opens the bytes of a version that the directory has returned for reading. */
+    /** Opens the bytes of a version that the directory has returned for a public space. */
     public OpenObject open(FileVersion version) {
         return services.open(version);
     }

@@ -42,4 +42,9 @@ public record Services(Directory directory, Listing listing, Trash trash, Replic
                 .map(content -> reader.open(version.object(), content.encoding(), pieces.of(version.content())))
                 .orElseGet(() -> reader.open(version.object()));
     }
+
+    /** Opens the version at this path for a caller. A reset that takes the caller's right ends the read. */
+    OpenObject open(FilePath path, FileVersion version, Caller caller) {
+        return path.isPublic() ? open(version) : open(version).withCheck(new DownloadCheck(this, path, caller));
+    }
 }

@@ -49,7 +49,7 @@ record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FileP
         Directory directory = services().directory();
         directory.requireSource(from, to, caller, condition, false);
         try {
-            boolean isNew = from.isFolder() ? copyFolder() : copyFile(open(version), to).isNew();
+            boolean isNew = from.isFolder() ? copyFolder() : copyFile(from, open(version), to).isNew();
             if ((isNew || replacesProperties) && !from.isTop()) {
                 new DeadProperties(directory).copy(from, to, caller);
             }
@@ -79,8 +79,8 @@ record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FileP
             if (entry.isFolder()) {
                 services().directory().createFolder(to.resolve(entry.path()), caller);
             } else {
-                copyFile(services().listing().open(from.resolve(entry.path()), caller, Optional.empty()),
-                        to.resolve(entry.path()));
+                FilePath file = from.resolve(entry.path());
+                copyFile(file, services().listing().open(file, caller, Optional.empty()), to.resolve(entry.path()));
             }
         }
         return isNew;
@@ -95,14 +95,14 @@ record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FileP
         return version;
     }
 
-    private WrittenVersion copyFile(FileVersion version, FilePath copy) throws IOException {
+    private WrittenVersion copyFile(FilePath file, FileVersion version, FilePath copy) throws IOException {
         Precondition onCopy = overwrite.orElse(existing -> {
             if (existing.isPresent()) {
                 throw exists(copy);
             }
         });
         long size = version.object().size();
-        try (RangeReader all = services().open(version).openRange(0, size)) {
+        try (RangeReader all = services().open(file, version, caller).openRange(0, size)) {
             return contents.write(services().file(copy, caller, onCopy),
                     new Upload(all.stream(), size, version.object().label().withFileName(copy.name()),
                             version.metadata(), UploadPreconditions.NONE, version.statOfCopy()));

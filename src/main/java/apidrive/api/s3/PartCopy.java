@@ -29,13 +29,8 @@ record PartCopy(S3Storage storage, S3Call call) {
 
     /** Returns the version that the request names, if it meets the conditions. */
     KeyVersion source() {
-        String[] pathAndVersion = HeaderText.decode(header("").orElseThrow()).split("\\?versionId=", 2);
-        Matcher path = SOURCE.matcher(FileUrl.decoded(pathAndVersion[0].replace('+', ' ')));
-        if (!path.matches()) {
-            throw MALFORMED.because(SOURCE_HEADER + " must have the form bucket/key");
-        }
-        ObjectKey key = call.key(path.group(1), path.group(2));
-        Optional<String> id = Stream.of(pathAndVersion).skip(1).findFirst();
+        ObjectKey key = key();
+        Optional<String> id = Stream.of(pathAndVersion()).skip(1).findFirst();
         KeyVersion source = ObjectReads.require(key, id.orElse(null), storage.keys().find(key, id, call.caller()));
         new S3Conditions(header("-if-match").orElse(null), header("-if-none-match").orElse(null),
                 header("-if-modified-since").flatMap(RequestHead::date).orElse(null),
@@ -48,12 +43,24 @@ record PartCopy(S3Storage storage, S3Call call) {
         ByteRanges.Span span = header("-range").map(range -> span(range, source.size()))
                 .orElse(new ByteRanges.Span(0, source.size() - 1));
         FileVersion file = source.file().orElseThrow(() -> MALFORMED.because("the source is a folder"));
-        try (RangeReader bytes = call.drive().open(file).openRange(span.first(), span.last() + 1)) {
+        try (RangeReader bytes = call.drive().open(key().path(), file).openRange(span.first(), span.last() + 1)) {
             return new MultipartUploads(storage, call).store(new BlockStream(() -> {
                 onProgress.run();
                 return bytes.next();
             }), span.length());
         }
+    }
+
+    private ObjectKey key() {
+        Matcher path = SOURCE.matcher(FileUrl.decoded(pathAndVersion()[0].replace('+', ' ')));
+        if (!path.matches()) {
+            throw MALFORMED.because(SOURCE_HEADER + " must have the form bucket/key");
+        }
+        return call.key(path.group(1), path.group(2));
+    }
+
+    private String[] pathAndVersion() {
+        return HeaderText.decode(header("").orElseThrow()).split("\\?versionId=", 2);
     }
 
     private Optional<String> header(String suffix) {
