@@ -3,6 +3,7 @@ package apidrive.api.dav;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.TOO_LARGE;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static javax.xml.XMLConstants.XMLNS_ATTRIBUTE_NS_URI;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -52,6 +53,7 @@ final class Xml {
     private static final int MAX_ATTRIBUTES = 1_000;  // parsed, each takes 300 bytes until the request ends
     private static final int MAX_NAMESPACE_BYTES = 64 * 1024;  // written, each property declares its own again
     private static final Pattern NOT_IN_XML = Pattern.compile("[\\x00-\\x1F\\uFFFE\\uFFFF]");
+    private static final Pattern NOT_IN_URI = Pattern.compile("[\\s{}|^]");  // parsers join names with these
 
     private final DocumentBuilder parser;
     private final Transformer writer;
@@ -100,7 +102,7 @@ final class Xml {
         if (namespaceBytes(body.getDocumentElement()) > MAX_NAMESPACE_BYTES) {
             throw TOO_LARGE.because("the namespaces of the properties are too long; send fewer at a time");
         }
-        refuseInstructions(body);
+        refuseUnsafeNodes(body);
         return Optional.of(body.getDocumentElement());
     }
 
@@ -203,19 +205,34 @@ final class Xml {
 
     /** Adds up the namespace of each element and attribute. */
     private static int namespaceBytes(Element element) {
-        NamedNodeMap attributes = element.getAttributes();
-        return Stream.concat(Stream.of(element), IntStream.range(0, attributes.getLength()).mapToObj(attributes::item))
+        return withAttributes(element)
                 .map(Node::getNamespaceURI).filter(Objects::nonNull).mapToInt(PageLimit::bytes).sum()
                 + children(element).stream().mapToInt(Xml::namespaceBytes).sum();
     }
 
+    /** The parser accepts these, but they would make later listings invalid for other parsers, such as Expat. */
+    private static void refuseInvalidName(Node node) {
+        String namespace = XMLNS_ATTRIBUTE_NS_URI.equals(node.getNamespaceURI()) ? node.getNodeValue() : "";
+        if (node.getNodeName().startsWith(":") || NOT_IN_URI.matcher(namespace).find()) {
+            throw MALFORMED.because("the body has a name that begins with a colon, or a namespace that is not a URI");
+        }
+    }
+
     /** A processing instruction could turn off the writer's escaping, and so add any XML to a listing. */
-    private static void refuseInstructions(Node parent) {
+    private static void refuseUnsafeNodes(Node parent) {
         for (Node child = parent.getFirstChild(); child != null; child = child.getNextSibling()) {
             if (child.getNodeType() == Node.PROCESSING_INSTRUCTION_NODE) {
                 throw MALFORMED.because("the body contains a processing instruction");
             }
-            refuseInstructions(child);
+            if (child instanceof Element element) {
+                withAttributes(element).forEach(Xml::refuseInvalidName);
+            }
+            refuseUnsafeNodes(child);
         }
+    }
+
+    private static Stream<Node> withAttributes(Element element) {
+        NamedNodeMap all = element.getAttributes();
+        return Stream.concat(Stream.of(element), IntStream.range(0, all.getLength()).mapToObj(all::item));
     }
 }

@@ -262,6 +262,7 @@ class DavTest {
                 "<!DOCTYPE a [<!ENTITY f 'ha'><!ENTITY e '&f;&f;&f;'>]>" + entity,
                 "<?xml version='1.1'?>" + update("<Z:a>&#1;</Z:a>"),
                 update("<Z:a><?javax.xml.transform.disable-output-escaping?>&lt;b/></Z:a>"),
+                update("<:a/>"), update("<a xmlns='not a URI'/>"),
                 update("<a>".repeat(5_000) + "</a>".repeat(5_000)))) {
             assertThat(send(ada, "PROPPATCH", file, body).status()).isEqualTo(400);
         }
