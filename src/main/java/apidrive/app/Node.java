@@ -40,6 +40,7 @@ import apidrive.directory.connection.ServingNodes;
 import apidrive.http.AbortedResponseFilter;
 import apidrive.http.ContentNegotiation;
 import apidrive.http.DocumentWriter;
+import apidrive.http.KnownParameters;
 import apidrive.http.ProblemMapper;
 import apidrive.http.RequestScope;
 import apidrive.http.auth.AccessFilter;
@@ -266,7 +267,7 @@ public final class Node implements AutoCloseable {
     private Set<Object> createResources(NodeLoad load, Readiness readiness) {
         NodeConfig.Network settings = context.config().network();
         Set<Object> all = new LinkedHashSet<>(List.of(
-                new ContentNegotiation(), new ProblemMapper(), new DocumentWriter(),
+                new ContentNegotiation(), new ProblemMapper(), new DocumentWriter(), new KnownParameters(),
                 traffic.rateLimit(), traffic.metrics(),
                 new BatchResource(leases, traffic.rateLimit()),
                 new NodeResource(chunks.service(), load, traffic.metrics(), context.metrics()),

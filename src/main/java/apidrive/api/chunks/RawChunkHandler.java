@@ -23,6 +23,7 @@ import apidrive.http.Answer;
 import apidrive.http.Bodies;
 import apidrive.http.Conditions;
 import apidrive.http.ContentNegotiation;
+import apidrive.http.KnownParameters;
 import apidrive.http.RequestPath;
 import apidrive.http.UploadRequest;
 import apidrive.http.download.ByteRanges;
@@ -96,6 +97,7 @@ public final class RawChunkHandler implements Handler {
      * that already exists.
      */
     private Answer put(HttpServletRequest request) throws IOException {
+        KnownParameters.require(request, "copies", "ack");
         UploadRequest.requireUnencoded(request);
         Optional<ChunkId> wanted = RequestPath.of(request).equals(PATH) ? Optional.empty() : Optional.of(id(request));
         boolean mustBeNew = wanted.isPresent() && "*".equals(request.getHeader("If-None-Match"));

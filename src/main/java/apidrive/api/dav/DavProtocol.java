@@ -13,6 +13,7 @@ import apidrive.directory.dav.Locks;
 import apidrive.directory.right.Caller;
 import apidrive.http.Answer;
 import apidrive.http.Drives;
+import apidrive.http.KnownParameters;
 import apidrive.http.ProblemAnswers;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Authenticator;
@@ -79,6 +80,7 @@ public final class DavProtocol implements Protocol {
         } else if (identity.isEmpty() && request.tree().findVisible(request.path()).isEmpty()) {
             throw UNAUTHENTICATED.because("sign in with your name and an app password");
         }
+        KnownParameters.require(http);
         request.requireIfHeader();
         try {
             return dispatch(request);

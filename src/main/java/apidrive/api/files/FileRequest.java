@@ -2,6 +2,7 @@ package apidrive.api.files;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -12,6 +13,7 @@ import apidrive.directory.Precondition;
 import apidrive.http.Answer;
 import apidrive.http.ContentNegotiation;
 import apidrive.http.FileUrl;
+import apidrive.http.KnownParameters;
 import apidrive.http.download.ObjectResponder;
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -43,9 +45,18 @@ final class FileRequest {
         return query.containsKey(parameter);
     }
 
-    /** Whether the query has the parameter, with any value but {@code false}. */
+    /** Throws MALFORMED if the request changes something, and has another parameter than these. */
+    void allowOnly(String... parameters) {
+        KnownParameters.require(http, parameters);
+    }
+
+    /** Reads a flag, which needs no value. Throws MALFORMED, so that {@code recursive=no} does not mean yes. */
     boolean isSet(String parameter) {
-        return has(parameter) && !query.get(parameter).equals("false");
+        return has(parameter) && switch (text(parameter).toLowerCase(Locale.ROOT)) {
+            case "", "true", "1" -> true;
+            case "false", "0" -> false;
+            default -> throw MALFORMED.because(parameter + " must be true or false");
+        };
     }
 
     String text(String parameter) {

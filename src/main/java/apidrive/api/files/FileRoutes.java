@@ -89,6 +89,7 @@ public abstract class FileRoutes implements Handler {
 
     /** Writes a file from the body, or from the object that {@code root} names, such as a resumable upload. */
     final WrittenVersion write(FileRequest request, Drive drive) throws IOException {
+        request.allowOnly("root", "copies", "ack", "check");
         HttpServletRequest http = request.http();
         UploadRequest sent = UploadRequest.of(http, "");  // the path gives the name, not Content-Disposition
         Upload upload = new Upload(new LazyBody(http), sent.length(), sent.label().withFileName(request.path().name()),

@@ -53,8 +53,7 @@ public final class FilesHandler extends FileRoutes {
         try {
             Answer answer = switch (http.getMethod()) {
                 case "PUT" -> put(request, drive, isPublic ? shownSecret : null);
-                case "POST" -> request.has("zip") ? parts.zips().select(request, drive)
-                        : change(request, drive, shownSecret);
+                case "POST" -> change(request, drive, shownSecret);
                 case "DELETE" -> delete(request, drive);
                 default -> get(request, drive);
             };
@@ -101,6 +100,7 @@ public final class FilesHandler extends FileRoutes {
     private Answer put(FileRequest request, Drive drive, String secret) throws IOException {
         FilePath path = request.path();
         if (path.isFolder()) {
+            request.allowOnly();
             boolean isNew = drive.createFolder(path);
             if (!isNew) {
                 Conditions.require(request.http(), Optional.of(Conditions.FOLDER_TAG), Optional.empty());
@@ -117,27 +117,36 @@ public final class FilesHandler extends FileRoutes {
                 .with("ETag", FileDocuments.tag(written.version())).with("Location", FileUrl.of(request.http(), path));
     }
 
-    /** Moves or copies a file or folder, moves it to the trash, restores it, or sets a file's date. */
+    /** Moves or copies a file or folder, moves it to the trash, restores it, sets a date, or selects for a zip. */
     private Answer change(FileRequest request, Drive drive, String secret) throws IOException {
         FilePath path = request.path();
         Precondition condition = request.condition();
         boolean isOverwrite = request.isSet("overwrite");
+        if (request.has("zip")) {
+            request.allowOnly("zip");
+            return parts.zips().select(request, drive);
+        }
         if (request.has("move")) {
+            request.allowOnly("move", "space", "overwrite", "copies", "ack");
             return moved(request, withCopies(drive, request).move(path, request.path("move"), condition, isOverwrite),
                     secret);
         }
         if (request.has("copy")) {
+            request.allowOnly("copy", "version", "space", "overwrite", "copies", "ack");
             return moved(request, withCopies(drive, request).copy(path, request.version(), request.path("copy"),
                     condition, isOverwrite), secret);
         }
-        if (request.has("trash")) {
+        if (request.isSet("trash")) {
+            request.allowOnly("trash");
             drive.moveToTrash(path, condition);
             return Answer.of(204);
         }
         if (request.has("restore")) {
+            request.allowOnly("restore");
             return moved(request, drive.restore(path.space(), request.number("restore")), secret);
         }
-        if (request.has("touch")) {
+        if (request.isSet("touch")) {
+            request.allowOnly("touch");
             return touch(request, drive);
         }
         throw MALFORMED.because("the query needs one of the parameters move, copy, trash, restore, touch and zip");
@@ -154,8 +163,10 @@ public final class FilesHandler extends FileRoutes {
 
     private Answer delete(FileRequest request, Drive drive) {
         if (request.has("trash")) {
+            request.allowOnly("trash");
             drive.deleteFromTrash(request.path().space(), request.number("trash"));
         } else {
+            request.allowOnly("recursive");
             drive.delete(request.path(), request.condition(), request.isSet("recursive"));
         }
         return Answer.of(204);

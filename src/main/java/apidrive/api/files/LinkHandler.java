@@ -166,6 +166,7 @@ public final class LinkHandler extends FileRoutes {
             if (request.http().getInputStream().read() >= 0) {
                 throw MALFORMED.because("this is a folder; add a slash and the name of the file to the link");
             }
+            request.allowOnly();
             rateLimit.admit(request.http());
             return request.answer(drive.createFolder(path) ? 201 : 200,
                     new Document().with("Name", path.name()).with("Kind", "folder"));
@@ -178,6 +179,7 @@ public final class LinkHandler extends FileRoutes {
     }
 
     private Answer delete(FileRequest request, Drive drive) {
+        request.allowOnly("recursive");  // a link always moves the whole folder to the trash
         drive.moveToTrash(request.path(), request.condition());
         return Answer.of(204);
     }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
+import apidrive.http.auth.AuthHeaders;
 import org.gaul.s3proxy.S3ErrorCode;
 import org.gaul.s3proxy.S3ProxyException;
 
@@ -30,6 +31,9 @@ public final class Features {
             "POST", Set.of("uploadId", "uploads"), "DELETE", Set.of("tagging", "uploadId", "versionId"));
     private static final Pattern MISSING_HEADERS = Pattern.compile("x-amz-(grant-|object-lock-|website-|write-offset-"
             + "|checksum-(?!algorithm|mode|type|crc32|crc64nvme|sha1|sha256))");
+    /** What SDKs add to any request: the name of the operation, signatures, and the headers of a presigned URL. */
+    private static final Pattern OF_CLIENTS = Pattern.compile("(?i)x-id|x-amz-.+|AWSAccessKeyId|Signature|Expires"
+            + "|cache-control|content-(type|md5|length|disposition|encoding|language)");
     private static final Set<String> PRIVATE_ACLS =
             Set.of("private", "bucket-owner-read", "bucket-owner-full-control");
 
@@ -45,6 +49,9 @@ public final class Features {
                 throw notImplemented(request.method() + " ?" + name);
             }
         });
+        if (!AuthHeaders.SAFE.contains(request.method())) {
+            checkChange(request, known);
+        }
         request.headers().forEach((name, value) -> {
             if (MISSING_HEADERS.matcher(name).lookingAt() || name.equals("x-amz-acl") && !isPrivate(value)) {
                 throw notImplemented("The header " + name);
@@ -71,6 +78,23 @@ public final class Features {
 
     public static S3ProxyException notImplemented(String feature) {
         return new S3ProxyException(S3ErrorCode.NOT_IMPLEMENTED, feature + " is not implemented.");
+    }
+
+    /** If the node ignored a parameter, a request that is meant for one version or part could replace the object. */
+    private static void checkChange(S3Request request, Set<String> known) {
+        Set<String> sent = request.parameters().keySet();
+        for (String name : sent) {
+            if (!known.contains(name) && !OF_CLIENTS.matcher(name).matches()) {
+                throw notImplemented(request.method() + " ?" + name);
+            }
+        }
+        if (request.parameter("versionId").filter(String::isEmpty).isPresent()) {
+            throw MALFORMED.because("versionId is empty");
+        }
+        if (request.method().equals("PUT") && sent.contains("versionId")
+                && Collections.disjoint(sent, Set.of("acl", "tagging"))) {
+            throw MALFORMED.because("an upload cannot have a versionId");
+        }
     }
 
     private static boolean isPrivate(String acl) {
