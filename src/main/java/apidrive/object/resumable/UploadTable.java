@@ -63,6 +63,10 @@ final class UploadTable {
     private static final String DISCARDED = "SELECT discarded FROM directory.upload WHERE id = ? AND discarded > 0";
     private static final String ADD_TO_OBJECT = "UPDATE directory.object_pin SET size = size + ? WHERE pin = ?";
     private static final String ADD_TO_DELETED = "UPDATE directory.pending_release SET size = size + ? WHERE pin = ?";
+    private static final String ADD_TO_RELEASED = """
+            INSERT INTO directory.release_count AS old VALUES (?, current_date, 1, ?, now())
+                ON CONFLICT (payer, day) DO UPDATE
+               SET at = now(), bytes = directory.unvacuumed(old.bytes, now() - old.at) + excluded.bytes""";
     private static final String RELEASE =
             "UPDATE directory.upload SET writer = NULL WHERE id = ? AND writer = ?";
     private static final String DELETE = "DELETE FROM directory.upload %s RETURNING pin, owner, received + discarded";
@@ -164,14 +168,16 @@ final class UploadTable {
 
     /**
      * Counts bytes that a failed request has stored. Meanwhile, other requests may have passed the pin on: from the
-     * upload to its object, and from there to the deleted data. The updates follow that order, so none misses it.
+     * upload to its object, to the deleted data, and to its release. The updates follow that order, so none misses it.
      */
     void addDiscarded(Claim claim, long bytes) {
         UUID pin = claim.row().pin().orElseThrow();
         database.run(connection -> {
-            Sql.run(connection, ADD_DISCARDED, bytes, claim.id().bytes());
-            Sql.run(connection, ADD_TO_OBJECT, bytes, pin);
-            Sql.run(connection, ADD_TO_DELETED, bytes, pin);
+            int rows = Sql.run(connection, ADD_DISCARDED, bytes, claim.id().bytes())
+                    + Sql.run(connection, ADD_TO_OBJECT, bytes, pin) + Sql.run(connection, ADD_TO_DELETED, bytes, pin);
+            if (rows == 0) {
+                Sql.run(connection, ADD_TO_RELEASED, claim.row().owner().id(), bytes);
+            }
         });
     }
 

@@ -75,6 +75,11 @@ class UploadTableTest {
         uploads.addDiscarded(late, 1_000);
 
         assertThat(database.number("SELECT size FROM directory.pending_release")).isEqualTo(1_000);
+
+        database.execute("DELETE FROM directory.pending_release");
+        uploads.addDiscarded(late, 2_000);
+
+        assertThat(database.number("SELECT bytes FROM directory.release_count")).isEqualTo(2_000);
     }
 
     @Test
