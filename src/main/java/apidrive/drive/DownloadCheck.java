@@ -4,10 +4,13 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.function.BooleanSupplier;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.SqlFailure;
 import apidrive.directory.FilePath;
+import apidrive.directory.Listing;
 import apidrive.directory.right.Caller;
 
 /**
@@ -17,24 +20,28 @@ import apidrive.directory.right.Caller;
 final class DownloadCheck implements Runnable {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    private final Services services;
+    private final Listing listing;
+    private final BooleanSupplier isDirectoryUp;
+    private final InstantSource clock;
     private final FilePath path;
     private final Caller caller;
     private final Instant start;
     private Instant due;
 
-    DownloadCheck(Services services, FilePath path, Caller caller) {
-        this.services = services;
+    DownloadCheck(Listing listing, BooleanSupplier isDirectoryUp, InstantSource clock, FilePath path, Caller caller) {
+        this.listing = listing;
+        this.isDirectoryUp = isDirectoryUp;
+        this.clock = clock;
         this.path = path;
         this.caller = caller;
-        this.start = services.directory().now();
+        this.start = clock.instant();
         this.due = start.plus(INTERVAL);
     }
 
     /** Throws FORBIDDEN if the download must end. Asks the directory at most once a second. */
     @Override
     public void run() {
-        Instant now = services.directory().now();
+        Instant now = clock.instant();
         if (now.isAfter(due) && isLost(now)) {
             throw FORBIDDEN.because("a password reset has ended your access to this file");
         }
@@ -44,8 +51,8 @@ final class DownloadCheck implements Runnable {
     private boolean isLost(Instant now) {
         due = now.plus(INTERVAL);
         try {
-            return services.isDirectoryUp().getAsBoolean()
-                    && services.listing().isLostAfterReset(path, caller, Duration.between(start, now));
+            return isDirectoryUp.getAsBoolean()
+                    && listing.isLostAfterReset(path, caller, Duration.between(start, now));
         } catch (SqlFailure | ProblemException e) {
             return false;
         }
