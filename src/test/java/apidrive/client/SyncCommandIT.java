@@ -417,11 +417,28 @@ class SyncCommandIT {
         assertThat(onDrive()).hasSize(7);
     }
 
+    @Test
+    void copies_names_outside_ascii_without_a_locale() throws Exception {
+        write("Ada's $Verträge/café", "c");
+
+        assertThat(startWithoutLocale(local.resolve("Ada's $Verträge"), drive + "/größe").waitFor()).isZero();
+
+        assertThat(onDrive()).containsExactly("größe/", "größe/café");
+    }
+
     private Cli.Run sync(int expectedCode, Object... arguments) {
         Cli.Run run = Cli.run(Stream.concat(Stream.of("sync", "--server", proxy.url()), Stream.of(arguments))
                 .toArray());
         assertThat(run.code()).as(run.err()).isEqualTo(expectedCode);
         return run;
+    }
+
+    private Process startWithoutLocale(Path source, String target) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(System.getProperty("java.home") + "/bin/java",
+                "-XX:TieredStopAtLevel=1", "-jar", System.getProperty("apidrive-test.war"), "sync", "--connections=1",
+                "--server", proxy.url(), source.toString(), target);
+        builder.environment().keySet().removeIf(variable -> !variable.startsWith("XDG_"));
+        return builder.redirectErrorStream(true).redirectOutput(outside.resolve("log").toFile()).start();
     }
 
     /** Runs a step before the first such request reaches the node. */

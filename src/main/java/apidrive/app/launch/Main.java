@@ -43,6 +43,9 @@ public final class Main {
             deleteStaleFolders(temporary);
             Path unpacked = Files.createTempDirectory(temporary, FOLDER_PREFIX + ProcessHandle.current().pid() + "-");
             Runtime.getRuntime().addShutdownHook(new Thread(() -> deleteAfterHooks(unpacked.toFile())));
+            if (MainRestart.isNeeded(args)) {
+                System.exit(MainRestart.run(unpacked));
+            }
             run(war, unpacked, args);
         } catch (IOException e) {
             System.err.println("apidrive: cannot unpack the program into " + temporary + " (" + e + "). If that disk "
