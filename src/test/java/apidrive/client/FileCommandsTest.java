@@ -300,6 +300,18 @@ class FileCommandsTest {
         });
     }
 
+    @Test
+    void an_upload_follows_links_and_skips_what_is_no_file() throws Exception {
+        Files.createSymbolicLink(folder.resolve("link"), write(folder.resolve("a"), "a"));
+        Files.createSymbolicLink(folder.resolve("broken"), Path.of("none"));
+        Files.createSymbolicLink(folder.resolve("device"), Path.of("/dev/null"));
+        Files.createSymbolicLink(folder.resolve("loop"), folder);
+
+        assertThat(run("cp", "-r", folder, "drive:/skipping").code()).isZero();
+
+        assertThat(listed("drive:/skipping")).containsExactly("a", "link");
+    }
+
     private static Cli.Run run(Object... arguments) {
         return Cli.run(Stream.concat(Arrays.stream(arguments), Stream.of("--server", node.uri(""))).toArray());
     }

@@ -129,12 +129,12 @@ class SyncCommandIT {
     @Test
     void deletes_nothing_after_an_incomplete_local_listing() throws Exception {
         write("a", "a");
-        putSynced("loop/b", "b");
-        Files.createSymbolicLink(local.resolve("loop"), local);
+        putSynced("b", "b");
+        shell("touch \"$(printf 'not UTF-8 \\377')\"");
 
         sync(3, local, drive, "--delete");
 
-        assertThat(onDrive()).containsExactly("a", "loop/", "loop/b");
+        assertThat(onDrive()).containsExactly("a", "b");
     }
 
     @ParameterizedTest
@@ -426,6 +426,39 @@ class SyncCommandIT {
         assertThat(onDrive()).containsExactly("größe/", "größe/café");
     }
 
+    @Test
+    void skips_links_and_pipes_and_keeps_their_earlier_copies() throws Exception {
+        write("a", "a");
+        putSynced("a", "a");
+        putSynced("gone", "g");
+        putSynced("disk/b", "b");
+        shell("ln -s unmounted disk && ln -s a link && ln -s . loop && mkdir run && mkfifo run/pipe");
+
+        Cli.Run run = sync(0, Files.createSymbolicLink(outside.resolve("top"), local), drive, "--delete");
+
+        assertThat(run.err().lines().filter(line -> line.startsWith("skipped"))).hasSize(4);
+        assertThat(onDrive()).containsExactly("a", "disk/", "disk/b", "run/");
+    }
+
+    @Test
+    void neither_copies_nor_deletes_excluded_paths() throws Exception {
+        write(".apidriveignore", "\uFEFFcache/\r\n# [comment\n\n/build\nd/**/*.pdf\n");
+        for (String file : List.of("build/a", "cache", "d/a.pdf", "d/a.tmp", "d/build", "d/cache/a")) {
+            writeSynced(file, "");
+        }
+        putSynced("old.tmp", "o");
+
+        sync(2, local, drive, "--exclude", "[");
+        sync(2, local, drive, "--exclude", "!a");
+        sync(0, local, drive, "--delete", "--exclude", "*.tmp");
+        sync(0, drive, local, "--delete", "--exclude", "*.tmp");
+
+        assertThat(onDrive()).containsExactly(".apidriveignore", "cache", "d/", "d/build", "old.tmp");
+        assertThat(inLocal()).containsExactly(".apidriveignore", "build", "cache", "d");
+        sync(0, local, drive, "--delete");
+        assertThat(onDrive()).contains("d/a.tmp").doesNotContain("old.tmp");
+    }
+
     private Cli.Run sync(int expectedCode, Object... arguments) {
         Cli.Run run = Cli.run(Stream.concat(Stream.of("sync", "--server", proxy.url()), Stream.of(arguments))
                 .toArray());
@@ -501,6 +534,10 @@ class SyncCommandIT {
     private Path write(String path, String text) throws IOException {
         Files.createDirectories(local.resolve(path).getParent());
         return Files.writeString(local.resolve(path), text);
+    }
+
+    private void shell(String command) throws IOException, InterruptedException {
+        assertThat(new ProcessBuilder("sh", "-c", command).directory(local.toFile()).start().waitFor()).isZero();
     }
 
     private void put(String path, String text) {

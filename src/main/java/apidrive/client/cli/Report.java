@@ -56,6 +56,12 @@ public final class Report {
         files.add(document);
     }
 
+    /** Reports a file that is left out on purpose, as a note and in the JSON object. This is not a failure. */
+    public synchronized void addSkipped(String file, String reason) {
+        files.add(new Document().with("File", file).with("Skipped", reason));
+        transfer.note("skipped " + Table.printable(file) + ": " + reason);
+    }
+
     public synchronized boolean hasFailures() {
         return exitCode != ExitCode.DONE;
     }

@@ -9,18 +9,22 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 
+import apidrive.client.cli.Report;
+
 /** Finds the files to copy to the drive, from this computer or from elsewhere on the drive. */
 final class CopyToDrive {
     private final DriveFiles files;
     private final Upload upload;
     private final DriveCopy driveCopy;
     private final CopyTasks tasks;
+    private final Report report;
 
-    CopyToDrive(DriveFiles files, Upload upload, CopyTasks tasks) {
+    CopyToDrive(DriveFiles files, Upload upload, CopyTasks tasks, Report report) {
         this.files = files;
         this.upload = upload;
         this.driveCopy = new DriveCopy(files);
         this.tasks = tasks;
+        this.report = report;
     }
 
     /** Adds a file or folder of the drive. */
@@ -46,7 +50,12 @@ final class CopyToDrive {
         }
         CopyTasks.requireRecursive(isRecursive, source);
         Map<String, DriveFile> existing = files.find(target.asFolder()).isPresent() ? files.listAll(target) : Map.of();
-        NavigableMap<String, LocalFile> all = LocalFile.list(source, tasks::addFailure, FileVisitOption.FOLLOW_LINKS);
+        NavigableMap<String, LocalFile> all =
+                LocalListing.of(source, name -> false, tasks::addFailure, FileVisitOption.FOLLOW_LINKS);
+        for (LocalFile file : all.values()) {
+            file.reasonToSkip().ifPresent(reason -> report.addSkipped(file.path().toString(), reason));
+        }
+        all.values().removeIf(file -> file.reasonToSkip().isPresent());
         all.forEach((name, file) -> {
             if (!file.attributes().isDirectory()) {
                 addFile(file, target.child(name), Optional.ofNullable(existing.get(name)));

@@ -82,7 +82,7 @@ public final class CpCommand extends Subcommand {
     private void addToDrive(DrivePath target, DriveFiles files, Path unfinished)
             throws IOException, InterruptedException {
         boolean isInto = isInto(target.isFolder(), files.find(target.asFolder()).isPresent(), unfinished);
-        CopyToDrive copy = new CopyToDrive(files, new Upload(files, transfer.retryTimeout()), tasks);
+        CopyToDrive copy = new CopyToDrive(files, new Upload(files, transfer.retryTimeout()), tasks, report);
         for (String source : sources) {
             report.attempt(source, () -> {
                 if (DrivePath.isOnDrive(source)) {

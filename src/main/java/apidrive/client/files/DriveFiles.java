@@ -138,7 +138,7 @@ public final class DriveFiles {
         }
     }
 
-    /** Lists a folder with everything in it, by the same relative paths as {@link LocalFile#list}. */
+    /** Lists a folder with everything in it, by the same relative paths as {@link LocalListing}. */
     public NavigableMap<String, DriveFile> listAll(DrivePath folder) throws InterruptedException {
         NavigableMap<String, DriveFile> all = new TreeMap<>(Map.of("", folder("")));
         list(folder, true, file -> all.put(file.name() + (file.isFolder() ? "/" : ""), file));

@@ -21,7 +21,7 @@ import apidrive.common.wire.Document;
  */
 final class FolderSync<S, T> {
     /** What the user asks for. The folders are as the user wrote them, and serve only for messages. */
-    record Request(String source, String target, boolean isDelete, boolean isDryRun) {
+    record Request(String source, String target, Exclusions excluded, boolean isDelete, boolean isDryRun) {
     }
 
     private enum Action { NONE, ADD, REPLACE, CONFLICT }
@@ -43,9 +43,12 @@ final class FolderSync<S, T> {
     }
 
     void run() throws IOException, InterruptedException {
-        NavigableMap<String, S> source = direction.listSource();
-        NavigableMap<String, T> target = direction.listTarget();
-        state.retain(source.keySet(), target.keySet());
+        NavigableMap<String, S> source = direction.listSource(request.excluded());
+        NavigableMap<String, T> target = direction.listTarget(request.excluded());
+        if (!report.hasFailures()) {  // an incomplete listing does not show that a file is gone
+            state.retain(path -> source.containsKey(path) || target.containsKey(path)
+                    || request.excluded().contains(path));
+        }
         try {
             copyAll(source, target);
             target.keySet().removeIf(path -> source.containsKey(path) || ConflictCopy.matches(path));
@@ -131,14 +134,14 @@ final class FolderSync<S, T> {
 
     private void deleteAll(NavigableMap<String, T> extra) throws IOException, InterruptedException {
         requireNoFailure();
-        NavigableMap<String, S> source = direction.listSource();  // the first listing may be hours old
+        NavigableMap<String, S> source = direction.listSource(request.excluded());  // the first may be hours old
         requireNoFailure();
         if (LocalFile.isEmptyFolder(source, "")) {  // such as a disk that is not mounted
             throw new CommandFailure(ExitCode.FAILED, "nothing was deleted, because the source is empty; "
                     + "to empty the target, use rm");
         }
         for (String path : extra.descendingKeySet()) {  // a folder comes after its contents
-            if (!source.containsKey(path)) {
+            if (!source.containsKey(path) && !request.excluded().contains(path)) {
                 report.attempt(inTarget(path), () -> delete(path, extra.get(path)));
             }
         }

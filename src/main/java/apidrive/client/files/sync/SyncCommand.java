@@ -1,6 +1,9 @@
 package apidrive.client.files.sync;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 import apidrive.client.chunks.TransferOptions;
 import apidrive.client.cli.Report;
@@ -37,6 +40,11 @@ public final class SyncCommand extends Subcommand {
             + "has. Files on the drive go to the trash; local files cannot be restored.")
     private boolean isDelete;
 
+    @Option(names = "--exclude", paramLabel = "PATTERN", description = "Neither copy nor delete what matches, such as "
+            + "'*.tmp' or /build/. Can be repeated. Further patterns are read from " + Exclusions.IGNORE_FILE
+            + " in the local folder.")
+    private List<String> patterns = new ArrayList<>();
+
     @Option(names = {"-n", "--dry-run"}, description = "Print what would change, and change nothing.")
     private boolean isDryRun;
 
@@ -57,13 +65,18 @@ public final class SyncCommand extends Subcommand {
                     + "drive: write it as drive:/PATH");
         }
         Report report = new Report(transfer);
-        FolderSync.Request request = new FolderSync.Request(source, target, isDelete, isDryRun);
         try (Http http = transfer.http(drive)) {
             SyncDirection<?, ?> direction = DrivePath.isOnDrive(target) ? toDrive(http, report)
                     : fromDrive(http, report);
-            report.attempt(source, () -> new FolderSync<>(direction, request, transfer, report).run());
+            report.attempt(source, () -> sync(direction, report));
         }
         return report.finish();
+    }
+
+    private void sync(SyncDirection<?, ?> direction, Report report) throws IOException, InterruptedException {
+        Exclusions excluded = Exclusions.load(Path.of(DrivePath.isOnDrive(target) ? source : target), patterns);
+        FolderSync.Request request = new FolderSync.Request(source, target, excluded, isDelete, isDryRun);
+        new FolderSync<>(direction, request, transfer, report).run();
     }
 
     private SyncToDrive toDrive(Http http, Report report) throws InterruptedException {

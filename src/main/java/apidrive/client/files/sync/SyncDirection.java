@@ -8,17 +8,20 @@ import apidrive.client.cli.Progress;
 
 /**
  * The steps of a sync that depend on which side is the drive. Paths are relative, as in
- * {@link apidrive.client.files.LocalFile#list}.
+ * {@link apidrive.client.files.LocalListing}. Listings leave out the excluded paths.
  *
  * @param <S> a listed file or folder of the source
  * @param <T> a listed file or folder of the target
  */
 interface SyncDirection<S, T> {
-    /** Lists the source; throws if it is not a folder. Reports a failure for each part that it cannot list. */
-    NavigableMap<String, S> listSource() throws IOException, InterruptedException;
+    /**
+     * Lists the source; throws if it is not a folder. Reports a failure for each part that it cannot list. Adds the
+     * entries that it skips to {@code excluded}, so that they do not count as deleted.
+     */
+    NavigableMap<String, S> listSource(Exclusions excluded) throws IOException, InterruptedException;
 
     /** Lists the target; empty if it does not exist. Reports a failure for each part that it cannot list. */
-    NavigableMap<String, T> listTarget() throws IOException, InterruptedException;
+    NavigableMap<String, T> listTarget(Exclusions excluded) throws IOException, InterruptedException;
 
     long size(S file);
 

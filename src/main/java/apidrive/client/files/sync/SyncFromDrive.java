@@ -28,6 +28,7 @@ import apidrive.client.files.DriveFiles;
 import apidrive.client.files.DrivePath;
 import apidrive.client.files.FileChanged;
 import apidrive.client.files.LocalFile;
+import apidrive.client.files.LocalListing;
 
 /** Syncs a folder of the drive to this computer. Follows no symbolic link below the target. */
 final class SyncFromDrive implements SyncDirection<DriveFile, LocalFile> {
@@ -47,22 +48,23 @@ final class SyncFromDrive implements SyncDirection<DriveFile, LocalFile> {
     }
 
     @Override
-    public NavigableMap<String, DriveFile> listSource() throws InterruptedException {
+    public NavigableMap<String, DriveFile> listSource(Exclusions excluded) throws InterruptedException {
         files.require(source.asFolder());
         NavigableMap<String, DriveFile> all = files.listAll(source);
         sourceSpellings = all.keySet().stream().collect(Collectors.groupingBy(SyncFromDrive::normalize));
+        all.keySet().removeIf(excluded::contains);
         return all;
     }
 
     @Override
-    public NavigableMap<String, LocalFile> listTarget() throws IOException {
+    public NavigableMap<String, LocalFile> listTarget(Exclusions excluded) throws IOException {
         if (Files.notExists(target, LinkOption.NOFOLLOW_LINKS)) {
             return new TreeMap<>();
         }
         if (!Files.isDirectory(target)) {
             throw new CommandFailure(ExitCode.FAILED, target + " is not a folder");
         }
-        return LocalFile.list(target.toRealPath(),
+        return LocalListing.of(target.toRealPath(), excluded::contains,
                 (path, reason) -> report.addFailure(path, ExitCode.INCOMPLETE, reason));
     }
 

@@ -8,7 +8,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Properties;
-import java.util.Set;
+import java.util.function.Predicate;
 
 import apidrive.client.cli.UserFolders;
 import apidrive.client.files.DriveFiles;
@@ -53,9 +53,9 @@ final class SyncState {
         digests.remove(path);
     }
 
-    /** Removes the paths that neither folder has. */
-    void retain(Set<String> source, Set<String> target) {
-        digests.keySet().removeIf(path -> !source.contains(path) && !target.contains(path));
+    /** Removes all paths that are not needed. */
+    void retain(Predicate<String> isNeeded) {
+        digests.keySet().removeIf(path -> !isNeeded.test((String) path));
     }
 
     void save() throws IOException {

@@ -1,7 +1,6 @@
 package apidrive.client.files.sync;
 
 import java.io.IOException;
-import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -19,6 +18,7 @@ import apidrive.client.files.DriveFiles;
 import apidrive.client.files.DrivePath;
 import apidrive.client.files.FileChanged;
 import apidrive.client.files.LocalFile;
+import apidrive.client.files.LocalListing;
 import apidrive.client.files.Upload;
 
 /** Syncs a local folder to the drive. Conditional requests protect files that changed since the listing. */
@@ -27,17 +27,28 @@ record SyncToDrive(Path source, DrivePath target, DriveFiles files, Upload uploa
     private static final Map<String, String> IF_ABSENT = Map.of("If-None-Match", "*");
 
     @Override
-    public NavigableMap<String, LocalFile> listSource() throws IOException {
+    public NavigableMap<String, LocalFile> listSource(Exclusions excluded) throws IOException {
         if (!Files.isDirectory(source)) {
             throw new CommandFailure(ExitCode.FAILED, "there is no folder " + source);
         }
-        return LocalFile.list(source, (path, reason) -> report.addFailure(path, ExitCode.INCOMPLETE, reason),
-                FileVisitOption.FOLLOW_LINKS);
+        NavigableMap<String, LocalFile> all = LocalListing.of(source.toRealPath(), excluded::contains,
+                (path, reason) -> report.addFailure(path, ExitCode.INCOMPLETE, reason));
+        all.forEach((path, file) -> file.reasonToSkip().ifPresent(reason -> {
+            report.addSkipped(source.resolve(path).toString(), reason);
+            excluded.add(path);
+        }));
+        all.values().removeIf(file -> file.reasonToSkip().isPresent());
+        return all;
     }
 
     @Override
-    public NavigableMap<String, DriveFile> listTarget() throws InterruptedException {
-        return files.find(target.asFolder()).isPresent() ? files.listAll(target) : new TreeMap<>();
+    public NavigableMap<String, DriveFile> listTarget(Exclusions excluded) throws InterruptedException {
+        if (files.find(target.asFolder()).isEmpty()) {
+            return new TreeMap<>();
+        }
+        NavigableMap<String, DriveFile> all = files.listAll(target);
+        all.keySet().removeIf(excluded::contains);
+        return all;
     }
 
     @Override
@@ -52,7 +63,7 @@ record SyncToDrive(Path source, DrivePath target, DriveFiles files, Upload uploa
 
     @Override
     public String sourceDigest(LocalFile file) throws IOException {
-        return FileDigest.of(file.regularFile());
+        return FileDigest.of(file.path());
     }
 
     @Override
@@ -69,7 +80,7 @@ record SyncToDrive(Path source, DrivePath target, DriveFiles files, Upload uploa
         } catch (FileChanged e) {
             Optional<DriveFile> current = files.find(to).filter(found -> !found.isFolder());
             // Equal bytes are not a conflict: this upload may have succeeded although its answer was lost.
-            if (current.isPresent() && !current.get().hasBytesOf(file.regularFile())) {
+            if (current.isPresent() && !current.get().hasBytesOf(file.path())) {
                 DrivePath copy = target.child(ConflictCopy.pathFor(path));
                 files.copyIfUnchanged(to, current.get(), copy);
                 ConflictCopy.report(report, to, copy);
@@ -97,6 +108,6 @@ record SyncToDrive(Path source, DrivePath target, DriveFiles files, Upload uploa
     private boolean replace(LocalFile file, DrivePath to, Optional<DriveFile> existing, Progress progress)
             throws IOException, InterruptedException {
         Map<String, String> condition = existing.map(DriveFile::ifUnchanged).orElse(IF_ABSENT);
-        return upload.run(file.regularFile(), to, existing, condition, progress);
+        return upload.run(file.path(), to, existing, condition, progress);
     }
 }
