@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 
 import apidrive.api.s3.TestS3;
 import apidrive.app.TestNetwork;
+import apidrive.client.files.Download;
 import apidrive.client.http.ServerResponse;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.EncryptedForm;
@@ -160,7 +161,7 @@ class EncryptionIT {
         assertThat(startedUploads()).isEqualTo(2);
         assertThat(String.join("", proxy.traffic).contains("filename " + base64("film"))).isFalse();
 
-        Path part = local.resolve("back.part-" + Digest.of(bytes).toString().substring(0, 8));
+        Path part = Download.partialFile(local.resolve("back"), Digest.of(bytes).toString());
         Files.write(part, Arrays.copyOf(bytes, LARGE - 100_000));
         proxy.traffic.clear();
         ada.ok("cp", space + "film", local.resolve("back"));

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import apidrive.app.TestNode;
 import apidrive.client.chunks.FileDigest;
 import apidrive.client.cli.UserFolders;
+import apidrive.client.files.Download;
 import apidrive.client.files.SecretFile;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
@@ -148,7 +149,7 @@ class FileCommandsTest {
     void a_download_resumes_from_the_partial_file_and_after_disconnects() throws Exception {
         byte[] data = Cli.bytes(300_000, 6);
         String sha256 = Digest.of(data).toString();
-        Files.write(folder.resolve("film.part-" + sha256.substring(0, 8)), Arrays.copyOf(data, 100_000));
+        Files.write(Download.partialFile(folder.resolve("film"), sha256), Arrays.copyOf(data, 100_000));
         try (FakeServer server = FakeServer.start().with((route, exchange) -> {
             exchange.getResponseHeaders().set("ETag", '"' + sha256 + '"');
             if (route.startsWith("HEAD")) {
@@ -306,6 +307,7 @@ class FileCommandsTest {
         Files.createSymbolicLink(folder.resolve("broken"), Path.of("none"));
         Files.createSymbolicLink(folder.resolve("device"), Path.of("/dev/null"));
         Files.createSymbolicLink(folder.resolve("loop"), folder);
+        write(Download.partialFile(folder.resolve("b"), FileDigest.ofText("whole")), "wh");
 
         assertThat(run("cp", "-r", folder, "drive:/skipping").code()).isZero();
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 import apidrive.app.TestNode;
+import apidrive.client.files.Download;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Digest;
 import apidrive.testing.TestClient;
@@ -124,7 +125,7 @@ class ObjectCommandsTest {
     void get_resumes_the_download_of_a_link() throws Exception {
         byte[] data = Cli.bytes(100_000, 32);
         String link = "/view/#" + storeObject(TestClient.of(node), data);
-        Path part = folder.resolve("a.part-" + Digest.of(data).toString().substring(0, 8));
+        Path part = Download.partialFile(folder.resolve("a"), Digest.of(data).toString());
 
         Files.write(part, new byte[1_000]);
         assertThat(Cli.run("get", node.uri(link), "--out", folder.resolve("a")).err()).contains("damaged");

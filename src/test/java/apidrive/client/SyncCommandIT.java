@@ -20,8 +20,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
+import apidrive.client.chunks.FileDigest;
 import apidrive.client.cli.Report;
 import apidrive.client.cli.UserFolders;
+import apidrive.client.files.Download;
 import apidrive.client.files.SecretFile;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
@@ -368,7 +370,7 @@ class SyncCommandIT {
     @Test
     void a_download_resumes_from_its_partial_file() throws Exception {
         put("a", "12345");
-        write("a.part-" + Digest.of("12345".getBytes(UTF_8)).toString().substring(0, 8), "123");
+        Files.writeString(Download.partialFile(local.resolve("a"), FileDigest.ofText("12345")), "123");
         List<String> ranges = new CopyOnWriteArrayList<>();
         proxy.with((route, exchange) -> {
             Optional.ofNullable(exchange.getRequestHeaders().getFirst("Range")).ifPresent(ranges::add);
@@ -457,6 +459,22 @@ class SyncCommandIT {
         assertThat(inLocal()).containsExactly(".apidriveignore", "build", "cache", "d");
         sync(0, local, drive, "--delete");
         assertThat(onDrive()).contains("d/a.tmp").doesNotContain("old.tmp");
+    }
+
+    @Test
+    void a_leftover_partial_file_is_not_uploaded_but_deleted() throws Exception {
+        put("a", "first");
+        before("GET", "a", () -> put("a", "second"));
+        sync(3, drive, local);
+        write("mine.part-20300131", "m");
+
+        sync(0, local, drive);
+        assertThat(onDrive()).containsExactly("a", "mine.part-20300131");
+        sync(0, drive, local, "--delete", "--dry-run");
+        assertThat(inLocal()).hasSize(2);
+        sync(0, drive, local, "--delete");
+
+        assertThat(inLocal()).containsExactly("a", "mine.part-20300131");
     }
 
     private Cli.Run sync(int expectedCode, Object... arguments) {

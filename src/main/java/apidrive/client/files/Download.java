@@ -10,6 +10,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 import apidrive.client.chunks.FileDigest;
 import apidrive.client.cli.CommandFailure;
@@ -22,7 +23,8 @@ import apidrive.client.http.StreamedBody;
  * arrived and match their SHA-256. An interrupted download resumes from the partial file.
  */
 public final class Download {
-    private static final int TAG_DIGITS = 8;  // SHA-256 digits in a partial file's name; ties it to one version
+    private static final int TAG_DIGITS = 16;  // SHA-256 digits in a partial file's name; 64 bits do not collide
+    private static final Pattern PARTIAL_NAME = Pattern.compile("apidrive-[0-9a-f]{" + TAG_DIGITS + "}\\.part");
 
     /** Writes the bytes of a file from {@code position} on. */
     interface Source {
@@ -33,6 +35,16 @@ public final class Download {
 
     public Download(RemoteFileReader reader) {
         this.reader = reader;
+    }
+
+    /** Returns the file that collects the bytes with this hexadecimal digest, until they replace the target. */
+    public static Path partialFile(Path target, String sha256) {
+        String tag = FileDigest.ofText(sha256 + target.getFileName()).substring(0, TAG_DIGITS);
+        return target.resolveSibling("apidrive-" + tag + ".part");
+    }
+
+    static boolean hasPartialName(Path file) {
+        return PARTIAL_NAME.matcher(file.getFileName().toString()).matches();
     }
 
     /** Returns false if the local file has these bytes already. */
@@ -59,7 +71,7 @@ public final class Download {
             progress.advance(file.size());
             return Optional.empty();
         }
-        Path part = target.resolveSibling(target.getFileName() + ".part-" + file.sha256().substring(0, TAG_DIGITS));
+        Path part = partialFile(target, file.sha256());
         try (FileChannel channel = FileChannel.open(part, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
                 LinkOption.NOFOLLOW_LINKS)) {
             long present = channel.size() > file.size() ? 0 : channel.size();

@@ -28,7 +28,12 @@ public record LocalFile(Path path, BasicFileAttributes attributes) {
         if (!attributes.isRegularFile() && !attributes.isDirectory()) {
             return Optional.of("it is a pipe, socket or device");
         }
-        return Optional.empty();
+        return isPartial() ? Optional.of("it is an unfinished download") : Optional.empty();
+    }
+
+    /** Whether this is a {@link Download#partialFile}. */
+    public boolean isPartial() {
+        return attributes.isRegularFile() && Download.hasPartialName(path);
     }
 
     /** Returns the path; throws a {@link CommandFailure} for a device, a pipe or a broken symbolic link. */

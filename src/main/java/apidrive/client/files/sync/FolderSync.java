@@ -52,6 +52,7 @@ final class FolderSync<S, T> {
         try {
             copyAll(source, target);
             target.keySet().removeIf(path -> source.containsKey(path) || ConflictCopy.matches(path));
+            removePartialFiles(target);
             if (request.isDelete() && !target.isEmpty()) {
                 deleteAll(target);
             }
@@ -130,6 +131,16 @@ final class FolderSync<S, T> {
             direction.createFolder(path, folder);
             return true;
         });
+    }
+
+    /** Removes partial files from the listing. Also deletes them, unless a failed copy may still resume from one. */
+    private void removePartialFiles(NavigableMap<String, T> extra) throws InterruptedException {
+        for (String path : extra.keySet()) {
+            if (direction.isPartial(extra.get(path)) && !request.isDryRun() && !report.hasFailures()) {
+                report.attempt(inTarget(path), () -> direction.delete(path, extra.get(path)));
+            }
+        }
+        extra.values().removeIf(direction::isPartial);
     }
 
     private void deleteAll(NavigableMap<String, T> extra) throws IOException, InterruptedException {

@@ -43,6 +43,9 @@ interface SyncDirection<S, T> {
     /** Creates a folder of the source in the target, with its parents. Thread-safe. */
     void createFolder(String path, S folder) throws IOException, InterruptedException;
 
+    /** Whether an unfinished copy has left this file in the target. */
+    boolean isPartial(T existing);
+
     /** Whether a file or folder of the target may be deleted, given that the source does not list its path. */
     boolean isDeletable(String path, T existing) throws IOException;
 

@@ -115,6 +115,11 @@ final class SyncFromDrive implements SyncDirection<DriveFile, LocalFile> {
         }
     }
 
+    @Override
+    public boolean isPartial(LocalFile existing) {
+        return existing.isPartial();
+    }
+
     /** Excludes links and devices, and files of the source that the file system lists under another spelling. */
     @Override
     public boolean isDeletable(String path, LocalFile existing) throws IOException {

@@ -95,6 +95,11 @@ record SyncToDrive(Path source, DrivePath target, DriveFiles files, Upload uploa
     }
 
     @Override
+    public boolean isPartial(DriveFile existing) {
+        return false;
+    }
+
+    @Override
     public boolean isDeletable(String path, DriveFile existing) {
         return true;
     }
