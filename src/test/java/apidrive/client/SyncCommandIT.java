@@ -42,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SyncCommandIT {
     private static final Pattern NOT_FORWARDED =
             Pattern.compile("(?i)host|connection|content-length|transfer-encoding|expect|upgrade|http2-settings");
+    private static final String ANY_NUMBER = "--allow-mass-delete";
     private static TestNode node;
 
     private final String name = UUID.randomUUID().toString();
@@ -106,7 +107,7 @@ class SyncCommandIT {
         Path old = writeSynced("old/b", "b").getParent();
         before("GET", "a", () -> Files.createSymbolicLink(old, Files.move(old, outside.resolve("moved"))));
 
-        sync(3, drive, local, "--delete");
+        sync(3, drive, local, "--delete", ANY_NUMBER);
 
         assertThat(outside.resolve("moved/b")).hasContent("b");
     }
@@ -120,6 +121,7 @@ class SyncCommandIT {
         sync(1, local.resolve("none"), drive, "--delete");
         sync(1, drive + "/none", local, "--delete");
         assertThat(sync(1, outside, drive, "--delete").err()).contains("the source is empty");
+        sync(1, outside, drive, "--delete", ANY_NUMBER);
         assertThat(sync(2, "drive:/" + name, local, "--delete").err()).contains("log in");
         sync(2, drive, "", "--dry-run");
         sync(2, outside, local, "--delete");
@@ -134,7 +136,7 @@ class SyncCommandIT {
         putSynced("b", "b");
         shell("touch \"$(printf 'not UTF-8 \\377')\"");
 
-        sync(3, local, drive, "--delete");
+        sync(3, local, drive, "--delete", ANY_NUMBER);
 
         assertThat(onDrive()).containsExactly("a", "b");
     }
@@ -164,8 +166,8 @@ class SyncCommandIT {
         writeSynced("back\\slash", "refused by the web server");
         before("GET", "a", () -> put("a", "changed"));
 
-        sync(1, local, drive, "--delete");
-        sync(3, drive, local, "--delete");
+        sync(1, local, drive, "--delete", ANY_NUMBER);
+        sync(3, drive, local, "--delete", ANY_NUMBER);
 
         assertThat(onDrive()).containsExactly("a");
         assertThat(inLocal()).contains("back\\slash");
@@ -183,7 +185,7 @@ class SyncCommandIT {
             write("returned", "r");
         });
 
-        assertThat(sync(3, local, drive, "--delete").err()).contains("changed was changed meanwhile");
+        assertThat(sync(3, local, drive, "--delete", ANY_NUMBER).err()).contains("changed was changed meanwhile");
 
         assertThat(onDrive()).containsExactly("a", "changed", "old/", "old/new", "returned");
     }
@@ -200,7 +202,7 @@ class SyncCommandIT {
             write("old/new", "n");
         });
 
-        assertThat(sync(3, drive, local, "--delete").err())
+        assertThat(sync(3, drive, local, "--delete", ANY_NUMBER).err())
                 .contains("changed: it is new or changed in the target", "touched was changed meanwhile");
 
         assertThat(local.resolve("changed")).hasContent("2");
@@ -215,7 +217,7 @@ class SyncCommandIT {
             Files.createLink(local.resolve("Plan"), plan);  // one file with both names, as if case were ignored
         }
 
-        sync(0, drive, local, "--delete");
+        sync(0, drive, local, "--delete", ANY_NUMBER);
 
         assertThat(plan).hasContent("p");
     }
@@ -297,7 +299,7 @@ class SyncCommandIT {
         put("empty/", "");
         put("new", "n");
 
-        sync(3, local, drive, "--delete");
+        sync(3, local, drive, "--delete", ANY_NUMBER);
 
         assertThat(onDrive()).containsExactly("a", "edited", "empty/", "new");
     }
@@ -475,6 +477,34 @@ class SyncCommandIT {
         sync(0, drive, local, "--delete");
 
         assertThat(inLocal()).containsExactly("a", "mine.part-20300131");
+    }
+
+    @Test
+    void the_wrong_disk_changes_nothing_on_the_drive_unless_allowed() throws Exception {
+        putSynced("photo", "p");
+        write("stray", "s");
+
+        sync(1, local, drive, "--delete");
+        sync(1, local, drive, "--delete");
+        assertThat(sync(1, local, drive, "--delete", "-n").out()).contains("would delete");
+        assertThat(onDrive()).containsExactly("photo");
+
+        sync(0, local, drive, "--delete", ANY_NUMBER);
+        assertThat(onDrive()).containsExactly("stray");
+    }
+
+    @Test
+    void deletes_half_of_the_local_files_but_not_more() throws Exception {
+        for (String file : List.of("a", "b", "c", "d")) {
+            writeSynced(file, "");
+        }
+        put("a", "");
+        sync(1, drive, local, "--delete");
+        assertThat(inLocal()).hasSize(4);
+
+        put("b", "");
+        sync(0, drive, local, "--delete");
+        assertThat(inLocal()).containsExactly("a", "b");
     }
 
     private Cli.Run sync(int expectedCode, Object... arguments) {

@@ -1,6 +1,7 @@
 package apidrive.client.files.sync;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -21,7 +22,8 @@ import apidrive.common.wire.Document;
  */
 final class FolderSync<S, T> {
     /** What the user asks for. The folders are as the user wrote them, and serve only for messages. */
-    record Request(String source, String target, Exclusions excluded, boolean isDelete, boolean isDryRun) {
+    record Request(String source, String target, Exclusions excluded, boolean isDelete, boolean isMassDeleteAllowed,
+            boolean isDryRun) {
     }
 
     private enum Action { NONE, ADD, REPLACE, CONFLICT }
@@ -49,6 +51,10 @@ final class FolderSync<S, T> {
             state.retain(path -> source.containsKey(path) || target.containsKey(path)
                     || request.excluded().contains(path));
         }
+        Optional<CommandFailure> refusal = checkDeletions(source, target);
+        if (refusal.isPresent() && !request.isDryRun()) {  // a dry run first shows what would be deleted
+            throw refusal.get();
+        }
         try {
             copyAll(source, target);
             target.keySet().removeIf(path -> source.containsKey(path) || ConflictCopy.matches(path));
@@ -61,6 +67,28 @@ final class FolderSync<S, T> {
                 state.save();
             }
         }
+        if (refusal.isPresent()) {
+            throw refusal.get();
+        }
+    }
+
+    /**
+     * Returns a failure if more than half of the target's synced files would be deleted. This must precede the copies:
+     * otherwise the files of a wrong disk would count as synced, and the next run would pass the check.
+     */
+    private Optional<CommandFailure> checkDeletions(NavigableMap<String, S> source, NavigableMap<String, T> target) {
+        if (!request.isDelete() || request.isMassDeleteAllowed()) {
+            return Optional.empty();
+        }
+        List<String> synced = target.keySet().stream()
+                .filter(path -> isFile(path) && state.contains(path) && !ConflictCopy.matches(path)).toList();
+        long missing = synced.stream().filter(path -> !source.containsKey(path)).count();
+        if (missing <= synced.size() / 2) {
+            return Optional.empty();
+        }
+        return Optional.of(LocalFile.isEmptyFolder(source, "") ? emptySource() : new CommandFailure(ExitCode.FAILED,
+                "nothing was changed, because " + missing + " of " + synced.size() + " synced files would be deleted; "
+                + "check the source, and add --allow-mass-delete to go on"));
     }
 
     private void copyAll(NavigableMap<String, S> source, NavigableMap<String, T> target) throws InterruptedException {
@@ -68,7 +96,7 @@ final class FolderSync<S, T> {
         for (String path : source.keySet()) {
             windows.check(path).ifPresent(reason ->
                     transfer.note(Table.printable("warning: Windows cannot store " + path + ": " + reason)));
-            if (!path.isEmpty() && !path.endsWith("/")) {
+            if (isFile(path)) {
                 report.attempt(inSource(path), () ->
                         addFile(path, source.get(path), Optional.ofNullable(target.get(path))));
             } else {
@@ -148,8 +176,7 @@ final class FolderSync<S, T> {
         NavigableMap<String, S> source = direction.listSource(request.excluded());  // the first may be hours old
         requireNoFailure();
         if (LocalFile.isEmptyFolder(source, "")) {  // such as a disk that is not mounted
-            throw new CommandFailure(ExitCode.FAILED, "nothing was deleted, because the source is empty; "
-                    + "to empty the target, use rm");
+            throw emptySource();
         }
         for (String path : extra.descendingKeySet()) {  // a folder comes after its contents
             if (!source.containsKey(path) && !request.excluded().contains(path)) {
@@ -183,6 +210,15 @@ final class FolderSync<S, T> {
             report.addResult(new Document().with("Target", inTarget(path)).with("Deleted", true),
                     "deleted " + Table.printable(inTarget(path)), ExitCode.DONE);
         }
+    }
+
+    private static boolean isFile(String path) {
+        return !path.isEmpty() && !path.endsWith("/");
+    }
+
+    private static CommandFailure emptySource() {
+        return new CommandFailure(ExitCode.FAILED, "nothing was deleted, because the source is empty; "
+                + "to empty the target, use rm");
     }
 
     private static CommandFailure changedInTarget() {

@@ -40,6 +40,10 @@ public final class SyncCommand extends Subcommand {
             + "has. Files on the drive go to the trash; local files cannot be restored.")
     private boolean isDelete;
 
+    @Option(names = "--allow-mass-delete", description = "Go on even if --delete would delete more than half of the "
+            + "synced files.")
+    private boolean isMassDeleteAllowed;
+
     @Option(names = "--exclude", paramLabel = "PATTERN", description = "Neither copy nor delete what matches, such as "
             + "'*.tmp' or /build/. Can be repeated. Further patterns are read from " + Exclusions.IGNORE_FILE
             + " in the local folder.")
@@ -75,7 +79,8 @@ public final class SyncCommand extends Subcommand {
 
     private void sync(SyncDirection<?, ?> direction, Report report) throws IOException, InterruptedException {
         Exclusions excluded = Exclusions.load(Path.of(DrivePath.isOnDrive(target) ? source : target), patterns);
-        FolderSync.Request request = new FolderSync.Request(source, target, excluded, isDelete, isDryRun);
+        FolderSync.Request request =
+                new FolderSync.Request(source, target, excluded, isDelete, isMassDeleteAllowed, isDryRun);
         new FolderSync<>(direction, request, transfer, report).run();
     }
 

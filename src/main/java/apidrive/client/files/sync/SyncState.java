@@ -45,6 +45,10 @@ final class SyncState {
         return digest.equals(digests.getProperty(path));
     }
 
+    boolean contains(String path) {
+        return digests.containsKey(path);
+    }
+
     void put(String path, String digest) {
         digests.setProperty(path, digest);
     }
