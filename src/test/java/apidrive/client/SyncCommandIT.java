@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -507,6 +508,52 @@ class SyncCommandIT {
         assertThat(inLocal()).containsExactly("a", "b");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_stopped_or_killed_sync_leaves_no_false_conflicts(boolean isKilled) throws Exception {
+        for (String file : List.of("a", "b", "unanswered")) {
+            write(file, "monday");
+        }
+        CountDownLatch stored = new CountDownLatch(1);
+        proxy.with((route, exchange) -> {
+            if (!route.endsWith("/unanswered") || stored.getCount() == 0) {
+                return forward(exchange);
+            }
+            put("unanswered", "monday");
+            stored.countDown();
+            new CountDownLatch(1).await();  // until the proxy closes
+            return true;
+        });
+        Process first = startWithoutLocale(local, drive);
+        first.onExit().thenRun(stored::countDown);
+        try {
+            stored.await();
+            assertThat(sync(3, drive, local).err()).contains("still running");
+            first.children().filter(restarted -> isKilled).forEach(ProcessHandle::destroyForcibly);
+        } finally {
+            first.destroy();
+            first.waitFor();
+        }
+        write("a", "tuesday");
+        write("unanswered", "tuesday");
+        Files.delete(local.resolve("b"));
+
+        sync(0, local, drive, "--delete");
+
+        assertThat(onDrive()).map(this::read).containsExactly("tuesday", "tuesday");
+    }
+
+    @Test
+    void the_state_survives_a_line_that_a_crash_has_cut() throws Exception {
+        putSynced("a", "old");
+        write("a", "new");
+        Files.writeString(stateFile(local), "a=12", StandardOpenOption.APPEND);
+
+        sync(0, local, drive);
+
+        assertThat(onDrive()).map(this::read).containsExactly("new");
+    }
+
     private Cli.Run sync(int expectedCode, Object... arguments) {
         Cli.Run run = Cli.run(Stream.concat(Stream.of("sync", "--server", proxy.url()), Stream.of(arguments))
                 .toArray());
@@ -572,11 +619,15 @@ class SyncCommandIT {
         for (Path parent = Path.of(path).getParent(); parent != null; parent = parent.getParent()) {
             state.setProperty(parent + "/", "folder");
         }
-        Path file = UserFolders.syncFile(folder.toRealPath().toString(), proxy.url(), "public", name + "/");
+        Path file = stateFile(folder);
         Files.createDirectories(file.getParent());
         try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             state.store(out, null);
         }
+    }
+
+    private Path stateFile(Path folder) throws IOException {
+        return UserFolders.syncFile(folder.toRealPath().toString(), proxy.url(), "public", name + "/");
     }
 
     private Path write(String path, String text) throws IOException {

@@ -35,10 +35,10 @@ final class FolderSync<S, T> {
     private final Report report;
     private final CopyTasks tasks = new CopyTasks();
 
-    FolderSync(SyncDirection<S, T> direction, Request request, TransferOptions transfer, Report report)
-            throws IOException {
+    FolderSync(SyncDirection<S, T> direction, SyncState state, Request request, TransferOptions transfer,
+            Report report) {
         this.direction = direction;
-        this.state = direction.loadState();
+        this.state = state;
         this.request = request;
         this.transfer = transfer;
         this.report = report;
@@ -55,17 +55,11 @@ final class FolderSync<S, T> {
         if (refusal.isPresent() && !request.isDryRun()) {  // a dry run first shows what would be deleted
             throw refusal.get();
         }
-        try {
-            copyAll(source, target);
-            target.keySet().removeIf(path -> source.containsKey(path) || ConflictCopy.matches(path));
-            removePartialFiles(target);
-            if (request.isDelete() && !target.isEmpty()) {
-                deleteAll(target);
-            }
-        } finally {
-            if (!request.isDryRun()) {
-                state.save();
-            }
+        copyAll(source, target);
+        target.keySet().removeIf(path -> source.containsKey(path) || ConflictCopy.matches(path));
+        removePartialFiles(target);
+        if (request.isDelete() && !target.isEmpty()) {
+            deleteAll(target);
         }
         if (refusal.isPresent()) {
             throw refusal.get();
@@ -91,7 +85,8 @@ final class FolderSync<S, T> {
                 + "check the source, and add --allow-mass-delete to go on"));
     }
 
-    private void copyAll(NavigableMap<String, S> source, NavigableMap<String, T> target) throws InterruptedException {
+    private void copyAll(NavigableMap<String, S> source, NavigableMap<String, T> target)
+            throws IOException, InterruptedException {
         WindowsNames windows = new WindowsNames();
         for (String path : source.keySet()) {
             windows.check(path).ifPresent(reason ->
@@ -129,6 +124,7 @@ final class FolderSync<S, T> {
         if (action == Action.NONE) {
             progress.advance(direction.size(file));
         } else {
+            state.beginCopy(path, digest);
             isCopied = direction.copy(path, file, action == Action.REPLACE ? existing : Optional.empty(), progress);
         }
         state.put(path, digest);
@@ -144,6 +140,8 @@ final class FolderSync<S, T> {
         if (targetDigest.get().equals(sourceDigest)) {
             return Action.NONE;
         }
+        state.recoverSource(path, sourceDigest);
+        state.recoverTarget(path, targetDigest.get());
         if (state.wasSynced(path, sourceDigest)) {
             throw changedInTarget();
         }
@@ -200,6 +198,7 @@ final class FolderSync<S, T> {
         if (digest.isEmpty()) {
             return;
         }
+        state.recoverTarget(path, digest.get());
         if (!state.wasSynced(path, digest.get())) {
             throw changedInTarget();
         }

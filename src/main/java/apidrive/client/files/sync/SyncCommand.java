@@ -81,7 +81,11 @@ public final class SyncCommand extends Subcommand {
         Exclusions excluded = Exclusions.load(Path.of(DrivePath.isOnDrive(target) ? source : target), patterns);
         FolderSync.Request request =
                 new FolderSync.Request(source, target, excluded, isDelete, isMassDeleteAllowed, isDryRun);
-        new FolderSync<>(direction, request, transfer, report).run();
+        SyncState.Side targetSide = DrivePath.isOnDrive(target) ? SyncState.Side.DRIVE : SyncState.Side.LOCAL;
+        Path statePath = direction.statePath();
+        try (StateFile file = isDryRun ? StateFile.readOnly(statePath) : StateFile.open(statePath)) {
+            new FolderSync<>(direction, new SyncState(file, targetSide), request, transfer, report).run();
+        }
     }
 
     private SyncToDrive toDrive(Http http, Report report) throws InterruptedException {

@@ -1,6 +1,7 @@
 package apidrive.client.files.sync;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.NavigableMap;
 import java.util.Optional;
 
@@ -25,7 +26,8 @@ interface SyncDirection<S, T> {
 
     long size(S file);
 
-    SyncState loadState() throws IOException;
+    /** Returns the {@link SyncState#path} of the two folders. */
+    Path statePath() throws IOException;
 
     /** Returns the SHA-256 of a file of the source. */
     String sourceDigest(S file) throws IOException, InterruptedException;

@@ -74,8 +74,8 @@ final class SyncFromDrive implements SyncDirection<DriveFile, LocalFile> {
     }
 
     @Override
-    public SyncState loadState() throws IOException {
-        return SyncState.load(target, source, files);
+    public Path statePath() throws IOException {
+        return SyncState.path(target, source, files);
     }
 
     @Override

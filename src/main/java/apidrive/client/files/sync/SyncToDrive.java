@@ -57,8 +57,8 @@ record SyncToDrive(Path source, DrivePath target, DriveFiles files, Upload uploa
     }
 
     @Override
-    public SyncState loadState() throws IOException {
-        return SyncState.load(source, target, files);
+    public Path statePath() throws IOException {
+        return SyncState.path(source, target, files);
     }
 
     @Override
