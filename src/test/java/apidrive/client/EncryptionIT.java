@@ -166,6 +166,7 @@ class EncryptionIT {
         proxy.traffic.clear();
         ada.ok("cp", space + "film", local.resolve("back"));
         assertThat(Files.mismatch(file, local.resolve("back"))).isEqualTo(-1);
+        assertThat(Files.getLastModifiedTime(local.resolve("back"))).isEqualTo(time);
         assertThat(proxy.traffic.stream().mapToInt(String::length).sum()).isLessThan(200_000);
     }
 

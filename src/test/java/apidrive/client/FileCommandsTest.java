@@ -8,9 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +25,8 @@ import apidrive.app.TestNode;
 import apidrive.client.chunks.FileDigest;
 import apidrive.client.cli.UserFolders;
 import apidrive.client.files.Download;
+import apidrive.client.files.FileMetadata;
+import apidrive.client.files.LocalMetadata;
 import apidrive.client.files.SecretFile;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
@@ -32,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code cp}, {@code ls}, {@code mv}, {@code rm}, {@code mkdir} and {@code cat} against a real node. */
 class FileCommandsTest {
+    private static final String MONDAY = "2001-01-01T12:00:00.123456789Z";
     private static TestNode node;
 
     @TempDir
@@ -55,7 +62,7 @@ class FileCommandsTest {
             write(photos.resolve(name), name.equals("empty") ? "" : name);
         }
         Files.createDirectories(photos.resolve("none/here"));
-        Files.write(photos.resolve("film"), Cli.bytes(20 << 20, 1));
+        touch(Files.write(photos.resolve("film"), Cli.bytes(20 << 20, 1)), MONDAY, "rwxr-xr-x");
 
         Cli.Run up = run("cp", "-r", photos, "drive:/round/");
         assertThat(up.code()).as(up.err()).isZero();
@@ -314,6 +321,63 @@ class FileCommandsTest {
         assertThat(listed("drive:/skipping")).containsExactly("a", "link");
     }
 
+    @Test
+    void a_new_date_and_bit_reach_copies_with_equal_bytes() throws Exception {
+        Path file = write(folder.resolve("a"), "a");
+        Path back = touch(write(folder.resolve("back"), "a"), MONDAY, "rw-r-----");
+        run("cp", file, "drive:/dated/a");
+        run("cp", "drive:/dated/a", "drive:/dated/b");
+        touch(file, "1960-01-01T00:00:00Z", "rwx------");
+
+        assertThat(List.of(run("cp", file, "drive:/dated/a"), run("cp", "drive:/dated/a", "drive:/dated/b"),
+                run("cp", "drive:/dated/b", back))).allMatch(run -> run.err().contains("0 copied"));
+
+        assertThat(describe(back)).isEqualTo(describe(file));
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(back))).isEqualTo("rwxr-x---");
+    }
+
+    @Test
+    void a_copy_and_its_link_keep_the_date_and_bit() throws Exception {
+        Path file = touch(write(folder.resolve("a"), "a"), MONDAY, "rwx------");
+        run("cp", file, "drive:/linked/a");
+        run("cp", "drive:/linked/a", "drive:/linked/b");
+
+        Cli.run("get", node.uri("/api/drive/files/public/linked/b"), "--out", folder);
+
+        assertThat(describe(folder.resolve("b"))).isEqualTo(describe(file));
+    }
+
+    @Test
+    void a_rounded_time_does_not_replace_the_exact_one() throws Exception {
+        Path file = write(folder.resolve("a"), "a");
+        for (String time : List.of(MONDAY, "2001-01-01T12:00:00.1234567Z", "2001-01-01T12:00:00Z")) {
+            run("cp", touch(file, time, "rw-------"), "drive:/rounded");
+            assertThat(run("ls", "--json", "drive:/rounded").out()).contains(MONDAY);
+        }
+    }
+
+    @Test
+    void a_file_system_like_fat_changes_neither_date_nor_bit() throws Exception {
+        FileMetadata exact = LocalMetadata.read(touch(write(folder.resolve("a"), "a"), MONDAY, "rwx------"));
+        try (FileSystem withoutPermissions = FileSystems.newFileSystem(folder.resolve("a.zip"),
+                Map.of("create", "true"))) {
+            Path copy = Files.createFile(withoutPermissions.getPath("a"));
+            Files.setLastModifiedTime(copy, FileTime.from(Instant.parse("2001-01-01T12:00:02Z")));
+
+            assertThat(LocalMetadata.read(copy).changesFor(exact)).isEqualTo(FileMetadata.NONE);
+        }
+    }
+
+    @Test
+    void equal_bytes_need_no_right_to_change_the_date() throws Exception {
+        TestClient.of(node).put("/api/drive/files/public/foreign", new byte[] {'a'});
+
+        Cli.Run run = run("cp", touch(write(folder.resolve("a"), "a"), MONDAY, "rw-------"), "drive:/foreign");
+
+        assertThat(run.code()).as(run.err()).isZero();
+        assertThat(run.err()).contains("keeps its date");
+    }
+
     private static Cli.Run run(Object... arguments) {
         return Cli.run(Stream.concat(Arrays.stream(arguments), Stream.of("--server", node.uri(""))).toArray());
     }
@@ -341,14 +405,23 @@ class FileCommandsTest {
         return Files.writeString(file, text);
     }
 
-    /** The paths below a folder, with the digests of the files. */
+    /** The paths below a folder, with the digests, dates and executable bits of the files. */
     private static Map<String, String> tree(Path root) throws IOException {
         Map<String, String> tree = new TreeMap<>();
         try (Stream<Path> paths = Files.walk(root)) {
             for (Path path : paths.filter(path -> !path.equals(root)).toList()) {
-                tree.put(root.relativize(path).toString(), Files.isRegularFile(path) ? FileDigest.of(path) : "");
+                tree.put(root.relativize(path).toString(), Files.isRegularFile(path) ? describe(path) : "");
             }
         }
         return tree;
+    }
+
+    private static String describe(Path file) throws IOException {
+        return FileDigest.of(file) + " " + Files.getLastModifiedTime(file) + " " + Files.isExecutable(file);
+    }
+
+    private static Path touch(Path file, String time, String permissions) throws IOException {
+        Files.setLastModifiedTime(file, FileTime.from(Instant.parse(time)));
+        return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
     }
 }

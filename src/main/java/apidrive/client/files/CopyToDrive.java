@@ -31,12 +31,13 @@ final class CopyToDrive {
     void add(DrivePath source, DrivePath target, boolean isRecursive) throws InterruptedException {
         DriveFile file = files.require(source);
         if (!file.isFolder()) {
-            tasks.add(source, target, 0, progress -> driveCopy.copyFile(source, file, target, files.find(target)));
+            tasks.add(source, target, 0, progress ->
+                    driveCopy.copyFile(source, file, target, files.find(target), progress));
             return;
         }
         CopyTasks.requireRecursive(isRecursive, source);
         tasks.add(source, target, 0, progress -> {
-            driveCopy.copyFolder(source.asFolder(), target.asFolder());
+            driveCopy.copyFolder(source.asFolder(), target.asFolder(), progress);
             return true;
         });
     }
@@ -69,7 +70,14 @@ final class CopyToDrive {
     }
 
     private void addFile(LocalFile source, DrivePath target, Optional<DriveFile> existing) {
-        tasks.add(source.path(), target, source.attributes().size(),
-                progress -> upload.run(source.regularFile(), target, existing, Map.of(), progress));
+        tasks.add(source.path(), target, source.attributes().size(), progress -> {
+            FileMetadata metadata = LocalMetadata.read(source.regularFile());
+            boolean isCopied = upload.run(source.path(), target, existing, metadata.headers(Map.of()), progress);
+            if (!isCopied) {
+                DriveFile equal = existing.orElseThrow();
+                files.touch(target, equal, metadata.changesFor(equal.metadata()), progress);
+            }
+            return isCopied;
+        });
     }
 }

@@ -51,6 +51,7 @@ public final class Download {
     boolean run(DrivePath source, DriveFile file, Path target, Progress progress)
             throws IOException, InterruptedException {
         Optional<Path> part = fetch(source, file, target, progress);
+        LocalMetadata.write(part.orElse(target), file.metadata(), progress);
         if (part.isPresent()) {
             Files.move(part.get(), target, StandardCopyOption.ATOMIC_MOVE);
         }

@@ -9,6 +9,7 @@ import java.util.Set;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Progress;
 import apidrive.client.http.ServerResponse;
 import apidrive.common.problem.Problem;
 
@@ -23,10 +24,11 @@ final class DriveCopy {
     }
 
     /** Copies a file. Returns false if the {@code existing} file at the target already has the same bytes. */
-    boolean copyFile(DrivePath source, DriveFile file, DrivePath target, Optional<DriveFile> existing)
-            throws InterruptedException {
+    boolean copyFile(DrivePath source, DriveFile file, DrivePath target, Optional<DriveFile> existing,
+            Progress progress) throws InterruptedException {
         if (existing.filter(other -> !other.isFolder() && other.storedSha256().equals(file.storedSha256()))
                 .isPresent()) {
+            files.touch(target, existing.get(), file.metadata().without(existing.get().metadata()), progress);
             return false;
         }
         DriveFiles.requireSuccess(target, files.copy(source, target));
@@ -34,7 +36,7 @@ final class DriveCopy {
     }
 
     /** Copies a folder; entry by entry if the target exists or the folder is too large for one request. */
-    void copyFolder(DrivePath source, DrivePath target) throws InterruptedException {
+    void copyFolder(DrivePath source, DrivePath target, Progress progress) throws InterruptedException {
         if (files.space(source).equals(files.space(target)) && target.path().startsWith(source.path())) {
             throw new CommandFailure(ExitCode.FAILED, "a folder cannot be copied into itself");
         }
@@ -52,9 +54,9 @@ final class DriveCopy {
             DrivePath from = source.child(entry.name());
             DrivePath to = target.child(entry.name());
             if (entry.isFolder()) {
-                copyFolder(from.asFolder(), to.asFolder());
+                copyFolder(from.asFolder(), to.asFolder(), progress);
             } else {
-                copyFile(from, entry, to, Optional.ofNullable(existing.get(entry.name())));
+                copyFile(from, entry, to, Optional.ofNullable(existing.get(entry.name())), progress);
             }
         }
     }

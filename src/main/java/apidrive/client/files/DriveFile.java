@@ -43,6 +43,12 @@ public record DriveFile(Document document, Optional<EncryptedDownload> encrypted
         return document.text("ModifiedAt").map(Instant::parse);
     }
 
+    /** The time and executable bit of a file; empty for an object, which has neither. */
+    public FileMetadata metadata() {
+        boolean isExecutable = document.get("IsExecutable", Boolean.class).orElse(false);
+        return modifiedAt().isEmpty() ? FileMetadata.NONE : new FileMetadata(modifiedAt(), Optional.of(isExecutable));
+    }
+
     /** Whether this is a file with the same bytes as the local one. */
     public boolean hasBytesOf(Path local) throws IOException, InterruptedException {
         return !isFolder() && Files.size(local) == size() && FileDigest.of(local).equals(sha256());

@@ -22,6 +22,7 @@ import java.util.function.Supplier;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Progress;
 import apidrive.client.cli.Table;
 import apidrive.client.crypto.SpaceKey;
 import apidrive.client.files.Change.Outcome;
@@ -171,6 +172,26 @@ public final class DriveFiles {
                 listed.ifUnchanged(), () -> copied(listed, to)));
     }
 
+    /**
+     * Changes the time or executable bit of a file; sends no request if {@code changes} is empty. Throws
+     * {@link FileChanged} if the file has other bytes by now. Without the right to change the file, prints a note and
+     * returns false: a backup that may only add files must not fail because of a date.
+     */
+    public boolean touch(DrivePath path, DriveFile listed, FileMetadata changes, Progress progress)
+            throws InterruptedException {
+        if (changes.isEmpty()) {
+            return true;
+        }
+        ServerResponse answer = change("POST", path, "?touch", changes.headers(listed.ifUnchanged()),
+                () -> Outcome.REPEAT);
+        if (answer.status() == FORBIDDEN) {
+            progress.printNote(Table.printable(path + " keeps its date and executable bit: " + answer.describe()));
+            return false;
+        }
+        requireSuccess(path, answer);
+        return true;
+    }
+
     void moveToTrash(DrivePath path) throws InterruptedException {
         requireSuccess(path, change("POST", path, "?trash", Map.of(), () -> removed(path, Outcome.UNKNOWN)));
     }
@@ -317,10 +338,10 @@ public final class DriveFiles {
                 confirmed(from, check)).send();
     }
 
-    private ServerResponse change(String method, DrivePath path, String query, Map<String, String> condition,
+    private ServerResponse change(String method, DrivePath path, String query, Map<String, String> extra,
             Change.Check check) throws InterruptedException {
         URI url = url(path, query);
-        return new Change(server, () -> http.exchange(method, url, BodyPublishers.noBody(), headers(condition),
+        return new Change(server, () -> http.exchange(method, url, BodyPublishers.noBody(), headers(extra),
                 MAX_ANSWER_BYTES), confirmed(path, check)).send();
     }
 
@@ -363,13 +384,15 @@ public final class DriveFiles {
 
     /** Describes a file by the answer to a HEAD request. */
     static DriveFile file(String name, ServerResponse head) {
-        Optional<String> modified = head.headers().firstValue("Last-Modified")
+        Optional<String> stored = head.headers().firstValue("Last-Modified")
                 .map(date -> ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant().toString());
         return new DriveFile(new Document().with("Name", name).with("Kind", "file")
                 .with("Size", head.headers().firstValueAsLong("Content-Length").orElse(0))
                 .with("MediaType", head.headers().firstValue("Content-Type").orElse(null))
                 .with("ContentEncoding", head.headers().firstValue("Content-Encoding").orElse(null))
-                .with("ModifiedAt", modified.orElse(null))
+                .with("ModifiedAt", head.headers().firstValue(FileMetadata.MODIFIED_AT).orElse(null))
+                .with("StoredAt", stored.orElse(null))
+                .with("IsExecutable", head.headers().allValues(FileMetadata.EXECUTABLE).contains("true"))
                 .with("ETag", head.headers().firstValue("ETag").orElse(null)));
     }
 }

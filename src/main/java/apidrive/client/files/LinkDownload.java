@@ -75,6 +75,7 @@ public final class LinkDownload {
         try (Progress progress = transfer.progress("get " + target.getFileName(), file.size(), 0)) {
             part = hasDigest ? Download.fetch((position, sink) -> read(file, position, sink), file, target, progress)
                     : Optional.of(fetchZip(target, progress));
+            LocalMetadata.write(part.orElse(target), file.metadata(), progress);
         }
         if (part.isPresent() && force) {
             Files.move(part.get(), target, StandardCopyOption.ATOMIC_MOVE);

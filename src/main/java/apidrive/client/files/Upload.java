@@ -46,9 +46,9 @@ public final class Upload {
     /**
      * Uploads a file. Returns false if the {@code existing} file at the target already has the same bytes.
      *
-     * @param condition headers such as {@code If-Match}; if they are not met, this throws {@link FileChanged}
+     * @param extra headers with {@link FileMetadata} and conditions; a failed condition throws {@link FileChanged}
      */
-    public boolean run(Path source, DrivePath target, Optional<DriveFile> existing, Map<String, String> condition,
+    public boolean run(Path source, DrivePath target, Optional<DriveFile> existing, Map<String, String> extra,
             Progress progress) throws IOException, InterruptedException {
         long size = Files.size(source);
         if (existing.isPresent() && existing.get().hasBytesOf(source)) {
@@ -60,16 +60,16 @@ public final class Upload {
                 : new UploadSource.Plain(source);
         long storedSize = bytes.size();
         boolean isSmall = size <= MAX_SINGLE_REQUEST_BYTES;
-        if (isSmall && (tryPut(bytes, target, condition) || isStored(target, bytes.sha256()))) {
+        if (isSmall && (tryPut(bytes, target, extra) || isStored(target, bytes.sha256()))) {
             progress.advance(size);
             return true;
         }
         try {
             DriveFiles.requireSuccess(target, new RetryPolicy(retryTimeout).send(files.server(), () ->
-                    files.put(target, "?check&size=" + storedSize, BodyPublishers.noBody(), condition)));
-            putResumably(source, bytes, target, condition, progress);
+                    files.put(target, "?check&size=" + storedSize, BodyPublishers.noBody(), extra)));
+            putResumably(source, bytes, target, extra, progress);
         } catch (ObjectPut.OverQuota e) {  // one request counts only against the file's space, which has room
-            if (!tryPut(bytes, target, condition) && !isStored(target, bytes.sha256())) {
+            if (!tryPut(bytes, target, extra) && !isStored(target, bytes.sha256())) {
                 throw e;
             }
             progress.advance(storedSize);
@@ -82,7 +82,7 @@ public final class Upload {
         return true;
     }
 
-    private void putResumably(Path source, UploadSource bytes, DrivePath target, Map<String, String> condition,
+    private void putResumably(Path source, UploadSource bytes, DrivePath target, Map<String, String> extra,
             Progress progress) throws IOException, InterruptedException {
         boolean isPrivate = files.isPrivate(target);
         Path journal = UserFolders.resumeFile(isPrivate ? "private upload" : "upload", files.server().toString(),
@@ -91,7 +91,7 @@ public final class Upload {
         ObjectPut.Options options = new ObjectPut.Options("", Optional.of(LIFETIME), isPrivate);
         ObjectPut upload = new ObjectPut(files.http(), files.server(), options, retryTimeout);
         ObjectPut.Done object = upload.put(bytes, journal, progress);
-        Map<String, String> headers = headers(bytes, object.sha256(), condition);
+        Map<String, String> headers = headers(bytes, object.sha256(), extra);
         object.key().ifPresent(key -> headers.put(ObjectPut.KEY, key));
         ServerResponse answer = link(target, object, headers);
         if (answer.isSuccess() || answer.problem().filter(Problem.DIGEST_MISMATCH::equals).isPresent()) {
@@ -128,9 +128,9 @@ public final class Upload {
     }
 
     /** Sends the file in one request; returns false after a failure that is worth a retry. */
-    private boolean tryPut(UploadSource source, DrivePath target, Map<String, String> condition)
+    private boolean tryPut(UploadSource source, DrivePath target, Map<String, String> extra)
             throws IOException, InterruptedException {
-        Map<String, String> headers = headers(source, source.sha256(), condition);
+        Map<String, String> headers = headers(source, source.sha256(), extra);
         BodyPublisher body = ObjectPut.body(source, 0, source.size());
         try {
             ServerResponse answer = files.put(target, "", body, headers).get();
@@ -144,9 +144,9 @@ public final class Upload {
         }
     }
 
-    private static Map<String, String> headers(UploadSource source, String sha256, Map<String, String> condition)
+    private static Map<String, String> headers(UploadSource source, String sha256, Map<String, String> extra)
             throws IOException {
-        Map<String, String> headers = new HashMap<>(condition);
+        Map<String, String> headers = new HashMap<>(extra);
         byte[] digest = HexFormat.of().parseHex(sha256);
         headers.put("Repr-Digest", "sha-256=:" + Base64.getEncoder().encodeToString(digest) + ":");
         source.mediaType().ifPresent(type -> headers.put("Content-Type", type));

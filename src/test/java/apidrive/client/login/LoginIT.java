@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.Base64;
@@ -269,7 +270,7 @@ class LoginIT {
 
     @Test
     void get_takes_a_link_with_a_password_and_one_download() throws IOException {
-        ok("ada", "cp", file("once"), "drive:/");
+        ok("ada", "cp", Files.setLastModifiedTime(file("once"), FileTime.fromMillis(1_234)), "drive:/");
         String link = ok("ada", "share", "drive:/once", "--password-file", password, "--max-downloads", 1).strip();
         Path target = Files.writeString(folder.resolve("once"), "mine");
 
@@ -278,6 +279,7 @@ class LoginIT {
         assertThat(failure("new", "get", link, "--password-file", password, "--out", folder)).contains("--force");
         assertThat(target).hasContent("mine");
         ok("new", "get", link, "--password-file", password, "--out", folder, "--force");
+        assertThat(Files.getLastModifiedTime(folder.resolve("once")).toMillis()).isEqualTo(1_234);
 
         assertThat(target).hasContent("once");
         assertThat(failure("new", "get", link)).contains("link has ended").doesNotContain(link);
