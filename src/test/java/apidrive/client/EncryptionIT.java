@@ -133,7 +133,10 @@ class EncryptionIT {
 
         Files.writeString(one.resolve("a"), "from one");
         Files.delete(one.resolve("gone"));
+        assertThat(one.resolve("b").toFile().setExecutable(true)).isTrue();
         ada.ok("sync", "--delete", one, space);
+        ada.ok("cp", space + "b", local);
+        assertThat(local.resolve("b")).isExecutable();
         Files.writeString(other.resolve("a"), "from other");
 
         assertThat(ada.fails("sync", other, space)).contains("changed on both sides");

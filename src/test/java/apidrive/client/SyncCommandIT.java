@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +45,7 @@ class SyncCommandIT {
     private static final Pattern NOT_FORWARDED =
             Pattern.compile("(?i)host|connection|content-length|transfer-encoding|expect|upgrade|http2-settings");
     private static final String ANY_NUMBER = "--allow-mass-delete";
+    private static final FileTime MONDAY = FileTime.from(Instant.parse("2001-01-01T12:00:00.123456789Z"));
     private static TestNode node;
 
     private final String name = UUID.randomUUID().toString();
@@ -390,15 +392,15 @@ class SyncCommandIT {
     void a_dry_run_prints_the_changes_and_makes_none() throws Exception {
         write("differs", "1");
         write("here", "h");
-        write("same", "s");
+        Files.setLastModifiedTime(write("same", "s"), MONDAY);
         put("differs", "2");
         put("same", "s");
         putSynced("there/t", "t");
         markSynced(local, "differs", "2");
 
         assertThat(sync(0, local, drive, "--delete", "--dry-run").out().replace(drive + "/", "").lines())
-                .containsExactly("would replace differs", "would add here", "would delete there/t",
-                        "would delete there/");
+                .containsExactly("would replace differs", "would add here", "would touch same",
+                        "would delete there/t", "would delete there/");
         markSynced(local, "differs", "1");
         markSynced(local, "here", "h");
         assertThat(sync(0, drive, local, "--delete", "-n", "--json").file().text("Planned")).contains("replace");
@@ -552,6 +554,53 @@ class SyncCommandIT {
         sync(0, local, drive);
 
         assertThat(onDrive()).map(this::read).containsExactly("new");
+    }
+
+    @Test
+    void dates_and_bits_travel_with_the_bytes_and_without_them() throws Exception {
+        Path file = Files.setLastModifiedTime(write("a", "a"), MONDAY);
+        Path copy = outside.resolve("a");
+        shell("chmod +x a");
+        sync(0, local, drive);
+        sync(0, drive, outside);
+        assertThat(Files.getLastModifiedTime(copy)).isEqualTo(MONDAY);
+        assertThat(copy).isExecutable();
+
+        shell("chmod -x a && touch a");
+        proxy.requests.clear();
+        sync(0, drive, local);  // must not undo the changes in its target
+        sync(0, local, drive);
+        sync(0, drive, outside);
+        sync(0, outside, drive);
+
+        assertThat(Files.getLastModifiedTime(copy)).isEqualTo(Files.getLastModifiedTime(file)).isNotEqualTo(MONDAY);
+        assertThat(Files.isExecutable(copy)).isFalse();
+        assertThat(proxy.requests).filteredOn(route -> route.endsWith("/a"))
+                .containsExactly("POST files/public/" + name + "/a");
+    }
+
+    @Test
+    void a_source_that_never_had_the_bit_does_not_clear_it() throws Exception {
+        put("a", "a");
+        write("a", "a");
+        shell("chmod +x a");
+
+        sync(0, drive, local);
+        put("a", "new");
+        sync(0, drive, local);
+        sync(0, local, drive);
+        sync(0, drive, outside);
+
+        assertThat(outside.resolve("a")).hasContent("new").isExecutable();
+    }
+
+    @Test
+    void a_date_that_the_file_system_cannot_store_never_travels_back() throws Exception {
+        TestClient.of(node).put(publicFile("a"), new byte[1], "Apidrive-Modified-At", "0001-01-01T00:00:00Z");
+
+        sync(0, drive, local);
+
+        assertThat(sync(0, drive, local, "-n").out() + sync(0, local, drive, "-n").out()).isEmpty();
     }
 
     private Cli.Run sync(int expectedCode, Object... arguments) {

@@ -9,7 +9,6 @@ import java.util.Optional;
 import apidrive.client.chunks.TransferOptions;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
-import apidrive.client.cli.Progress;
 import apidrive.client.cli.Report;
 import apidrive.client.cli.Table;
 import apidrive.client.files.CopyTasks;
@@ -26,10 +25,9 @@ final class FolderSync<S, T> {
             boolean isDryRun) {
     }
 
-    private enum Action { NONE, ADD, REPLACE, CONFLICT }
-
     private final SyncDirection<S, T> direction;
     private final SyncState state;
+    private final FileSync<S, T> fileSync;
     private final Request request;
     private final TransferOptions transfer;
     private final Report report;
@@ -39,6 +37,7 @@ final class FolderSync<S, T> {
             Report report) {
         this.direction = direction;
         this.state = state;
+        this.fileSync = new FileSync<>(direction, state);
         this.request = request;
         this.transfer = transfer;
         this.report = report;
@@ -107,45 +106,13 @@ final class FolderSync<S, T> {
     private void addFile(String path, S file, Optional<T> existing) throws IOException, InterruptedException {
         if (!request.isDryRun()) {
             tasks.add(inSource(path), inTarget(path), direction.size(file),
-                    progress -> copy(path, file, existing, progress));
+                    progress -> fileSync.run(path, file, existing, progress));
             return;
         }
-        Action action = existing.isEmpty() ? Action.ADD : compare(path, direction.sourceDigest(file), existing.get());
-        if (action != Action.NONE) {
+        FileSync.Action action = fileSync.plan(path, file, existing);
+        if (action != FileSync.Action.NONE) {
             reportPlanned(action.name().toLowerCase(Locale.ROOT), path);
         }
-    }
-
-    private boolean copy(String path, S file, Optional<T> existing, Progress progress)
-            throws IOException, InterruptedException {
-        String digest = direction.sourceDigest(file);
-        Action action = existing.isEmpty() ? Action.ADD : compare(path, digest, existing.get());
-        boolean isCopied = false;
-        if (action == Action.NONE) {
-            progress.advance(direction.size(file));
-        } else {
-            state.beginCopy(path, digest);
-            isCopied = direction.copy(path, file, action == Action.REPLACE ? existing : Optional.empty(), progress);
-        }
-        state.put(path, digest);
-        return isCopied;
-    }
-
-    /** Decides about a file that both sides list. Throws a {@link CommandFailure} if only the target changed. */
-    private Action compare(String path, String sourceDigest, T existing) throws IOException, InterruptedException {
-        Optional<String> targetDigest = direction.targetDigest(existing);
-        if (targetDigest.isEmpty()) {
-            return Action.ADD;
-        }
-        if (targetDigest.get().equals(sourceDigest)) {
-            return Action.NONE;
-        }
-        state.recoverSource(path, sourceDigest);
-        state.recoverTarget(path, targetDigest.get());
-        if (state.wasSynced(path, sourceDigest)) {
-            throw changedInTarget();
-        }
-        return state.wasSynced(path, targetDigest.get()) ? Action.REPLACE : Action.CONFLICT;
     }
 
     private void addFolder(String path, S folder) {
@@ -200,7 +167,7 @@ final class FolderSync<S, T> {
         }
         state.recoverTarget(path, digest.get());
         if (!state.wasSynced(path, digest.get())) {
-            throw changedInTarget();
+            throw FileSync.changedInTarget();
         }
         if (request.isDryRun()) {
             reportPlanned("delete", path);
@@ -218,11 +185,6 @@ final class FolderSync<S, T> {
     private static CommandFailure emptySource() {
         return new CommandFailure(ExitCode.FAILED, "nothing was deleted, because the source is empty; "
                 + "to empty the target, use rm");
-    }
-
-    private static CommandFailure changedInTarget() {
-        return new CommandFailure(ExitCode.INCOMPLETE, "it is new or changed in the target and stays as it is; "
-                + "sync in the other direction, or delete it there");
     }
 
     private void reportPlanned(String action, String path) {

@@ -6,6 +6,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 
 import apidrive.client.cli.Progress;
+import apidrive.client.files.FileMetadata;
 
 /**
  * The steps of a sync that depend on which side is the drive. Paths are relative, as in
@@ -35,11 +36,22 @@ interface SyncDirection<S, T> {
     /** Returns the SHA-256 of a file of the target; empty if it is gone or not a regular file. */
     Optional<String> targetDigest(T existing) throws IOException, InterruptedException;
 
+    FileMetadata sourceMetadata(S file) throws IOException;
+
+    FileMetadata targetMetadata(T existing) throws IOException;
+
     /**
-     * Copies a file; returns false if the target has its bytes already. If the target has a file other than
-     * {@code replaceable}, saves it as a {@link ConflictCopy} first. Thread-safe.
+     * Copies a file, and returns what the target has made of {@code metadata}; empty if it has the bytes already. If
+     * the target has a file other than {@code replaceable}, saves it as a {@link ConflictCopy} first. Thread-safe.
      */
-    boolean copy(String path, S file, Optional<T> replaceable, Progress progress)
+    Optional<FileMetadata> copy(String path, S file, FileMetadata metadata, Optional<T> replaceable, Progress progress)
+            throws IOException, InterruptedException;
+
+    /**
+     * Changes the date or executable bit of a file of the target, and returns the values that it then has; empty if
+     * the change has to wait for a later run. Thread-safe.
+     */
+    Optional<FileMetadata> touch(String path, T existing, FileMetadata changes, Progress progress)
             throws IOException, InterruptedException;
 
     /** Creates a folder of the source in the target, with its parents. Thread-safe. */

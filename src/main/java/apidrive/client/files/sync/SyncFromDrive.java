@@ -27,8 +27,10 @@ import apidrive.client.files.DriveFile;
 import apidrive.client.files.DriveFiles;
 import apidrive.client.files.DrivePath;
 import apidrive.client.files.FileChanged;
+import apidrive.client.files.FileMetadata;
 import apidrive.client.files.LocalFile;
 import apidrive.client.files.LocalListing;
+import apidrive.client.files.LocalMetadata;
 
 /** Syncs a folder of the drive to this computer. Follows no symbolic link below the target. */
 final class SyncFromDrive implements SyncDirection<DriveFile, LocalFile> {
@@ -90,21 +92,42 @@ final class SyncFromDrive implements SyncDirection<DriveFile, LocalFile> {
     }
 
     @Override
-    public boolean copy(String path, DriveFile file, Optional<LocalFile> replaceable, Progress progress)
-            throws IOException, InterruptedException {
+    public FileMetadata sourceMetadata(DriveFile file) {
+        return file.metadata();
+    }
+
+    @Override
+    public FileMetadata targetMetadata(LocalFile existing) throws IOException {
+        return LocalMetadata.read(existing.path());
+    }
+
+    @Override
+    public Optional<FileMetadata> copy(String path, DriveFile file, FileMetadata metadata,
+            Optional<LocalFile> replaceable, Progress progress) throws IOException, InterruptedException {
         createTarget();
         Path to = CopyFromDrive.createFolders(target, file);
         Optional<Path> part = download.fetch(source.child(path), file, to, progress);
         if (part.isEmpty()) {
-            return false;
+            return Optional.empty();
         }
+        LocalMetadata.write(part.get(), metadata, progress);
         if (Files.exists(to, LinkOption.NOFOLLOW_LINKS)
                 && (replaceable.isEmpty() || !replaceable.get().isUnchanged())) {
             Path copy = Files.move(to, target.resolve(ConflictCopy.pathFor(path)));
             ConflictCopy.report(report, to, copy);
         }
         Files.move(part.get(), to, StandardCopyOption.ATOMIC_MOVE);
-        return true;
+        return Optional.of(LocalMetadata.read(to));
+    }
+
+    @Override
+    public Optional<FileMetadata> touch(String path, LocalFile existing, FileMetadata changes, Progress progress)
+            throws IOException {
+        if (!existing.isUnchanged()) {
+            return Optional.empty();
+        }
+        LocalMetadata.write(existing.path(), changes, progress);
+        return Optional.of(LocalMetadata.read(existing.path()));
     }
 
     @Override

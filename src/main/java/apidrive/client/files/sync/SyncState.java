@@ -2,12 +2,16 @@ package apidrive.client.files.sync;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 import apidrive.client.cli.UserFolders;
 import apidrive.client.files.DriveFiles;
 import apidrive.client.files.DrivePath;
+import apidrive.client.files.FileMetadata;
 
 /**
  * The SHA-256 of each file at its last successful sync between two folders. Both directions share this state.
@@ -19,6 +23,8 @@ final class SyncState {
     /** Takes the place of the digest for a folder. */
     static final String FOLDER = "folder";
     private static final Pattern FACT = Pattern.compile("^/[^/]+/");
+    /** What a file counts as before its first sync, which therefore may set an executable bit but clears none. */
+    private static final FileMetadata NEVER_SYNCED = new FileMetadata(Optional.empty(), Optional.of(false));
 
     /** One of the two folders. */
     enum Side { LOCAL, DRIVE }
@@ -74,10 +80,22 @@ final class SyncState {
         file.remove(copyKey(target, path));
     }
 
+    /** Returns the date and executable bit that the source's file had at its last sync. */
+    FileMetadata sourceMetadata(String path) {
+        return metadata(source, path);
+    }
+
+    /** Records a change, after which the target's file shows the values {@code result}. */
+    void putMetadata(String path, MetadataChange change, FileMetadata result) throws IOException {
+        putMetadata(target, path, result.limitedTo(change.values()));
+        putMetadata(source, path, change.source());
+    }
+
     void remove(String path) throws IOException {
         file.remove(path);
         for (Side side : Side.values()) {
             file.remove(copyKey(side, path));
+            file.remove(metadataKey(side, path));
         }
     }
 
@@ -90,11 +108,35 @@ final class SyncState {
         }
     }
 
+    private void putMetadata(Side side, String path, FileMetadata changes) throws IOException {
+        FileMetadata all = changes.orElse(metadata(side, path));
+        file.put(metadataKey(side, path),
+                all.isExecutable().orElseThrow() + all.modifiedAt().map(time -> " " + time).orElse(""));
+    }
+
+    private FileMetadata metadata(Side side, String path) {
+        return file.get(metadataKey(side, path)).map(SyncState::parseMetadata).orElse(NEVER_SYNCED);
+    }
+
+    private static FileMetadata parseMetadata(String text) {
+        String[] words = text.split(" ", 2);
+        try {
+            return new FileMetadata(words.length == 1 ? Optional.empty() : Optional.of(Instant.parse(words[1])),
+                    Optional.of(Boolean.parseBoolean(words[0])));
+        } catch (DateTimeParseException damaged) {
+            return NEVER_SYNCED;
+        }
+    }
+
     private boolean has(String key, String value) {
         return file.get(key).filter(value::equals).isPresent();
     }
 
     private static String copyKey(Side to, String path) {
         return "/copy-to-" + to + "/" + path;
+    }
+
+    private static String metadataKey(Side side, String path) {
+        return "/metadata-" + side + "/" + path;
     }
 }

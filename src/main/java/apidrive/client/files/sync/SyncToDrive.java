@@ -17,8 +17,10 @@ import apidrive.client.files.DriveFile;
 import apidrive.client.files.DriveFiles;
 import apidrive.client.files.DrivePath;
 import apidrive.client.files.FileChanged;
+import apidrive.client.files.FileMetadata;
 import apidrive.client.files.LocalFile;
 import apidrive.client.files.LocalListing;
+import apidrive.client.files.LocalMetadata;
 import apidrive.client.files.Upload;
 
 /** Syncs a local folder to the drive. Conditional requests protect files that changed since the listing. */
@@ -72,11 +74,21 @@ record SyncToDrive(Path source, DrivePath target, DriveFiles files, Upload uploa
     }
 
     @Override
-    public boolean copy(String path, LocalFile file, Optional<DriveFile> replaceable, Progress progress)
-            throws IOException, InterruptedException {
+    public FileMetadata sourceMetadata(LocalFile file) throws IOException {
+        return LocalMetadata.read(file.path());
+    }
+
+    @Override
+    public FileMetadata targetMetadata(DriveFile existing) {
+        return existing.metadata();
+    }
+
+    @Override
+    public Optional<FileMetadata> copy(String path, LocalFile file, FileMetadata metadata,
+            Optional<DriveFile> replaceable, Progress progress) throws IOException, InterruptedException {
         DrivePath to = target.child(path);
         try {
-            return replace(file, to, replaceable, progress);
+            return replace(file, metadata, to, replaceable, progress);
         } catch (FileChanged e) {
             Optional<DriveFile> current = files.find(to).filter(found -> !found.isFolder());
             // Equal bytes are not a conflict: this upload may have succeeded although its answer was lost.
@@ -85,8 +97,15 @@ record SyncToDrive(Path source, DrivePath target, DriveFiles files, Upload uploa
                 files.copyIfUnchanged(to, current.get(), copy);
                 ConflictCopy.report(report, to, copy);
             }
-            return replace(file, to, current, progress);
+            return replace(file, metadata, to, current, progress);
         }
+    }
+
+    @Override
+    public Optional<FileMetadata> touch(String path, DriveFile existing, FileMetadata changes, Progress progress)
+            throws InterruptedException {
+        return files.touch(target.child(path), existing, changes, progress)
+                ? Optional.of(changes.orElse(existing.metadata())) : Optional.empty();
     }
 
     @Override
@@ -110,9 +129,10 @@ record SyncToDrive(Path source, DrivePath target, DriveFiles files, Upload uploa
                 : files.moveToTrashIfUnchanged(target.child(path), existing);
     }
 
-    private boolean replace(LocalFile file, DrivePath to, Optional<DriveFile> existing, Progress progress)
-            throws IOException, InterruptedException {
+    private Optional<FileMetadata> replace(LocalFile file, FileMetadata metadata, DrivePath to,
+            Optional<DriveFile> existing, Progress progress) throws IOException, InterruptedException {
         Map<String, String> condition = existing.map(DriveFile::ifUnchanged).orElse(IF_ABSENT);
-        return upload.run(file.path(), to, existing, condition, progress);
+        boolean isCopied = upload.run(file.path(), to, existing, metadata.headers(condition), progress);
+        return isCopied ? Optional.of(metadata) : Optional.empty();
     }
 }
