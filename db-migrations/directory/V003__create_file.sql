@@ -5,11 +5,17 @@ CREATE TABLE directory.space (
     space          integer          NOT NULL GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
     name           text COLLATE "C" NOT NULL UNIQUE
         CHECK (octet_length(name) BETWEEN 1 AND 255 AND name !~ '[/[:cntrl:]]'),
-    max_versions   integer          NOT NULL DEFAULT 10 CHECK (max_versions BETWEEN 1 AND 1000),
+    max_versions   integer          CHECK (max_versions > 0),
     created_at     timestamptz      NOT NULL DEFAULT now(),
     account        uuid             UNIQUE REFERENCES directory.account,
     quota          bigint           CHECK (quota >= 0),
     used           bigint           CHECK (used >= 0),
+    stored         bigint,
+    history_days   integer          NOT NULL DEFAULT 30 CHECK (history_days BETWEEN 1 AND 365),
+    s3_history     boolean          NOT NULL DEFAULT false,
+    peak           bigint,
+    peak_until     timestamptz,
+    history_cut_at timestamptz,
     copies         integer          CHECK (copies BETWEEN 1 AND 8),
     compresses     boolean          NOT NULL DEFAULT false,
     earlier_copies integer[]        NOT NULL DEFAULT '{}',
@@ -23,16 +29,25 @@ CREATE TABLE directory.space (
 COMMENT ON TABLE directory.space IS 'One row per space: a drive with folders and files';
 COMMENT ON COLUMN directory.space.space IS 'Number of the space';
 COMMENT ON COLUMN directory.space.name IS 'First part of the path of each file in the space';
-COMMENT ON COLUMN directory.space.max_versions IS 'Versions that are kept of each file, the current one included';
+COMMENT ON COLUMN directory.space.max_versions IS
+    'Versions that a public space keeps of each file, the current one included; null: a private space';
+COMMENT ON COLUMN directory.space.stored IS 'Bytes of all contents and parts, with the history; null without a quota';
+COMMENT ON COLUMN directory.space.history_days IS 'How long replaced versions and the trash are kept';
+COMMENT ON COLUMN directory.space.s3_history IS
+    'Whether S3 overwrites and deletions leave history also in buckets that were created through S3';
+COMMENT ON COLUMN directory.space.peak IS
+    'For the budget of the history: the largest recent size in bytes, or the stored bytes when the quota was set';
+COMMENT ON COLUMN directory.space.peak_until IS 'When peak no longer applies';
+COMMENT ON COLUMN directory.space.history_cut_at IS 'When history was last removed for lack of room; null: never';
 COMMENT ON COLUMN directory.space.created_at IS 'When the space was created';
 COMMENT ON COLUMN directory.space.account IS 'Account or group that owns this private space; null: a public space';
 COMMENT ON COLUMN directory.space.copies IS 'Copies of new files, unless the client overrides it; null: the default';
 COMMENT ON COLUMN directory.space.earlier_copies IS
     'Earlier values of copies, which files in chunks may still have; a null element: the default';
 COMMENT ON COLUMN directory.space.compresses IS 'Whether new files are compressed before they are encrypted';
-COMMENT ON COLUMN directory.space.quota IS 'Limit for the bytes of all contents; null: none';
+COMMENT ON COLUMN directory.space.quota IS 'Limit for used; null: none';
 COMMENT ON COLUMN directory.space.used IS
-    'Bytes of all contents; null without a quota, so that writers need not wait for this row';
+    'Bytes that count against the quota; null without a quota, so that writers need not wait for this row';
 COMMENT ON COLUMN directory.space.row_limit IS 'Limit for the bytes of the rows of the space; follows the quota';
 
 -- The sum of the two columns is an estimate, so that few writers wait for this row.
@@ -68,6 +83,7 @@ CREATE TABLE directory.entry (
     attributes  json,
     is_explicit boolean          NOT NULL DEFAULT false,
     versioning  text             CHECK (versioning IN ('ENABLED', 'SUSPENDED')),
+    is_from_s3  boolean          NOT NULL DEFAULT false,
     lower_key   text COLLATE "C" NOT NULL GENERATED ALWAYS AS (lower(key)) STORED,
     PRIMARY KEY (entry, space),
     FOREIGN KEY (space, parent) REFERENCES directory.entry (space, entry),
@@ -99,6 +115,7 @@ COMMENT ON COLUMN directory.entry.attributes IS 'JSON object that a client saved
 COMMENT ON COLUMN directory.entry.is_explicit IS
     'Whether a client asked for this folder; false: a file, or a folder that was created as a part of a longer path';
 COMMENT ON COLUMN directory.entry.versioning IS 'S3 versioning state, if this folder is a bucket; null: never set';
+COMMENT ON COLUMN directory.entry.is_from_s3 IS 'Whether this folder was created as a bucket through S3';
 COMMENT ON COLUMN directory.entry.lower_key IS 'The key with its ASCII letters in lower case; a search scans it';
 
 CREATE TABLE directory.tag (
@@ -184,7 +201,8 @@ CREATE TABLE directory.version (
     s3_id       uuid        DEFAULT gen_random_uuid(),
     s3_tags     jsonb       NOT NULL DEFAULT '{}',
     s3_checksum jsonb       NOT NULL DEFAULT '{}',
-    is_counted  boolean     NOT NULL DEFAULT true,
+    first_at    timestamptz,
+    retired_at  timestamptz,
     PRIMARY KEY (entry, space, version),
     FOREIGN KEY (space, entry) REFERENCES directory.entry (space, entry) ON DELETE CASCADE,
     FOREIGN KEY (space, content) REFERENCES directory.content ON UPDATE CASCADE
@@ -193,6 +211,8 @@ CREATE TABLE directory.version (
 -- Checks whether any version still refers to a content; if none does, the content is deleted.
 -- Neither index begins with `space`, for the reason given at entry_by_parent.
 CREATE INDEX version_by_content ON directory.version (content, space);
+-- Finds the versions whose time in the history has ended.
+CREATE INDEX version_by_retirement ON directory.version (space, retired_at) WHERE retired_at IS NOT NULL;
 
 COMMENT ON TABLE directory.version IS 'One row per version of a file';
 COMMENT ON COLUMN directory.version.space IS 'Space that contains the file';
@@ -214,8 +234,10 @@ COMMENT ON COLUMN directory.version.s3_id IS
     'Version id in S3; null: an S3 client wrote the version while versioning was not enabled';
 COMMENT ON COLUMN directory.version.s3_tags IS 'Tags that an S3 client gave: names and values';
 COMMENT ON COLUMN directory.version.s3_checksum IS 'Checksum that an S3 client sent, by the name of its algorithm';
-COMMENT ON COLUMN directory.version.is_counted IS
-    'Whether the version counts against max_versions; false: its writer had no right to delete the file';
+COMMENT ON COLUMN directory.version.first_at IS
+    'The first stored_at, if the same bytes were written again; otherwise null';
+COMMENT ON COLUMN directory.version.retired_at IS
+    'When the version became history; null: it is current, is public, or was replaced in a bucket with versioning';
 
 CREATE TABLE directory.right (
     space        integer          NOT NULL,
@@ -348,7 +370,7 @@ COMMENT ON COLUMN directory.change.at IS 'When the change was made; the row stay
 COMMENT ON COLUMN directory.change.actor IS 'Name of the account, token or protocol; link and its id; or everybody';
 COMMENT ON COLUMN directory.change.client IS 'Address of the client; for IPv6 its /64 network';
 COMMENT ON COLUMN directory.change.action IS
-    'One of write, touch, create, move, copy, trash, restore, delete, annotate, tag, configure, share, unshare';
+    'One of write, touch, create, move, copy, trash, restore, delete, prune, annotate, tag, configure, share, unshare';
 COMMENT ON COLUMN directory.change.path IS
     'Path of the file or folder; for a move or copy also the new path, after an arrow. A deletion may abbreviate it';
 

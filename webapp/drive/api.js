@@ -58,6 +58,8 @@ export const copy = async (item, to) => request('POST', item, { copy: (await sto
 export const restoreVersion = async (file, version) => request('POST', file,
   { copy: (await stored(file)).Path, version, overwrite: true });
 
+export const deleteVersion = (file, version) => request('DELETE', file, { version });
+
 export const trash = (item) => request('POST', item, { trash: true });
 
 export const restore = (item) => send('POST', fileUrl({ ...item, Path: '' }, { restore: item.Number }));

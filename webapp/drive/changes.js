@@ -77,6 +77,10 @@ export const restore = (items) => changeEach(outerFirst(items), api.restore, 're
 export const restoreVersion = (file, version) => changeEach([file], () => api.restoreVersion(file, version),
   'restored to the earlier version');
 
+export const deleteVersion = (file, version) => confirmAction('Delete this version forever?',
+  `${describe([file])} and its other versions stay. You cannot undo this.`, 'Delete version',
+  () => api.deleteVersion(file, version).then(() => announceChange()));
+
 export function deleteForever(items) {
   const [{ Space }] = items;
   const warning = Space === account.name ? ''

@@ -8,7 +8,7 @@ import { button, iconButton } from '../shared/forms.js';
 import { icon } from '../shared/icons.js';
 import { PUBLIC, account, contains, isOwn, isSame, locationOf, may, mayShare, titleOf } from './account.js';
 import { fileUrl, info, thumbnailUrl, versions } from './api.js';
-import { restoreVersion, share } from './changes.js';
+import { deleteVersion, restoreVersion, share } from './changes.js';
 import { isEncrypted } from './crypto/keyring.js';
 import { saveDecrypted } from './encrypted.js';
 
@@ -99,6 +99,7 @@ function versionList(file, all) {
     isEncrypted(file) ? iconButton('download', 'Download', `version ${version}`, () => saveDecrypted(file, version))
       : el('a', { class: 'button only', href: fileUrl(file, { version, download: true }), download: true,
         title: 'Download', 'aria-label': `Download: version ${version}` }, icon('download')),
+    isOwn(file) && iconButton('delete', 'Delete', `version ${version}`, () => deleteVersion(file, version)),
     may('change', file) && button('Restore', () => restoreVersion(file, version), '', `version ${version}`)];
   return [el('h3', {}, 'Versions'), el('ul', {}, all.sort((one, other) => other.Version - one.Version)
     .map((entry, index) => line(timeOf(entry.StoredAt),

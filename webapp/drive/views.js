@@ -5,6 +5,7 @@ import { isFolder, subjectOf } from '../shared/shares.js';
 import { withoutFinderFiles } from '../shared/finder.js';
 import { plural } from '../shared/format.js';
 import { HttpError, drive, send } from '../shared/http.js';
+import { HISTORY_CUT } from '../shared/usage.js';
 import { PUBLIC, account, contains, isReceived, isSame, locationOf, may, titleOf, topFolders } from './account.js';
 import { info, listFolder, listTrash } from './api.js';
 import { isEncrypted } from './crypto/keyring.js';
@@ -126,7 +127,9 @@ async function trash(accountLoaded, [name]) {
     return { ...locked, title: 'Trash', isTrash: true, space };
   }
   const { entries, unreadable } = await listTrash(space);
-  const about = 'Deleted files and folders can be restored for 30 days.'
+  const { HistoryDays = 30, HistoryCutAt } = account.spaces.find(({ Name }) => Name === space) ?? {};
+  const about = `Deleted files and folders can be restored for ${plural(HistoryDays, 'day')}.`
+    + (HistoryCutAt ? ` ${HISTORY_CUT}` : '')
     + (entries.some(({ EndsAt }) => EndsAt.startsWith('9999')) ? ' Versions of S3 objects stay until deleted.' : '')
     + aboutUnreadable(unreadable);
   return { title: 'Trash', isTrash: true, space, column: { ...LOCATION, title: 'Was in' }, about,

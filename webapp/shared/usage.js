@@ -1,14 +1,15 @@
 // How full a space is: a line, a bar and its legend.
 
 import { el } from './dom.js';
-import { bytes } from './format.js';
+import { bytes, plural } from './format.js';
 
-const PARTS = { Files: 'Files', Versions: 'Versions', Trash: 'Trash', Uploads: 'Unfinished uploads',
-  Outside: 'Stored elsewhere' };
+const PARTS = { Files: 'Files', Uploads: 'Unfinished uploads', Outside: 'Stored elsewhere' };
+export const HISTORY_CUT = 'Some versions or deleted files were removed early to make room. '
+  + 'Those that were in use for the shortest time went first.';
 const NEARLY_FULL = 0.9;
 const ROWS_SHOWN_FROM = 0.75;
 
-/** `space` is {Quota, Used, Files, Versions, Trash, Uploads, Outside, RowBytes, RowLimit}, in bytes. */
+/** `space` is a QuotaUsage of the API. */
 export function usage(space) {
   const { Quota: quota, Used: used } = space;
   const parts = Object.keys(PARTS).filter((part) => space[part] > 0);
@@ -25,7 +26,15 @@ export function usage(space) {
     el('ul', {},
       parts.map((part) => el('li', {}, quota !== null && el('i', { 'data-part': part }),
         `${PARTS[part]} ${bytes(space[part])}`))),
-    space.RowBytes >= ROWS_SHOWN_FROM * space.RowLimit && rows(space));
+    history(space), space.RowBytes >= ROWS_SHOWN_FROM * space.RowLimit && rows(space));
+}
+
+function history(space) {
+  return [el('p', {}, el('b', {}, bytes(space.Versions + space.Trash)),
+    ` of ${bytes(space.HistoryBudget)} extra for versions and trash, kept for ${plural(space.HistoryDays, 'day')}`),
+  el('ul', {}, ['Versions', 'Trash'].filter((part) => space[part] > 0)
+    .map((part) => el('li', {}, `${part} ${bytes(space[part])}`))),
+  space.HistoryCutAt && el('p', {}, el('span', { class: 'badge warn' }, 'Shortened'), ' ', HISTORY_CUT)];
 }
 
 /** Few spaces ever come near this second limit, so it appears only then. */

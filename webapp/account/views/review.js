@@ -34,7 +34,7 @@ const KINDS = {
     `${DataPieces > 1 ? `${DataPieces} + ${ParityPieces} pieces` : copies(ParityPieces + 1)} ${PLACES[Location]}`,
     'The files stay on the servers.'],
   settings: ({ Space, Details }) => ['restore', `Settings of ${Space}`,
-    [`Keeps ${plural(Details.MaxVersions, 'version')} of each file`, Details.Copies && copies(Details.Copies)]
+    [`Keeps versions for ${plural(Details.HistoryDays, 'day')}`, Details.Copies && copies(Details.Copies)]
       .filter(Boolean).join(' · '), 'The usual numbers of versions and copies stay.'],
   application: ({ Name, Details }) => ['globe', `App “${Name}”`, Details.RedirectUris.join(' · '),
     `The app loses the access that people have given it. ${GONE}`],

@@ -2,7 +2,7 @@
 
 import { el } from '../../shared/dom.js';
 import { bytes, date } from '../../shared/format.js';
-import { button, confirmAction } from '../../shared/forms.js';
+import { button, confirmAction, field, form, openDialog, option, submit } from '../../shared/forms.js';
 import { drive, send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
 import { head, row } from '../../shared/parts.js';
@@ -17,19 +17,36 @@ export const storage = {
   async build({ session, reload }) {
     const [{ Spaces: spaces }, uploads, providers] = await Promise.all(
       [drive('account'), UPLOADS, drive('storage/providers')].map((url) => send('GET', url)));
-    const [cards, shared] = await Promise.all([Promise.all(spaces.map((space) => card(space, providers))),
+    const [cards, shared] = await Promise.all([Promise.all(spaces.map((space) => card(space, providers, reload))),
       session.IsAdministrator && sharedStores(providers)]);
-    return [head('Storage', 'Earlier versions and files in the trash also use storage.'),
+    return [head('Storage', 'Earlier versions and files in the trash do not count against your limit.'),
       el('div', { class: 'stack' }, cards), uploads.length > 0 && unfinished(uploads, reload), shared];
   },
 };
 
-async function card(space, providers) {
+async function card(space, providers, reload) {
   return el('section', { class: 'card space' },
     el('div', {}, el('h2', {}, titleOf(space)), space.IsGroup && el('span', { class: 'badge' }, 'Group'),
       el('a', { class: 'button', href: `../drive/#files/${space.Name}/`,
         'aria-label': `Open: ${titleOf(space)}` }, 'Open')),
-    usage(space), await spaceStorage(space.Name, titleOf(space), providers));
+    usage(space), el('p', {}, button('Keep versions for…', () => editHistory(space, reload), '', titleOf(space))),
+    await spaceStorage(space.Name, titleOf(space), providers));
+}
+
+async function editHistory(space, reload) {
+  const url = drive(`account/spaces/${space.Name}`);
+  const settings = await send('GET', url);
+  const dialog = openDialog('Versions and trash');
+  dialog.show(form([
+    field('Days to keep', { name: 'days', type: 'number', required: true, min: 1, max: 365,
+      value: settings.HistoryDays }, 'If you lower this, older versions are deleted at once. You cannot undo that.'),
+    option('Also for S3 programs', { type: 'checkbox', name: 's3', checked: settings.KeepsS3History },
+      'Otherwise, what they overwrite or delete in a bucket that they created is gone at once.'),
+  ], [button('Cancel', dialog.close), submit('Save')], async (values) => {
+    await send('PUT', url, { HistoryDays: Number(values.days), KeepsS3History: 's3' in values });
+    dialog.close();
+    await reload();
+  }));
 }
 
 function unfinished(uploads, reload) {

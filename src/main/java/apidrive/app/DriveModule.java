@@ -29,6 +29,7 @@ import apidrive.directory.account.Accounts;
 import apidrive.directory.account.Audit;
 import apidrive.directory.connection.JobLock;
 import apidrive.directory.dav.Resources;
+import apidrive.directory.history.HistoryJob;
 import apidrive.directory.legacy.Annotations;
 import apidrive.directory.legacy.Catalog;
 import apidrive.directory.legacy.HifadhiInstances;
@@ -101,10 +102,11 @@ final class DriveModule implements AutoCloseable {
                 new LinkHandler(files, new Links(database, context.clock()), traffic.rateLimit()));
         this.blobs = new Blobs(drives, responder, access.authenticator(), config.protocols().sosStrict());
         this.dtfc = new DtfcModule(context, storage, drives, traffic, access.authenticator(), isReady);
+        NetworkCapacity capacity =
+                new NetworkCapacity(network.membership(), storage.local().service(), config.network().copies());
         this.hifadhi = new HifadhiModule(config.hifadhi(), new HifadhiModule.Parts(drives,
                 new HifadhiSpace(directory, database, shares), new HifadhiInstances(database), responder,
-                access.authenticator(),
-                new NetworkCapacity(network.membership(), storage.local().service(), config.network().copies())),
+                access.authenticator(), capacity),
                 context.clock());
         Protocol cloudstrypeFiles = FilesProtocol.of(new FilesParts(drives, new Catalog(database),
                 new Annotations(directory, database), shares, context.spaces(), new Accounts(database),
@@ -116,6 +118,7 @@ final class DriveModule implements AutoCloseable {
         JobLock lock = context.jobLock();
         jobs.add(lock.guard(new CopyReportJob(lock.database(), network.view(), storage.replication().copyReporter())));
         jobs.add(lock.guard(new TrashCleanupJob(lock.database(), config.directory().restoreWindow())));
+        jobs.add(lock.guard(new HistoryJob(lock.database(), config.directory().restoreWindow(), capacity)));
         jobs.add(lock.guard(new RowCountJob(lock.database())));
         jobs.add(lock.guard(new MultipartCleanupJob(lock.database(), config.directory().restoreWindow())));
         jobs.addAll(hifadhi.jobs());

@@ -8,6 +8,8 @@ public enum Action {
     WRITE, CREATE, COPY, MOVE, TRASH, RESTORE, DELETE,
     /** Deletes an item of the trash, or S3 keys with the folders that existed only for them. */
     PURGE,
+    /** In the log, a DELETE of one earlier version. */
+    PRUNE,
     /** A COPY or MOVE of WebDAV to a free name. */
     TRANSFER,
     /** A COPY or MOVE of WebDAV onto an existing file or folder. */
@@ -32,7 +34,7 @@ public enum Action {
     boolean isExclusive(FilePath path) {
         return switch (this) {
             case WRITE, CREATE, COPY, UPLOAD, CHANGE_LOCK, TOUCH, SHARE, ANNOTATE, TAG -> false;
-            case MOVE, TRASH, DELETE, TRANSFER -> path.isFolder();
+            case MOVE, TRASH, DELETE, PRUNE, TRANSFER -> path.isFolder();
             case RESTORE, PURGE, REPLACE, LOCK, RETAG, CONFIGURE -> true;
         };
     }
@@ -43,7 +45,7 @@ public enum Action {
      */
     boolean isAllowedIfEncrypted() {
         return switch (this) {
-            case WRITE, CREATE, COPY, MOVE, TRASH, RESTORE, DELETE, PURGE, TRANSFER, REPLACE, UPLOAD, LOCK,
+            case WRITE, CREATE, COPY, MOVE, TRASH, RESTORE, DELETE, PURGE, PRUNE, TRANSFER, REPLACE, UPLOAD, LOCK,
                     CHANGE_LOCK, TOUCH -> true;
             case SHARE, ANNOTATE, TAG, RETAG, CONFIGURE -> false;
         };

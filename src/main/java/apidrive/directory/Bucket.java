@@ -18,7 +18,7 @@ public record Bucket(int space, long entry, Versioning versioning) {
     private static final String VERSIONING =
             "SELECT versioning FROM directory.entry WHERE space = ? AND entry = ? AND versioning IS NOT NULL";
 
-    /** The states of S3 versioning. The space's limit on versions applies only with NEVER. */
+    /** The states of S3 versioning. Only with NEVER does a replaced version become history. */
     public enum Versioning { NEVER, ENABLED, SUSPENDED }
 
     /** Finds a bucket, and checks a right to everything in it. Throws BUCKET_NOT_FOUND and FORBIDDEN. */
@@ -49,8 +49,13 @@ public record Bucket(int space, long entry, Versioning versioning) {
         return new Bucket(found.space(), found.entries().get(1), versioning(connection, found));
     }
 
+    /** Whether a version that is replaced at this path becomes history, and so leaves the quota. */
+    static boolean makesHistory(Connection connection, Found found) throws SQLException {
+        return !found.path().isPublic() && versioning(connection, found) == Versioning.NEVER;
+    }
+
     /** Returns the state of the bucket that contains a path; NEVER for a path outside all buckets. */
-    static Versioning versioning(Connection connection, Found found) throws SQLException {
+    private static Versioning versioning(Connection connection, Found found) throws SQLException {
         if (found.path().isPublic() || found.entries().size() < 2) {
             return Versioning.NEVER;
         }

@@ -17,6 +17,8 @@ import apidrive.common.owner.Owner;
 import apidrive.common.sql.Sql;
 import apidrive.common.tree.Label;
 import apidrive.directory.PathLookup.Found;
+import apidrive.directory.history.History;
+import apidrive.directory.history.Quota;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 import apidrive.directory.right.Rights;
@@ -30,7 +32,9 @@ public final class Change {
     private static final String TRASH_FOLDER =
             "SELECT entry FROM directory.entry WHERE space = ? AND parent IS NULL AND key = 'trash/'";
     private static final String INSERT_TRASH = """
-            INSERT INTO directory.trash (space, entry, path, deleted_at, ends_at, owner) VALUES (?, ?, ?, ?, ?, ?)""";
+            INSERT INTO directory.trash (space, entry, path, deleted_at, ends_at, owner)
+            SELECT space, ?, ?, now, COALESCE(?::timestamptz, now + make_interval(days => history_days)), ?
+              FROM directory.space, (SELECT ?::timestamptz) AS given (now) WHERE space = ?""";
 
     /**
      * A file or folder that is locked until this transaction ends.
@@ -53,7 +57,8 @@ public final class Change {
     private final EncryptionRule encryption;
     private final AddedRows rows = new AddedRows();
     private final List<Owner> ownersOfMoved = new ArrayList<>();
-    private long addedBytes;
+    private Quota.Growth growth = Quota.Growth.NONE;
+    private long overdraft;
 
     /** Pins of deleted contents are released at {@code releaseAt}. */
     Change(Connection connection, Caller caller, Instant now, Instant releaseAt, EncryptionRule encryption) {
@@ -76,14 +81,24 @@ public final class Change {
         return now;
     }
 
-    /** The bytes of the contents that this transaction has added, minus those that it has deleted. */
-    long addedBytes() {
-        return addedBytes;
+    /** Adds what this transaction has stored and freed to the counters of its space. Throws QUOTA_EXCEEDED. */
+    void chargeQuota(String space) throws SQLException {
+        Quota.add(connection, space, growth, overdraft);
     }
 
-    /** Counts the bytes of parts against the quota; they are negative if parts were removed. */
+    /** Counts the bytes of parts or of public contents; they are negative if these were removed. */
     public void addBytes(long bytes) {
-        addedBytes += bytes;
+        growth = growth.plus(bytes, bytes);
+    }
+
+    /** Counts files that begin to use the quota of a private space; {@code bytes} is negative if they stop. */
+    public void addUsed(long bytes) {
+        growth = growth.plus(0, bytes);
+    }
+
+    /** Lets this transaction exceed the quota by the size of a file that its upload will replace. */
+    public void allowOverdraft(long bytes) {
+        overdraft = bytes;
     }
 
     /** The rows that this transaction adds. Code that inserts rows without this class counts them there. */
@@ -98,12 +113,13 @@ public final class Change {
     public void addContent(int space, VersionDraft draft) throws SQLException {
         requireContent(draft.object().label(), draft.metadata());
         FileRows.insertContent(connection, space, draft, caller.owner(), now);
-        addedBytes += draft.object().size();
+        growth = growth.plus(draft.object().size(), 0);
         rows.add(1);
     }
 
     /** Deletes a file with all its versions. */
     public void delete(int space, long file) throws SQLException {
+        addUsed(-Quota.usedBy(connection, space, file));
         count(FileRows.deleteAll(connection, space, List.of(file), releaseAt));
         EntryRows.delete(connection, space, List.of(file));
     }
@@ -128,25 +144,37 @@ public final class Change {
         EntryRows.delete(connection, space, List.of(folder));
     }
 
-    /**
-     * Moves a locked entry to the trash until {@code endsAt}, when {@link TrashCleanupJob} deletes it with everything
-     * in it.
-     */
+    /** Moves a locked entry to the trash, for as long as its space keeps history. */
+    public void moveToTrash(Target target) throws SQLException {
+        moveToTrash(target, null);
+    }
+
+    /** Moves a locked entry to the trash until {@code endsAt}, when {@link TrashCleanupJob} deletes all of it. */
     public void moveToTrash(Target target, Instant endsAt) throws SQLException {
+        if (!History.NO_END.equals(endsAt)) {
+            addUsed(-Quota.usedBy(connection, target.space(), target.entry()));
+        }
         long trash = Sql.first(connection, TRASH_FOLDER, row -> row.getLong(1), target.space()).orElseThrow();
         EntryRows.move(connection, target.space(), target.entry(), trash,
                 target.entry() + (target.path().isFolder() ? "/" : ""));
-        Sql.run(connection, INSERT_TRASH, target.space(), target.entry(), target.path().toString(), now, endsAt,
-                caller.ownerId(target.path()));
+        Sql.run(connection, INSERT_TRASH, target.entry(), target.path().toString(), endsAt,
+                caller.ownerId(target.path()), now, target.space());
         rows.add(1, target.path().toString());
     }
 
-    /** Deletes one version. The newest of the others becomes the current one; without any, the file is deleted. */
-    public void deleteVersion(int space, long file, int version) throws SQLException {
+    /**
+     * Deletes one version of a locked file for good. The newest of the others becomes the current one. Without any,
+     * the file is deleted, and the result is false.
+     */
+    public boolean deleteVersion(int space, long file, int version) throws SQLException {
+        addUsed(-Quota.usedBy(connection, space, file));
         count(FileRows.deleteOne(connection, space, file, version, releaseAt));
         if (!EntryRows.setNewestVersion(connection, space, file)) {
             EntryRows.delete(connection, space, List.of(file));
+            return false;
         }
+        addUsed(Quota.usedBy(connection, space, file));
+        return true;
     }
 
     /** Adds a row to the log of changes. */
@@ -239,9 +267,8 @@ public final class Change {
                 condition.require(current);
                 rights.require(folder.path(), Right.CHANGE);
                 requireUnlocked(folder.space(), folder.path().child(key));
-                VersionDraft next =
-                        draft.withDefaults(new FileStat(Optional.empty(), current.map(FileVersion::isExecutable)));
-                return new WrittenVersion(replace(folder, existing.get(), next, rights.has(Right.DELETE)), false);
+                FileVersion version = replace(folder, existing.get().entry(), current.orElseThrow(), draft);
+                return new WrittenVersion(version, false);
             }
         }
         folder.require(Right.ADD);
@@ -256,6 +283,7 @@ public final class Change {
         }
         rows.addEntry(folder.path(), key);
         rows.addVersion(version);
+        addUsed(version.object().size());
         return new WrittenVersion(version, true);
     }
 
@@ -307,22 +335,33 @@ public final class Change {
         }
     }
 
-    /** The version of a caller that may not delete pushes no other out of the history, neither now nor later. */
-    private FileVersion replace(Found folder, EntryRows.Locked file, VersionDraft draft, boolean mayDelete)
-            throws SQLException {
-        FileVersion version = draft.version(file.version().orElseThrow() + 1, now);
-        FileRows.insertVersion(connection, folder.space(), file.entry(), version, caller.account(), mayDelete,
-                caller.ownerId(folder.path()));
+    /**
+     * Where the old version would become history, equal bytes make no new one. The version then takes the new content,
+     * because a client may upload a file again to repair it, and S3 clients check the ETag of their parts.
+     */
+    private FileVersion replace(Found folder, long file, FileVersion old, VersionDraft draft) throws SQLException {
+        int space = folder.space();
+        boolean isRetiring = Bucket.makesHistory(connection, folder);
+        boolean isRewrite = isRetiring && old.object().digests().equals(draft.object().digests());
+        FileVersion version = draft.withDefaults(new FileStat(Optional.empty(), old.stat().isExecutable()))
+                .version(old.number() + (isRewrite ? 0 : 1), now);
         rows.addVersion(version);
-        EntryRows.setVersion(connection, folder.space(), file.entry(), version);
-        if (mayDelete && Bucket.versioning(connection, folder) == Bucket.Versioning.NEVER) {
-            count(FileRows.deleteOld(connection, folder.space(), file.entry(), releaseAt));
+        if (isRewrite) {
+            FileRows.rewrite(connection, space, file, version);
+            count(FileRows.release(connection, space, List.of(old.content()), releaseAt));
+            return version;
+        }
+        FileRows.insertVersion(connection, space, file, version, caller.account(), caller.ownerId(folder.path()));
+        EntryRows.setVersion(connection, space, file, version, isRetiring);
+        addUsed(version.object().size() - (isRetiring ? old.object().size() : 0));
+        if (folder.path().isPublic()) {
+            count(FileRows.deleteOld(connection, space, file, releaseAt));
         }
         return version;
     }
 
     private void count(FileRows.Deleted deleted) {
-        addedBytes -= deleted.bytes();
+        growth = growth.plus(-deleted.bytes(), 0);
         rows.addRewrittenRows(deleted.rows());
     }
 

@@ -9,6 +9,7 @@ import java.util.Deque;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
+import apidrive.directory.history.Quota;
 
 /**
  * Lets spaces take turns in a job that deletes expired rows; in a public space, each owner gets a turn. So neither a
@@ -19,10 +20,10 @@ public final class CleanupTurns {
     public record Turn(int space, String name, String owner) {
     }
 
-    /** Deletes a limited number of rows in a locked space; returns the bytes that this frees in its quota. */
+    /** Deletes a limited number of rows in a locked space; returns how this changes its counters. */
     @FunctionalInterface
     public interface Batch {
-        long delete(Connection connection, Turn turn, Instant now) throws SQLException;
+        Quota.Growth delete(Connection connection, Turn turn, Instant now) throws SQLException;
     }
 
     private final Database database;
@@ -47,16 +48,21 @@ public final class CleanupTurns {
             return false;
         }
         Turn turn = round.remove();
+        runUnlessLocked(database, turn.name(), connection -> batch.delete(connection, turn, now));
+        return true;
+    }
+
+    /** Runs a deletion under the shared lock of a space; does nothing if the lock is not free soon. */
+    public static void runUnlessLocked(Database database, String space, Database.Work<Quota.Growth> deletion) {
         try {
             database.run(connection -> {
-                SpaceLock.acquireSoon(connection, turn.name());
-                Spaces.addUsed(connection, turn.name(), -batch.delete(connection, turn, now));
+                SpaceLock.acquireSoon(connection, space);
+                Quota.add(connection, space, deletion.on(connection), 0);
             });
         } catch (SqlFailure e) {
             if (!e.is(SqlFailure.LOCK_NOT_AVAILABLE)) {
                 throw e;
             }
         }
-        return true;
     }
 }

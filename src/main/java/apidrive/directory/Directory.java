@@ -18,6 +18,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.TimeLimit;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.PathLookup.Found;
+import apidrive.directory.history.History;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
@@ -108,7 +109,7 @@ public final class Directory {
             }
             LockRows.requireWritable(connection, found.space(), found.isVisible() ? path : path.parent(), caller);
             rowLimit.requireRoom(connection, path.space(), caller);
-            return found.rights().has(Right.SEE) && !caller.isLink() ? Spaces.remainingQuota(connection, path.space())
+            return found.rights().has(Right.SEE) && !caller.isLink() ? Spaces.roomFor(connection, found)
                     : Spaces.quotaBound(connection, path.space());
         });
     }
@@ -130,6 +131,11 @@ public final class Directory {
     /** Returns how a space stores new files. Throws NOT_FOUND. */
     public SpaceSettings settings(String space) {
         return Spaces.settings(database, space);
+    }
+
+    /** Returns the quota of a space in bytes; 0 if it has none, or has been deleted. */
+    public long quota(String space) {
+        return Spaces.quota(database, space);
     }
 
     /** Writes a file, and creates the folders that are missing. */
@@ -168,42 +174,75 @@ public final class Directory {
 
     /** Creates a folder, and the missing folders above it; returns false if it exists and the caller may see it. */
     public boolean createFolder(FilePath path, Caller caller) {
-        return change(Action.CREATE, path, caller, change -> {
-            Found found = PathLookup.find(change.connection(), path, caller);
-            if (found.isVisible()) {
-                return false;
+        return change(Action.CREATE, path, caller, change -> createFolder(change, path));
+    }
+
+    /** Creates a folder as a part of a change; returns false if it exists and the caller may see it. */
+    public static boolean createFolder(Change change, FilePath path) throws SQLException {
+        Found found = PathLookup.find(change.connection(), path, change.caller());
+        if (found.isVisible()) {
+            return false;
+        }
+        found.require(Right.ADD);
+        Found created = change.folder(path);
+        boolean isChanged = EntryRows.setExplicit(change.connection(), created.space(), created.last(), true);
+        if (!isChanged && !found.exists()) {
+            return false;  // another transaction created it meanwhile
+        }
+        change.log(created.space(), Action.CREATE, path.toString());
+        return true;
+    }
+
+    /**
+     * Deletes a file with all its versions, or a folder. If the caller {@linkplain History#mayRemove may not remove
+     * history}, moves it to the trash instead, and returns false. Throws FOLDER_NOT_EMPTY if the folder contains
+     * something and {@code isRecursive} is false.
+     */
+    public boolean delete(FilePath path, Caller caller, Precondition condition, boolean isRecursive) {
+        return change(Action.DELETE, path, caller, change -> {
+            Change.Target target = change.target(path);
+            condition.require(target.current());
+            target.require(Right.DELETE);
+            boolean isEmpty =
+                    path.isFolder() && EntryRows.isEmpty(change.connection(), target.space(), target.entry());
+            if (path.isFolder() && !isEmpty) {
+                if (!isRecursive) {
+                    throw FOLDER_NOT_EMPTY.because("to delete everything in it, add the parameter recursive");
+                }
+                FolderRows.requireRights(change.connection(), target, caller);
             }
-            found.require(Right.ADD);
-            Found created = change.folder(path);
-            boolean isChanged = EntryRows.setExplicit(change.connection(), created.space(), created.last(), true);
-            if (!isChanged && !found.exists()) {
-                return false;  // another transaction created it meanwhile
+            boolean isFinal = isEmpty || History.mayRemove(change.connection(), path.space(), caller);
+            if (!isFinal) {
+                change.moveToTrash(target);
+            } else if (isEmpty) {
+                change.deleteEmptyFolder(target.space(), target.entry());
+            } else if (path.isFolder()) {
+                change.moveToTrash(target, change.now());  // expires now: TrashCleanupJob deletes the rows in batches
+            } else {
+                change.delete(target.space(), target.entry());
             }
-            change.log(created.space(), Action.CREATE, path.toString());
-            return true;
+            change.logDeletion(target.space(), isFinal ? Action.DELETE : Action.TRASH, path);
+            return isFinal;
         });
     }
 
     /**
-     * Deletes a file with all its versions, or a folder. Throws FOLDER_NOT_EMPTY if the folder contains something and
-     * {@code isRecursive} is false.
+     * Deletes an earlier version of a file for good. {@code condition} is on the current one. Throws MALFORMED for the
+     * current version, and FORBIDDEN unless the caller {@linkplain History#mayRemove may remove history}.
      */
-    public void delete(FilePath path, Caller caller, Precondition condition, boolean isRecursive) {
+    public void deleteVersion(FilePath path, int number, Caller caller, Precondition condition) {
+        requireFile(path);
         run(Action.DELETE, path, caller, change -> {
-            Change.Target target = change.target(path);
-            condition.require(target.current());
-            target.require(Right.DELETE);
-            if (!path.isFolder()) {
-                change.delete(target.space(), target.entry());
-            } else if (EntryRows.isEmpty(change.connection(), target.space(), target.entry())) {
-                change.deleteEmptyFolder(target.space(), target.entry());
-            } else if (isRecursive) {
-                FolderRows.requireRights(change.connection(), target, caller);
-                change.moveToTrash(target, change.now());  // expires now: TrashCleanupJob deletes the rows in batches
-            } else {
-                throw FOLDER_NOT_EMPTY.because("to delete everything in it, add the parameter recursive");
+            Found file = change.lockForAnnotation(path, condition);
+            file.require(Right.DELETE);
+            History.requireRemover(change.connection(), path.space(), caller);
+            FileVersion version = FileLookup.version(change.connection(), file, Optional.of(number), caller);
+            if (version.number() == FileLookup.current(change.connection(), file).number()) {
+                throw MALFORMED.because("this is the current version; restore another one first, or delete the file");
             }
-            change.logDeletion(target.space(), Action.DELETE, path);
+            change.deleteVersion(file.space(), file.last(), number);
+            change.rows().addDeletion(path);
+            change.logDeletion(file.space(), Action.PRUNE, path);
         });
     }
 
@@ -252,10 +291,20 @@ public final class Directory {
             source.require(Right.READ, Right.DELETE);
             change.write(folder, newPath.key(), VersionDraft.of(source.current().orElseThrow()),
                     Precondition.NONE);
-            change.delete(source.space(), source.entry());
+            removeSource(change, source);
         }
         change.log(folder.space(), Action.MOVE, from + " → " + newPath);
         return newPath;
+    }
+
+    /** Removes a file that was moved onto another. An editor's temporary file has no past for the trash to keep. */
+    private static void removeSource(Change change, Change.Target source) throws SQLException {
+        if (source.path().isPublic()
+                || History.isTemporary(change.connection(), source.space(), source.entry(), change.now())) {
+            change.delete(source.space(), source.entry());
+        } else {
+            change.moveToTrash(source);
+        }
     }
 
     /**
@@ -328,7 +377,7 @@ public final class Directory {
             if (path.isPublic()) {
                 ownerCheck.on(change, action);
             }
-            Spaces.addUsed(connection, path.space(), change.addedBytes());
+            change.chargeQuota(path.space());
             rowLimit.charge(change, path.space(), action);
             return result;
         });

@@ -3,8 +3,10 @@ package apidrive.directory;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 import apidrive.common.owner.Owner;
@@ -42,13 +44,13 @@ public final class EntryRows {
             WITH file AS (
                 UPDATE directory.entry SET version = ?, stored_at = ? WHERE space = ? AND entry = ?
                 RETURNING space, entry, version)
-            UPDATE directory.version AS old SET replaced_at = now()
+            UPDATE directory.version AS old SET replaced_at = now(), retired_at = ?::timestamptz
               FROM file WHERE (old.space, old.entry, old.version) = (file.space, file.entry, file.version - 1)""";
     private static final String SET_NEWEST_VERSION = """
             WITH newest AS (
                 SELECT * FROM directory.version WHERE space = ? AND entry = ? ORDER BY version DESC LIMIT 1),
             current_again AS (
-                UPDATE directory.version AS old SET replaced_at = NULL FROM newest
+                UPDATE directory.version AS old SET replaced_at = NULL, retired_at = NULL FROM newest
                  WHERE (old.space, old.entry, old.version) = (newest.space, newest.entry, newest.version)
                    AND old.replaced_at IS NOT NULL)
             UPDATE directory.entry SET version = newest.version, stored_at = newest.stored_at
@@ -112,13 +114,27 @@ public final class EntryRows {
                 .orElseThrow(() -> PathLookup.notFound(entry.path()));
     }
 
-    static void setVersion(Connection connection, int space, long entry, FileVersion version) throws SQLException {
-        Sql.run(connection, SET_VERSION, version.number(), version.storedAt(), space, entry);
+    /** Makes a new version the current one. The one before it becomes history if {@code isRetiring}. */
+    static void setVersion(Connection connection, int space, long entry, FileVersion version, boolean isRetiring)
+            throws SQLException {
+        Sql.run(connection, SET_VERSION, version.number(), version.storedAt(), space, entry,
+                isRetiring ? version.storedAt() : null);
     }
 
     /** Makes the newest version of a file the current one; returns false if the file has none. */
-    public static boolean setNewestVersion(Connection connection, int space, long entry) throws SQLException {
+    static boolean setNewestVersion(Connection connection, int space, long entry) throws SQLException {
         return Sql.run(connection, SET_NEWEST_VERSION, space, entry) > 0;
+    }
+
+    /** After versions were deleted: makes the newest of each file current, and deletes the files that have none. */
+    public static void repairAfterDeletion(Connection connection, int space, Set<Long> files) throws SQLException {
+        List<Long> withoutVersions = new ArrayList<>();
+        for (long file : files) {
+            if (!setNewestVersion(connection, space, file)) {
+                withoutVersions.add(file);
+            }
+        }
+        delete(connection, space, withoutVersions);
     }
 
     /**

@@ -59,20 +59,23 @@ public final class FileRows {
                AND NOT EXISTS (SELECT FROM directory.part WHERE pin = ?)""";
     private static final String INSERT_VERSION = """
             INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata, stored_at,
-                                          mtime, executable, modified_by, is_counted, owner)
-            VALUES (?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?::numeric, ?, ?::uuid, ?, ?)""";
+                                          mtime, executable, modified_by, owner)
+            VALUES (?, ?, ?, ?, ?, ?::jsonb, ?::jsonb, ?, ?::numeric, ?, ?::uuid, ?)""";
     private static final String SET_STAT = """
             UPDATE directory.version SET mtime = ?::numeric, executable = ?
              WHERE space = ? AND entry = ? AND version = ?""";
-    /**
-     * Counts rows, because S3 leaves gaps in the numbers. The version that an S3 write replaces does not count. In a
-     * public space the last version of each owner stays, so that the file outlives the removal of another's data.
-     */
+    private static final String REWRITE = """
+            WITH rewritten AS (
+                UPDATE directory.version
+                   SET content = ?, media_type = ?, headers = ?::jsonb, metadata = ?::jsonb, mtime = ?::numeric,
+                       executable = ?, stored_at = ?, first_at = COALESCE(first_at, stored_at), s3_checksum = '{}'
+                 WHERE space = ? AND entry = ? AND version = ? RETURNING stored_at)
+            UPDATE directory.entry SET stored_at = (SELECT * FROM rewritten) WHERE space = ? AND entry = ?""";
+    /** The last version of each owner stays, so that the file outlives the removal of another's data. */
     private static final String DELETE_OLD = """
             DELETE FROM directory.version
              WHERE space = ? AND entry = ?
-               AND version < (SELECT version FROM directory.version WHERE space = ? AND entry = ? AND s3_id IS NOT NULL
-                                 AND is_counted
+               AND version < (SELECT version FROM directory.version WHERE space = ? AND entry = ?
                                ORDER BY version DESC
                               OFFSET (SELECT max_versions - 1 FROM directory.space WHERE space.space = ?) LIMIT 1)
                AND (owner IS NULL OR EXISTS (SELECT FROM directory.version AS newer
@@ -92,7 +95,7 @@ public final class FileRows {
     /**
      * If another transaction adds a version with the content at the same time, the deletion violates the foreign key,
      * and {@link apidrive.common.sql.Database} retries the transaction. Returns each pin, its payer, the bytes that it
-     * keeps, and the bytes that it frees in the quota. The last two differ for a content that lists parts.
+     * keeps, and the bytes that it frees in its space. The last two differ for a content that lists parts.
      */
     private static final String DELETE_CONTENT = """
             WITH deleted AS (
@@ -173,11 +176,19 @@ public final class FileRows {
     }
 
     static void insertVersion(Connection connection, int space, long entry, FileVersion version,
-            Optional<UUID> author, boolean isCounted, String owner) throws SQLException {
+            Optional<UUID> author, String owner) throws SQLException {
         Sql.run(connection, INSERT_VERSION, space, entry, version.number(), version.content(),
                 version.object().label().mediaType(), json(version.object().label().headers()),
                 json(version.metadata()), version.storedAt(), version.stat().seconds().orElse(null),
-                version.isExecutable(), author.orElse(null), isCounted, owner);
+                version.isExecutable(), author.orElse(null), owner);
+    }
+
+    /** Replaces the current version of a locked file by one with the same number and the same bytes. */
+    static void rewrite(Connection connection, int space, long entry, FileVersion version) throws SQLException {
+        Label label = version.object().label();
+        Sql.run(connection, REWRITE, version.content(), label.mediaType(), json(label.headers()),
+                json(version.metadata()), version.stat().seconds().orElse(null), version.isExecutable(),
+                version.storedAt(), space, entry, version.number(), space, entry);
     }
 
     /** Sets the values that {@code given} has on a version of a locked file; returns whether this is a change. */
@@ -204,7 +215,7 @@ public final class FileRows {
         return new String(Format.JSON.write(document), StandardCharsets.UTF_8);
     }
 
-    /** Deletes the oldest versions of a file that exceed the space's limit. */
+    /** Deletes the oldest versions of a public file that exceed the space's limit. */
     static Deleted deleteOld(Connection connection, int space, long entry, Instant releaseAt) throws SQLException {
         return release(connection, space,
                 Sql.rows(connection, DELETE_OLD, FileRows::content, space, entry, space, entry, space), releaseAt);
@@ -260,7 +271,7 @@ public final class FileRows {
         return new Deleted(contents.size() + pins.size(), released.values().stream().mapToLong(Long::longValue).sum());
     }
 
-    /** Also puts the bytes that each pin frees in the quota into {@code freed}. */
+    /** Also puts the bytes that each pin frees in its space into {@code freed}. */
     private static List<PendingReleases.Deleted> deleteContents(Connection connection, int space, Array contents,
             Map<UUID, Long> freed) throws SQLException {
         return Sql.rows(connection, DELETE_CONTENT, row -> {

@@ -11,6 +11,7 @@ import java.util.Optional;
 
 import apidrive.common.sql.Sql;
 import apidrive.directory.PathLookup.Found;
+import apidrive.directory.history.Quota;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
@@ -149,6 +150,7 @@ final class FolderRows {
         // Other writers do not wait for a copy, so the source may have got a longer path since the first check.
         long copy = EntryRows.find(change.connection(), folder.space(), folder.last(), to.key()).orElseThrow();
         requirePathsFit(change.connection(), folder.space(), copy, source.path(), to);
+        change.addUsed(Quota.usedBy(change.connection(), folder.space(), copy));
     }
 
     private static int bytes(FilePath path) {

@@ -7,17 +7,22 @@ import apidrive.directory.store.StoragePolicy;
 /**
  * How a private space stores new files.
  *
- * @param maxVersions versions that are kept of each file, 1 to 1,000
- * @param copies      copies in the network, 1 to 8, unless a client overrides it; empty for the network's default
+ * @param historyDays    how long replaced versions and the trash are kept, 1 to 365
+ * @param copies         copies in the network, 1 to 8, unless a client overrides it; empty for the network's default
+ * @param keepsS3History whether S3 leaves history also in the buckets that it has created
  */
-public record SpaceSettings(int maxVersions, Optional<Integer> copies, boolean isCompressed) {
-    public static final int MAX_VERSIONS = 1_000;
-    /** The default of the column {@code max_versions}. */
-    public static final int DEFAULT_VERSIONS = 10;
+public record SpaceSettings(int historyDays, Optional<Integer> copies, boolean isCompressed, boolean keepsS3History) {
+    public static final int MAX_HISTORY_DAYS = 365;
+    /** The default of the column {@code history_days}. */
+    public static final int DEFAULT_HISTORY_DAYS = 30;
 
-    /** Whether a space keeps fewer versions or copies with these settings than by default. */
+    public SpaceSettings withCopies(Optional<Integer> newCopies) {
+        return new SpaceSettings(historyDays, newCopies, isCompressed, keepsS3History);
+    }
+
+    /** Whether a space keeps less history or fewer copies with these settings than by default. */
     boolean isBelowDefaults() {
-        return maxVersions < DEFAULT_VERSIONS
+        return historyDays < DEFAULT_HISTORY_DAYS
                 || copies.filter(count -> count < StoragePolicy.DEFAULT.layout().pieces()).isPresent();
     }
 }

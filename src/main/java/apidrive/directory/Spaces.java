@@ -18,27 +18,30 @@ import apidrive.common.batch.Bulkhead;
 import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.directory.account.Audit;
+import apidrive.directory.history.History;
+import apidrive.directory.history.Quota;
 import apidrive.directory.origin.OriginKind;
 import apidrive.directory.origin.Origins;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Subjects;
 import apidrive.directory.s3.MultipartRows;
 import apidrive.directory.store.Stores;
+import com.google.common.math.LongMath;
 
 /**
- * The rows of {@code space}: creation, locks and quotas. A quota counts the bytes of all contents, including older
- * versions and the trash; copies of a file count only once. Static methods run in the caller's transaction. A node
- * has one instance, which limits its scans. Thread-safe.
+ * The rows of {@code space}: creation, settings, and the use of the {@link Quota}. Static methods run in the caller's
+ * transaction. A node has one instance, which limits its scans. Thread-safe.
  */
 public final class Spaces {
     private static final int MAX_SCANS = 2;  // one large space does not hold up the others
 
     private static final String CREATE = """
             WITH created AS (
-                INSERT INTO directory.space (name, account, quota, used)
-                SELECT ?, account, default_quota, default_quota * 0
+                INSERT INTO directory.space (name, account, quota, used, stored)
+                SELECT ?, account, default_quota, default_quota * 0, default_quota * 0
                   FROM directory.account LEFT JOIN directory.policy ON NOT is_group WHERE account = ?
                 RETURNING space),
             top AS (
@@ -55,9 +58,12 @@ public final class Spaces {
             WITH deleted AS (DELETE FROM directory.space WHERE name = ? RETURNING space)
             DELETE FROM directory.entry WHERE space = (SELECT space FROM deleted) AND parent IS NULL""";
     private static final String ROOM = """
-            SELECT quota IS NULL, GREATEST(0, quota - used - directory.used_outside(account)), %s
+            SELECT quota IS NULL, quota - used - directory.used_outside(account), %s
               FROM directory.space LEFT JOIN directory.row_usage USING (space) WHERE name = ?"""
             .formatted(RowUsage.COLUMNS);
+    private static final String CURRENT_SIZE = """
+            SELECT (SELECT size FROM directory.content WHERE content = version.content) FROM directory.version
+             WHERE space = ? AND entry = ? ORDER BY version DESC LIMIT 1""";
     private static final String QUOTA =
             "SELECT quota, account FROM directory.space WHERE name = ? AND quota IS NOT NULL";
     /**
@@ -68,24 +74,14 @@ public final class Spaces {
             SELECT name FROM directory.space
              WHERE account = ? OR space IN (SELECT space FROM directory.origin WHERE account = ?)
              ORDER BY account IS DISTINCT FROM ?, name LIMIT 200""";
-    private static final String ADD_USED = """
-            UPDATE directory.space SET used = used + ? WHERE name = ? AND quota IS NOT NULL
-            RETURNING used + directory.used_outside(account) > quota""";
-    private static final String SET_QUOTA = """
-            UPDATE directory.space
-               SET quota = ?, used = CASE WHEN ? THEN
-                   (SELECT COALESCE(sum(size), 0) FROM directory.content WHERE content.space = space.space)
-                 + (SELECT COALESCE(sum(size), 0) FROM directory.part
-                     WHERE part.space = space.space AND upload IS NOT NULL) END
-             WHERE name = ?""";
     private static final String SETTINGS =
-            "SELECT max_versions, copies, compresses FROM directory.space WHERE name = ?";
+            "SELECT history_days, copies, compresses, s3_history FROM directory.space WHERE name = ?";
     private static final String FEWEST_COPIES = """
             SELECT min(COALESCE(setting, ?)) FROM directory.space, unnest(earlier_copies || copies) AS setting
              WHERE name = ? GROUP BY space""";
     /** Remembers the old number of copies while any content or part of the space has chunks. */
     private static final String CONFIGURE = """
-            UPDATE directory.space SET max_versions = ?, copies = ?, compresses = ?,
+            UPDATE directory.space SET history_days = ?, s3_history = ?, copies = ?, compresses = ?,
                    earlier_copies = CASE WHEN EXISTS (
                        SELECT FROM (SELECT space, content AS pin FROM directory.content
                                      UNION ALL SELECT space, pin FROM directory.part) AS object
@@ -100,44 +96,36 @@ public final class Spaces {
             SELECT name FROM directory.space
              WHERE account = ANY (?::uuid || ARRAY(SELECT group_id FROM directory.membership WHERE member = ?))
              ORDER BY account <> ?, name""";
-    /**
-     * Counts each content once, in the first category that applies: current (1), older version (2), trash (3). The
-     * parts of unfinished uploads are category 4.
-     */
-    private static final String USAGE = """
-            WITH RECURSIVE chosen AS (
-                SELECT space, account, quota, is_group, %s
-                  FROM directory.space LEFT JOIN directory.account USING (account)
-                  LEFT JOIN directory.row_usage USING (space)
-                 WHERE space.name = ?),
-            trashed AS (
-                SELECT space, entry FROM chosen JOIN directory.trash USING (space)
-                 UNION ALL
-                SELECT child.* FROM trashed, LATERAL (
-                    SELECT space, entry FROM directory.entry
-                     WHERE space = trashed.space AND parent = trashed.entry ORDER BY key OFFSET 0) AS child),
-            sizes AS (
-                SELECT size, min(CASE WHEN trashed.entry IS NOT NULL THEN 3
-                                      WHEN version.version < entry.version THEN 2 ELSE 1 END) AS use
-                  FROM chosen JOIN directory.content USING (space) JOIN directory.version USING (space, content)
-                  JOIN directory.entry USING (space, entry) LEFT JOIN trashed USING (space, entry)
-                 GROUP BY content, size
-                 UNION ALL SELECT size, 4 FROM chosen JOIN directory.part USING (space) WHERE upload IS NOT NULL)
-            SELECT is_group, quota, sums.*, directory.used_outside(account), row_bytes, row_limit, stopped_guest
-              FROM chosen, (SELECT sum(size) FILTER (WHERE use = 1), sum(size) FILTER (WHERE use = 2),
-                                   sum(size) FILTER (WHERE use = 3), sum(size) FILTER (WHERE use = 4)
-                              FROM sizes) AS sums""".formatted(RowUsage.COLUMNS);
+    private static final String USAGE = History.WITH_VERSIONS + """
+            SELECT is_group, quota,
+                   CASE WHEN account IS NULL THEN (SELECT sum(size) FROM directory.content WHERE space = chosen.space)
+                        ELSE (SELECT sum(size) FROM kept WHERE until IS NULL) END,
+                   (SELECT sum(size) FROM directory.part WHERE space = chosen.space AND upload IS NOT NULL),
+                   directory.used_outside(account), sums.*, %s, history_days,
+                   CASE WHEN history_cut_at > horizon THEN history_cut_at END, %s
+              FROM chosen LEFT JOIN directory.account USING (account) LEFT JOIN directory.row_usage USING (space),
+                   LATERAL (SELECT sum(size) FILTER (WHERE NOT is_trash), sum(size) FILTER (WHERE is_trash)
+                              FROM history WHERE account IS NOT NULL) AS sums"""
+            .formatted(History.BUDGET, RowUsage.COLUMNS);
 
     /**
-     * The quota of a space, and the bytes of its files, older versions, trash and unfinished uploads. {@code outside}
-     * is what its account has stored elsewhere: public files, objects, chunks and resumable uploads.
+     * The quota of a space, and the bytes of its files and unfinished uploads. {@code outside} is what its account has
+     * stored elsewhere: public files, objects, chunks and resumable uploads.
      */
-    public record Usage(String name, boolean isGroup, Optional<Long> quota, long files, long versions, long trash,
-            long uploads, long outside, RowUsage rows) {
+    public record Usage(String name, boolean isGroup, Optional<Long> quota, long files, long uploads, long outside,
+            HistoryUsage history, RowUsage rows) {
         /** All bytes that count against the quota. */
         public long used() {
-            return files + versions + trash + uploads + outside;
+            return files + uploads + outside;
         }
+    }
+
+    /**
+     * The bytes that only earlier versions and the trash keep, and their budget.
+     *
+     * @param cutAt when history was last removed for lack of room, if that was within the last {@code days}
+     */
+    public record HistoryUsage(long versions, long trash, long budget, int days, Optional<Instant> cutAt) {
     }
 
     private final Database database;
@@ -154,9 +142,10 @@ public final class Spaces {
 
     /** Counts the bytes of a space with a {@link #scan}. Throws NOT_FOUND. */
     public Usage usage(String name) {
-        return scan(() -> database.first(USAGE, row ->
+        return scan(() -> database.inTransactionByIndex(connection -> Sql.first(connection, USAGE, row ->
                 new Usage(name, row.getBoolean(1), Optional.ofNullable(row.getObject(2, Long.class)), row.getLong(3),
-                row.getLong(4), row.getLong(5), row.getLong(6), row.getLong(7), RowUsage.of(row)), name))
+                        row.getLong(4), row.getLong(5), new HistoryUsage(row.getLong(6), row.getLong(7),
+                        row.getLong(8), row.getInt(9), Instants.nullable(row, 10)), RowUsage.of(row)), null, name)))
                 .orElseThrow(() -> unknown(name));
     }
 
@@ -169,7 +158,7 @@ public final class Spaces {
     public void setQuota(String name, Optional<Long> quota, Audit.Actor actor) {
         database.run(connection -> {
             SpaceLock.acquire(connection, name, true);
-            if (Sql.run(connection, SET_QUOTA, quota.orElse(null), quota.isPresent(), name) == 0) {
+            if (!Quota.set(connection, name, quota)) {
                 throw unknown(name);
             }
             Audit.recordSuccess(connection, actor, "set-quota",
@@ -186,6 +175,10 @@ public final class Spaces {
         return database.first(SETTINGS, Spaces::read, name).orElseThrow(() -> unknown(name));
     }
 
+    static long quota(Database database, String name) {
+        return database.first(QUOTA, row -> row.getLong(1), name).orElse(0L);
+    }
+
     /** Returns the lowest setting for copies under which files in chunks may have been stored. Throws NOT_FOUND. */
     public int fewestCopies(String name, int defaultCopies) {
         return database.first(FEWEST_COPIES, row -> row.getInt(1), defaultCopies, name)
@@ -198,16 +191,17 @@ public final class Spaces {
         database.run(connection -> {
             Origins.lockAccount(connection, caller.actor());
             Optional<SpaceSettings> old = Sql.first(connection, SETTINGS + " FOR NO KEY UPDATE", Spaces::read, name);
-            int space = Sql.first(connection, CONFIGURE, row -> row.getInt(1), settings.maxVersions(),
-                    settings.copies().orElse(null), settings.isCompressed(), name, caller.isAdministrator(),
-                    caller.subjects(connection)).orElseThrow(() -> unknown(name));
+            int space = Sql.first(connection, CONFIGURE, row -> row.getInt(1), settings.historyDays(),
+                    settings.keepsS3History(), settings.copies().orElse(null), settings.isCompressed(), name,
+                    caller.isAdministrator(), caller.subjects(connection)).orElseThrow(() -> unknown(name));
             if (old.equals(Optional.of(settings))) {
                 return;
             }
             Origins.update(connection, Origins.Target.ofSpace(OriginKind.SETTINGS, space), settings.isBelowDefaults(),
                     caller.actor());
             Audit.recordSuccess(connection, caller.actor(), "configure-space", name
-                    + " versions=" + settings.maxVersions() + " compressed=" + settings.isCompressed()
+                    + " history_days=" + settings.historyDays() + " s3_history=" + settings.keepsS3History()
+                    + " compressed=" + settings.isCompressed()
                     + " copies=" + settings.copies().map(Object::toString).orElse("default"));
         });
     }
@@ -237,13 +231,6 @@ public final class Spaces {
         Sql.run(connection, DELETE, name);
     }
 
-    /** The error for a file that does not fit into the quota. */
-    public static ProblemException quotaExceeded() {
-        return QUOTA_EXCEEDED.because("the file does not fit into the quota, which also counts older versions, the "
-                + "trash, unfinished uploads and public data; delete files, empty the trash, or ask an administrator "
-                + "for more space");
-    }
-
     /**
      * Stops all changes of an account's space, and of those where it has set something up, until the transaction ends.
      * Otherwise deletions of shared files would often deadlock with a reset. Call it before locking the account.
@@ -254,13 +241,27 @@ public final class Spaces {
         }
     }
 
-    /** Returns how many more bytes the quota allows. Throws QUOTA_EXCEEDED if the space has no room for rows. */
-    public static long remainingQuota(Connection connection, String name) throws SQLException {
+    /** Returns how many bytes a new version of this file, which need not exist, may have. */
+    static long roomFor(Connection connection, PathLookup.Found file) throws SQLException {
+        return remainingQuota(connection, file.path().space(), freedByReplacing(connection, file));
+    }
+
+    /** Returns the bytes that leave the quota when this file, which need not exist, gets a new version. */
+    public static long freedByReplacing(Connection connection, PathLookup.Found file) throws SQLException {
+        return file.isVisible() && Bucket.makesHistory(connection, file)
+                ? Sql.first(connection, CURRENT_SIZE, row -> row.getLong(1), file.space(), file.last()).orElse(0L) : 0;
+    }
+
+    /**
+     * Returns how many bytes the quota allows for a write that frees {@code freed}, and at least that many. Throws
+     * QUOTA_EXCEEDED if the space has no room for rows.
+     */
+    public static long remainingQuota(Connection connection, String name, long freed) throws SQLException {
         return Sql.first(connection, ROOM, row -> {
             if (RowUsage.of(row).isFull()) {
                 throw RowUsage.exceeded();
             }
-            return row.getBoolean(1) ? Long.MAX_VALUE : row.getLong(2);
+            return row.getBoolean(1) ? Long.MAX_VALUE : LongMath.saturatedAdd(Math.max(0, row.getLong(2)), freed);
         }, name).orElse(Long.MAX_VALUE);
     }
 
@@ -273,23 +274,9 @@ public final class Spaces {
                 .filter(bound -> bound >= 0).orElse(Long.MAX_VALUE);
     }
 
-    /**
-     * Adds {@code bytes}, negative if freed, to the space's usage. The transaction must hold the space's lock. Call
-     * this last: it locks the space's row until the commit. Throws QUOTA_EXCEEDED.
-     */
-    public static void addUsed(Connection connection, String name, long bytes) throws SQLException {
-        if (bytes == 0) {
-            return;
-        }
-        boolean isOver = Sql.first(connection, ADD_USED, row -> row.getBoolean(1), bytes, name).orElse(false);
-        if (isOver && bytes > 0) {
-            throw quotaExceeded();
-        }
-    }
-
     private static SpaceSettings read(ResultSet row) throws SQLException {
         return new SpaceSettings(row.getInt(1), Optional.ofNullable(row.getObject(2, Integer.class)),
-                row.getBoolean(3));
+                row.getBoolean(3), row.getBoolean(4));
     }
 
     private static ProblemException unknown(String name) {

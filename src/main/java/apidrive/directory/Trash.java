@@ -4,7 +4,6 @@ import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 
 import apidrive.common.sql.Database;
@@ -14,18 +13,16 @@ import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.directory.PathLookup.Found;
+import apidrive.directory.history.History;
+import apidrive.directory.history.Quota;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
 /**
- * The trash of each space: deleted files and folders, which can be restored for 30 days. They are entries of the
+ * The trash of each space: deleted files and folders, which can be restored for some days. They are entries of the
  * hidden folder {@code trash/}, so moving a folder to the trash changes only one row. Thread-safe.
  */
 public final class Trash {
-    static final Duration RETENTION = Duration.ofDays(30);
-    /** The expiry time of an item that stays until a client deletes it. */
-    public static final Instant NO_END = Instant.parse("9999-01-01T00:00:00Z");
-
     /** Lists only what the caller may delete, and nothing that was deleted before it was shared with the caller. */
     private static final String ITEMS = """
             SELECT entry, path, deleted_at, ends_at, version IS NOT NULL
@@ -37,9 +34,11 @@ public final class Trash {
                                   AND subject = ANY (?) AND may_delete
                                   AND (granted.ends_at IS NULL OR granted.ends_at > now())))
              ORDER BY entry LIMIT ?""";
-    private static final String REMOVE = "DELETE FROM directory.trash WHERE space = ? AND entry = ? AND ends_at > ?";
-    private static final String SET_END =
-            "UPDATE directory.trash SET ends_at = ? WHERE space = ? AND entry = ? AND ends_at > ?";
+    private static final String REMOVE =
+            "DELETE FROM directory.trash WHERE space = ? AND entry = ? AND ends_at > ? RETURNING ends_at";
+    private static final String END =
+            "SELECT ends_at FROM directory.trash WHERE space = ? AND entry = ? AND ends_at > ? FOR UPDATE";
+    private static final String SET_END = "UPDATE directory.trash SET ends_at = ? WHERE space = ? AND entry = ?";
 
     /**
      * A file or folder in the trash.
@@ -76,7 +75,7 @@ public final class Trash {
         if (path.isFolder()) {
             FolderRows.requireRights(change.connection(), target, change.caller());
         }
-        change.moveToTrash(target, change.now().plus(RETENTION));
+        change.moveToTrash(target);
         change.logDeletion(target.space(), Action.TRASH, path);
     }
 
@@ -95,7 +94,7 @@ public final class Trash {
         });
     }
 
-    /** Moves an item back to its old path. Throws FILE_NOT_FOUND, and FILE_EXISTS if the path is in use again. */
+    /** Moves an item back to its old path. Throws FILE_NOT_FOUND, QUOTA_EXCEEDED and FILE_EXISTS. */
     public FilePath restore(String space, long number, Caller caller) {
         Item item = item(space, number, caller);
         return directory.change(Action.RESTORE, item.path(), caller, change -> {
@@ -106,14 +105,16 @@ public final class Trash {
         });
     }
 
-    /** Deletes an item at once, instead of after 30 days. */
+    /** Deletes an item at once, if the caller {@linkplain History#mayRemove may remove history}. */
     public void delete(String space, long number, Caller caller) {
         Item item = item(space, number, caller);
         directory.run(Action.PURGE, item.path(), caller, change -> {
             int id = PathLookup.find(change.connection(), FilePath.parse(space, ""), caller).space();
-            if (Sql.run(change.connection(), SET_END, change.now(), id, number, change.now()) == 0) {
-                throw missing(number);  // restored or deleted meanwhile
+            History.requireRemover(change.connection(), space, caller);
+            if (usesQuota(change, END, id, number)) {
+                change.addUsed(-Quota.usedBy(change.connection(), id, number));
             }
+            Sql.run(change.connection(), SET_END, change.now(), id, number);
             change.logDeletion(id, Action.DELETE, item.path());
         });
     }
@@ -122,8 +123,8 @@ public final class Trash {
     public static void restore(Change change, long number, FilePath path) throws SQLException {
         Found folder = change.folder(path.parent());
         folder.require(Right.ADD);
-        if (Sql.run(change.connection(), REMOVE, folder.space(), number, change.now()) == 0) {
-            throw missing(number);
+        if (!usesQuota(change, REMOVE, folder.space(), number)) {
+            change.addUsed(Quota.usedBy(change.connection(), folder.space(), number));
         }
         change.requireFree(folder, path);
         change.move(number, folder, path.key());
@@ -131,6 +132,12 @@ public final class Trash {
             EntryRows.setExplicit(change.connection(), folder.space(), folder.last(), false);
         }
         change.log(folder.space(), Action.RESTORE, path.toString());
+    }
+
+    /** Runs a statement that returns the end of an item. Throws FILE_NOT_FOUND if it was just restored or deleted. */
+    private static boolean usesQuota(Change change, String sql, int space, long number) throws SQLException {
+        return Sql.first(change.connection(), sql, row -> Instants.instant(row, 1), space, number, change.now())
+                .orElseThrow(() -> missing(number)).equals(History.NO_END);
     }
 
     private static Item item(String space, ResultSet row) throws SQLException {

@@ -10,9 +10,10 @@ import java.util.List;
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.directory.history.Quota;
 
 /**
- * Purges entries that have been in the trash for 30 days, and folders that a client deleted recursively. One step
+ * Purges entries whose time in the trash has ended, and folders that a client deleted recursively. One step
  * deletes at most 1,000 files and folders of one space or owner. Once an hour it also deletes old rows from the log.
  */
 public final class TrashCleanupJob implements Job {
@@ -54,7 +55,7 @@ public final class TrashCleanupJob implements Job {
 
     @Override
     public String description() {
-        return "Deletes files and folders that have been in the trash for 30 days";
+        return "Deletes files and folders whose time in the trash has ended";
     }
 
     @Override
@@ -66,18 +67,18 @@ public final class TrashCleanupJob implements Job {
         return turns.runNext(now) ? PAUSE : IDLE;
     }
 
-    private long deleteBatch(Connection connection, CleanupTurns.Turn turn, Instant now) throws SQLException {
+    private Quota.Growth deleteBatch(Connection connection, CleanupTurns.Turn turn, Instant now) throws SQLException {
         int space = turn.space();
         List<Long> entries = deepest(connection, space,
                 Sql.rows(connection, DUE, row -> row.getLong(1), now, space, turn.owner(), BATCH));
         Instant releaseAt = now.plus(restoreWindow);
         FileRows.Deleted older = FileRows.deleteOlder(connection, space, entries, OLDER_VERSIONS, releaseAt);
         if (older.rows() >= OLDER_VERSIONS) {
-            return older.bytes();
+            return new Quota.Growth(-older.bytes(), 0);
         }
         long freed = older.bytes() + FileRows.deleteAll(connection, space, entries, releaseAt).bytes();
         EntryRows.delete(connection, space, entries);
-        return freed;
+        return new Quota.Growth(-freed, 0);
     }
 
     /** Returns a batch of these entries and of those below them. With each folder, it has everything in it. */

@@ -206,17 +206,22 @@ public final class Drive {
         }
     }
 
-    /** Deletes a file with all its versions, or a folder, without the trash. */
-    public void delete(FilePath path, Precondition condition, boolean isRecursive) {
-        services.directory().delete(path, caller, condition, isRecursive);
+    /**
+     * Deletes a file with all its versions, or a folder. Returns false if it went to the trash instead, because the
+     * caller may not remove history.
+     */
+    public boolean delete(FilePath path, Precondition condition, boolean isRecursive) {
+        return services.directory().delete(path, caller, condition, isRecursive);
     }
 
-    /** Deletes a file with all its versions, without the trash; returns false if there is none. */
+    /** Deletes an earlier version of a file for good. Throws MALFORMED for the current one. */
+    public void deleteVersion(FilePath path, int number, Precondition condition) {
+        services.directory().deleteVersion(path, number, caller, condition);
+    }
+
+    /** Deletes a file like {@link #delete}; returns false if there is none. */
     public boolean deleteIfPresent(FilePath path, Precondition condition) {
-        return unlessMissing(() -> {
-            delete(path, condition, false);
-            return path;
-        }).isPresent();
+        return unlessMissing(() -> delete(path, condition, false)).isPresent();
     }
 
     /** Moves a file or folder to the trash of its space. */

@@ -48,7 +48,7 @@ public final class SpaceStorage {
         if (policy.layout().isCopiesOnServers()) {
             SpaceSettings old = spaces.settings(space);
             Optional<Integer> copies = Optional.of(policy.layout().pieces());
-            spaces.configure(space, new SpaceSettings(old.maxVersions(), copies, old.isCompressed()), caller);
+            spaces.configure(space, old.withCopies(copies), caller);
         }
     }
 

@@ -394,22 +394,6 @@ class RowLimitTest {
         assertThat(database.number(LOG_ROWS)).isEqualTo(rows);
     }
 
-    @Test
-    void a_writer_without_the_right_to_delete_pushes_no_version_out() {
-        keys.put(KEY, ada, draft(Map.of("by", "ada")), NO_TAGS, Precondition.NONE);
-        Caller guest = guest(Right.SEE, Right.CHANGE);
-
-        for (int i = 0; i < 12; i++) {
-            directory.put(KEY.path(), guest, Precondition.NONE, draft(Map.of()));
-            keys.put(KEY, guest, draft(Map.of()), NO_TAGS, Precondition.NONE);
-        }
-        put("bucket/key");
-
-        assertThat(database.number("SELECT count(*) FROM directory.version")).isEqualTo(26);
-        IntStream.range(0, 9).forEach(i -> put("bucket/key"));
-        assertThat(database.number("SELECT count(*) FROM directory.version")).isEqualTo(10);
-    }
-
     /** Shares the bucket with everybody, and returns a caller without an account. */
     private Caller guest(Right... rights) {
         new Shares(directory, runner, new MasterKey(new byte[32])).create(

@@ -61,9 +61,9 @@ public final class AccountResource {
     @Path("spaces/{name}")
     public Document settings(@PathParam("name") String name, @Context HttpServletRequest request) {
         SpaceSettings settings = settings(name, authenticator.require(request));
-        return new Document().with("MaxVersions", settings.maxVersions())
+        return new Document().with("HistoryDays", settings.historyDays())
                 .with("Copies", settings.copies().orElse(null))
-                .with("IsCompressed", settings.isCompressed());
+                .with("IsCompressed", settings.isCompressed()).with("KeepsS3History", settings.keepsS3History());
     }
 
     /** Changes how a space stores new files. Missing members stay as they are; a null for Copies means the default. */
@@ -73,13 +73,14 @@ public final class AccountResource {
     public void configure(@PathParam("name") String name, Document body, @Context HttpServletRequest request) {
         Caller caller = authenticator.requireCaller(request).requireSignIn();
         SpaceSettings old = settings(name, authenticator.require(request));
-        Fields fields = new Fields(body).only("MaxVersions", "Copies", "IsCompressed");
-        int versions = fields.number("MaxVersions", 1, SpaceSettings.MAX_VERSIONS).map(Long::intValue)
-                .orElse(old.maxVersions());
+        Fields fields = new Fields(body).only("HistoryDays", "KeepsS3History", "Copies", "IsCompressed");
+        int days = fields.number("HistoryDays", 1, SpaceSettings.MAX_HISTORY_DAYS).map(Long::intValue)
+                .orElse(old.historyDays());
         Optional<Integer> copies = fields.has("Copies")
                 ? fields.number("Copies", 1, DriveRequest.MAX_COPIES).map(Long::intValue) : old.copies();
         boolean isCompressed = fields.flag("IsCompressed").orElse(old.isCompressed());
-        spaces.configure(name, new SpaceSettings(versions, copies, isCompressed), caller);
+        boolean keepsS3History = fields.flag("KeepsS3History").orElse(old.keepsS3History());
+        spaces.configure(name, new SpaceSettings(days, copies, isCompressed, keepsS3History), caller);
     }
 
     @PUT

@@ -53,11 +53,14 @@ public final class FileDocuments {
 
     /** The quota of a space and what it uses, in bytes. */
     public static Document usage(Spaces.Usage usage) {
+        Spaces.HistoryUsage history = usage.history();
         return new Document().with("Name", usage.name()).with("IsGroup", usage.isGroup())
                 .with("Quota", usage.quota().orElse(null))
                 .with("Used", usage.used()).with("Files", usage.files())
-                .with("Versions", usage.versions()).with("Trash", usage.trash()).with("Uploads", usage.uploads())
-                .with("Outside", usage.outside())
+                .with("Uploads", usage.uploads()).with("Outside", usage.outside())
+                .with("Versions", history.versions()).with("Trash", history.trash())
+                .with("HistoryBudget", history.budget()).with("HistoryDays", history.days())
+                .with("HistoryCutAt", history.cutAt().orElse(null))
                 .with("RowBytes", usage.rows().bytes()).with("RowLimit", usage.rows().limit());
     }
 

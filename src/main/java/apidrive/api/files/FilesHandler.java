@@ -165,9 +165,14 @@ public final class FilesHandler extends FileRoutes {
         if (request.has("trash")) {
             request.allowOnly("trash");
             drive.deleteFromTrash(request.path().space(), request.number("trash"));
+        } else if (request.has("version")) {
+            request.allowOnly("version");
+            drive.deleteVersion(request.path(), request.version().orElseThrow(), request.condition());
         } else {
             request.allowOnly("recursive");
-            drive.delete(request.path(), request.condition(), request.isSet("recursive"));
+            if (!drive.delete(request.path(), request.condition(), request.isSet("recursive"))) {
+                return Answer.of(204).with("Apidrive-In-Trash", "true");
+            }
         }
         return Answer.of(204);
     }

@@ -55,7 +55,7 @@ record MultipartUploads(S3Storage storage, S3Call call) {
         Optional<String> algorithm = upload.settings().checksumAlgorithm();
         Optional<SdkChecksum> checksum = algorithm.map(name -> FlexChecksum.valueOf(name).newChecksum());
         InputStream summed = checksum.isEmpty() ? bytes : new CheckedInputStream(bytes, checksum.get());
-        LongSupplier room = () -> storage.multiparts().room(upload, number);
+        LongSupplier room = () -> storage.multiparts().room(upload, call.caller(), number);
         try {
             return call.drive().write(new Destination<>(call.space(), room, draft -> {
                 Map<String, String> sums = checksum.map(sum -> Map.of(algorithm.get(), MultipartChecksum.text(sum)))

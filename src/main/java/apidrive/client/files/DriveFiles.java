@@ -236,8 +236,13 @@ public final class DriveFiles {
 
     /** Deletes a file with all its versions, or a folder with everything in it. */
     void delete(DrivePath path) throws InterruptedException {
-        requireSuccess(path, change("DELETE", path, path.isFolder() ? "?recursive" : "", Map.of(),
-                () -> removed(path, Outcome.UNKNOWN)));
+        ServerResponse answer = change("DELETE", path, path.isFolder() ? "?recursive" : "", Map.of(),
+                () -> removed(path, Outcome.UNKNOWN));
+        requireSuccess(path, answer);
+        if (answer.headers().firstValue("Apidrive-In-Trash").isPresent()) {
+            throw new CommandFailure(ExitCode.FAILED, path + " is now in the trash, because a token cannot delete "
+                    + "private files for good; its owner can do that in the browser");
+        }
     }
 
     /** Asks for the headers of a file as it will remain after a failover; or else returns why that is not known. */

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
     "Moves files and folders of the drive to the trash, or deletes them.",
     "In the public space you can remove what you uploaded; an administrator can remove everything."}, footer = {
     "  apidrive rm drive:/photos/cat.jpg",
-    "  apidrive rm -r --forever drive:/photos"})
+    "  apidrive rm -r --forever drive:@public/photos"})
 public final class RmCommand implements Callable<Integer> {
     @Parameters(paramLabel = "PATH", arity = "1..*", description = "Files and folders, such as drive:/photos/cat.jpg.")
     private List<String> paths;
@@ -27,7 +27,8 @@ public final class RmCommand implements Callable<Integer> {
     @Option(names = {"-r", "-R", "--recursive"}, description = "Remove folders with everything in them.")
     private boolean isRecursive;
 
-    @Option(names = "--forever", description = "Delete at once instead of moving to the trash.")
+    @Option(names = "--forever", description = "Delete at once instead of moving to the trash. For public files, "
+            + "and for administrators.")
     private boolean isForever;
 
     @Option(names = "--sos", description = "Delete blobs stored through the SOS protocol: the paths are the ids of "

@@ -159,6 +159,7 @@ public final class HifadhiSpace {
             }
             change.rows().addEntry(folder.path(), path.key());
             change.rows().addVersion(version);
+            change.addUsed(bytes.size());
             change.log(folder.space(), Action.WRITE, path.toString());
             if (target.isPublic()) {
                 change.require(Action.SHARE);

@@ -25,7 +25,7 @@ import apidrive.directory.store.StoragePolicy;
 record Effects(Map<OriginKind, String> statements) {
     /** The values that a suspended policy or setting falls back to. */
     private static final int COPIES = StoragePolicy.DEFAULT.layout().pieces();
-    private static final int VERSIONS = SpaceSettings.DEFAULT_VERSIONS;
+    private static final int HISTORY_DAYS = SpaceSettings.DEFAULT_HISTORY_DAYS;
 
     static final Effects SUSPEND = new Effects(Map.of(
             SHARE, """
@@ -65,13 +65,13 @@ record Effects(Map<OriginKind, String> statements) {
              WHERE space IN (SELECT * FROM suspended)""".formatted(COPIES - 1, StoragePolicy.DEFAULT_MIN_BYTES),
             SETTINGS, """
             WITH suspended AS (
-                UPDATE directory.origin SET saved = jsonb_build_object('MaxVersions', max_versions, 'Copies', copies)
+                UPDATE directory.origin SET saved = jsonb_build_object('HistoryDays', history_days, 'Copies', copies)
                   FROM directory.space WHERE space.space = origin.space AND number = ANY (?) RETURNING origin.space)
             UPDATE directory.space
-               SET max_versions = GREATEST(max_versions, %1$d),
+               SET history_days = GREATEST(history_days, %1$d),
                    copies = CASE WHEN copies < %2$d THEN %2$d ELSE copies END,
                    earlier_copies = array_remove(earlier_copies, copies) || copies
-             WHERE space IN (SELECT * FROM suspended)""".formatted(VERSIONS, COPIES),
+             WHERE space IN (SELECT * FROM suspended)""".formatted(HISTORY_DAYS, COPIES),
             APPLICATION, setSuspended("application", true),
             EMAIL, """
             WITH suspended AS (
@@ -113,7 +113,7 @@ record Effects(Map<OriginKind, String> statements) {
               FROM directory.origin WHERE policy.space = origin.space AND number = ANY (?)""",
             SETTINGS, """
             UPDATE directory.space
-               SET max_versions = (saved ->> 'MaxVersions')::integer, copies = (saved ->> 'Copies')::integer,
+               SET history_days = (saved ->> 'HistoryDays')::integer, copies = (saved ->> 'Copies')::integer,
                    earlier_copies = array_remove(earlier_copies, copies) || copies
               FROM directory.origin WHERE space.space = origin.space AND number = ANY (?)""",
             APPLICATION, setSuspended("application", false),

@@ -100,13 +100,7 @@ public final class StrangersRemoval {
                     || Sql.run(connection, PASS_ON_TRASH, owned) > 0;
         }
         change.addBytes(-FileRows.release(connection, space, contents, change.releaseAt()).bytes());
-        List<Long> withoutVersions = new ArrayList<>();
-        for (long file : files) {
-            if (!EntryRows.setNewestVersion(connection, space, file)) {
-                withoutVersions.add(file);
-            }
-        }
-        EntryRows.delete(connection, space, withoutVersions);
+        EntryRows.repairAfterDeletion(connection, space, files);
         return true;
     }
 

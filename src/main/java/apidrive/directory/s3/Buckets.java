@@ -27,6 +27,8 @@ public final class Buckets {
              WHERE space = ? AND parent = ? AND right(key, 1) = '/' AND entry = COALESCE(?::bigint, entry)
                AND key > ? AND starts_with(key, ?)
              ORDER BY key LIMIT ?""";
+    private static final String SET_FROM_S3 =
+            "UPDATE directory.entry SET is_from_s3 = true WHERE space = ? AND entry = ?";
     private static final String SET_VERSIONING =
             "UPDATE directory.entry SET versioning = ? WHERE space = ? AND entry = ?";
 
@@ -62,7 +64,13 @@ public final class Buckets {
     /** Creates a bucket, unless it exists. */
     public void create(String space, String name, Caller caller) {
         if (Bucket.keyPrefix(space, name, caller).isEmpty()) {
-            directory.createFolder(Bucket.path(space, name), caller);
+            FilePath path = Bucket.path(space, name);
+            directory.run(Action.CREATE, path, caller, change -> {
+                if (Directory.createFolder(change, path)) {
+                    PathLookup.Found created = change.folder(path);
+                    Sql.run(change.connection(), SET_FROM_S3, created.space(), created.last());
+                }
+            });
         } else {
             get(space, name, caller);  // many clients create the bucket before each upload
         }

@@ -17,6 +17,7 @@ import apidrive.directory.LockRows;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
 import apidrive.directory.Trash;
+import apidrive.directory.history.History;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
@@ -89,7 +90,8 @@ public final class KeyDeletions {
         } else if (item.isEmpty()) {
             return Optional.empty();
         } else if (deletion.versionId().isEmpty() && found.exists()) {
-            change.delete(found.space(), found.last());
+            new VersionRetirement(change, history.bucket(), found.path(), found.last())
+                    .deleteFile(item.get().stored().orElseThrow().number());
         } else {
             deleteVersion(change, key, history, item.get());
         }
@@ -100,19 +102,20 @@ public final class KeyDeletions {
     }
 
     /** Moves the key's file to the trash, and adds a delete marker; returns the marker's id. */
-    private static String addMarker(Change change, ObjectKey key, KeyHistory history) throws SQLException {
+    private static String addMarker(Change change, ObjectKey key, KeyHistory before) throws SQLException {
         key.requireLength();
-        UUID id = history.bucket().newVersionId();
+        UUID id = before.bucket().newVersionId();
         if (id == null) {
-            history.deleteNullVersion(change);
+            before.deleteNullVersion(change, key.path());
         }
+        KeyHistory history = id == null ? find(change, key) : before;
         Optional<KeyHistory.Item> latest =
                 history.find(Optional.empty()).filter(item -> !item.version().isDeleteMarker());
         if (latest.flatMap(KeyHistory.Item::stored).isPresent()) {
-            change.moveToTrash(change.target(key.path()), Trash.NO_END);
+            change.moveToTrash(change.target(key.path()), History.NO_END);
             insert(change, history, history.entry(), null);
         } else if (latest.isPresent()) {
-            history.delete(change, latest.get());  // a folder has no version to keep
+            history.delete(change, key.path(), latest.get());  // a folder has no version to keep
         }
         insert(change, history, null, id);
         return KeyVersion.id(id);
@@ -127,11 +130,16 @@ public final class KeyDeletions {
     /** Deletes a version or marker. If the next version becomes the latest and is in the trash, restores its file. */
     private static void deleteVersion(Change change, ObjectKey key, KeyHistory history, KeyHistory.Item item)
             throws SQLException {
-        history.delete(change, item);
-        Optional<KeyHistory.Item> next = history.after("", 1).stream().filter(KeyHistory.Item::isInTrash).findFirst();
+        history.delete(change, key.path(), item);
+        Optional<KeyHistory.Item> next =
+                find(change, key).after("", 1).stream().filter(KeyHistory.Item::isInTrash).findFirst();
         if (item.version().isLatest() && next.isPresent()) {
             Trash.restore(change, next.get().entry(), key.path());
         }
+    }
+
+    private static KeyHistory find(Change change, ObjectKey key) throws SQLException {
+        return KeyHistory.of(change.connection(), key, change.caller(), Right.DELETE);
     }
 
     /** Keeps all folders of a key if one of them has a WebDAV lock. */

@@ -17,7 +17,7 @@ import apidrive.directory.FileRows;
 import apidrive.directory.FileVersion;
 import apidrive.directory.PathLookup;
 import apidrive.directory.PathLookup.Found;
-import apidrive.directory.Trash;
+import apidrive.directory.history.History;
 import apidrive.directory.right.Caller;
 import apidrive.directory.right.Right;
 
@@ -33,7 +33,7 @@ record KeyHistory(Connection connection, Bucket bucket, String key, long entry) 
     /** Excludes rows of {@code deleted_key AS deleted} whose file a client has just deleted from the trash. */
     static final String IS_KEPT = """
             (entry IS NULL OR (SELECT ends_at = '%s' FROM directory.trash
-                                WHERE space = deleted.space AND entry = deleted.entry))""".formatted(Trash.NO_END);
+                                WHERE space = deleted.space AND entry = deleted.entry))""".formatted(History.NO_END);
     /** The columns that {@link #item} reads, after the six that each query provides. */
     private static final String JOIN = """
             LEFT JOIN LATERAL (
@@ -58,7 +58,8 @@ record KeyHistory(Connection connection, Bucket bucket, String key, long entry) 
                 SELECT space, number, entry, version, COALESCE(s3_id, marker) AS id, COALESCE(stored_at, at) AS at,
                        row_number() OVER (ORDER BY number DESC NULLS FIRST, version DESC) AS rank
                   FROM place LEFT JOIN LATERAL (SELECT version, s3_id, stored_at FROM directory.version
-                                                 WHERE space = place.space AND entry = place.entry OFFSET 0) v ON true)
+                                                 WHERE space = place.space AND entry = place.entry
+                                                   AND retired_at IS NULL OFFSET 0) v ON true)
             SELECT number, entry, item.version, id, rank = 1 AS is_first, at, details.*
               FROM (SELECT * FROM history WHERE %s ORDER BY rank LIMIT ?) AS item %s
              ORDER BY rank""";
@@ -107,21 +108,22 @@ record KeyHistory(Connection connection, Bucket bucket, String key, long entry) 
         return items(AFTER_ID, id, limit);
     }
 
-    /** Deletes a version or delete marker permanently. */
-    void delete(Change change, Item item) throws SQLException {
+    /** Deletes a version or delete marker. The key's file may then be gone, so look the key up again. */
+    void delete(Change change, FilePath path, Item item) throws SQLException {
         if (item.version().isDeleteMarker()) {
             Sql.run(connection, DELETE_MARKER, bucket.space(), bucket.entry(), key, item.deletedKey());
         } else if (item.stored().isPresent()) {
-            change.deleteVersion(bucket.space(), item.entry(), item.stored().get().number());
+            new VersionRetirement(change, bucket, path, item.entry())
+                    .deleteVersion(item.stored().get(), item.isInTrash());
         } else {
             EntryRows.setExplicit(connection, bucket.space(), item.entry(), false);
         }
     }
 
     /** Deletes the version with the id {@code null}, if there is one, before another one gets this id. */
-    void deleteNullVersion(Change change) throws SQLException {
+    void deleteNullVersion(Change change, FilePath path) throws SQLException {
         for (Item item : items(WITH_ID, KeyVersion.NULL_ID, 1)) {
-            delete(change, item);
+            delete(change, path, item);
         }
     }
 

@@ -36,9 +36,11 @@ import apidrive.directory.right.Right;
  * {@link Directory}. An empty version id means the latest version. Thread-safe.
  */
 public final class Keys {
+    /** A version whose bytes were written again keeps its id, which also tells whether S3 wrote it first. */
     private static final String SET_ATTRIBUTES = """
-            UPDATE directory.version SET s3_id = ?::uuid, s3_tags = ?::jsonb, s3_checksum = ?::jsonb
-             WHERE space = ? AND entry = ? AND version = ?""";
+            UPDATE directory.version SET s3_id = CASE WHEN first_at IS NULL THEN ?::uuid ELSE s3_id END,
+                   s3_tags = ?::jsonb, s3_checksum = ?::jsonb
+             WHERE space = ? AND entry = ? AND version = ? RETURNING first_at IS NULL""";
     private static final String SET_TAGS =
             "UPDATE directory.version SET s3_tags = ?::jsonb WHERE space = ? AND entry = ? AND version = ?";
 
@@ -82,7 +84,7 @@ public final class Keys {
                     caller);
             long freed = bucket.versioning() == Bucket.Versioning.ENABLED ? 0
                     : current.map(file -> file.object().size()).orElse(0L);
-            return Math.min(Spaces.remainingQuota(connection, key.space()), Long.MAX_VALUE - freed) + freed;
+            return Spaces.remainingQuota(connection, key.space(), freed);
         });
     }
 
@@ -149,9 +151,9 @@ public final class Keys {
         }
         long entry = EntryRows.find(connection, folder.space(), folder.last(), path.key()).orElseThrow();
         UUID id = bucket.newVersionId();
-        if (id == null && (!written.isNew() || bucket.versioning() == Bucket.Versioning.SUSPENDED)) {
+        if (bucket.versioning() == Bucket.Versioning.SUSPENDED) {
             if (folder.inherited().has(Right.DELETE)) {
-                new KeyHistory(connection, bucket, key.key(), entry).deleteNullVersion(change);
+                new KeyHistory(connection, bucket, key.key(), entry).deleteNullVersion(change, path);
             } else {
                 id = UUID.randomUUID();  // the old version stays, and keeps the id null
             }
@@ -159,8 +161,13 @@ public final class Keys {
         if (path.key().isEmpty()) {
             EntryRows.setExplicit(connection, folder.space(), folder.last(), false);
         }
-        Sql.run(connection, SET_ATTRIBUTES, id, FileRows.json(attributes.tags()), FileRows.json(attributes.checksum()),
-                folder.space(), entry, written.version().number());
+        int number = written.version().number();
+        boolean isNewVersion = Sql.first(connection, SET_ATTRIBUTES, row -> row.getBoolean(1), id,
+                FileRows.json(attributes.tags()), FileRows.json(attributes.checksum()), folder.space(), entry, number)
+                .orElseThrow();
+        if (isNewVersion && !written.isNew() && folder.inherited().has(Right.DELETE)) {
+            new VersionRetirement(change, bucket, path, entry).afterOverwrite(number - 1);
+        }
         change.rows().add(0, FileRows.json(attributes.tags()));
         change.log(folder.space(), Action.WRITE, path.toString());
         return new KeyVersion(bucket, KeyVersion.id(id), true, false, change.now(), Optional.of(written.version()),

@@ -12,6 +12,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.CleanupTurns;
 import apidrive.directory.Spaces;
+import apidrive.directory.history.Quota;
 
 /** Deletes multipart uploads that have expired, one in each step. Spaces take turns. */
 public final class MultipartCleanupJob implements Job {
@@ -49,8 +50,10 @@ public final class MultipartCleanupJob implements Job {
         return turns.runNext(now) ? PAUSE : IDLE;
     }
 
-    private long deleteOne(Connection connection, CleanupTurns.Turn turn, Instant now) throws SQLException {
+    private Quota.Growth deleteOne(Connection connection, CleanupTurns.Turn turn, Instant now) throws SQLException {
         Optional<UUID> due = Sql.first(connection, DUE, row -> row.getObject(1, UUID.class), now, turn.space());
-        return due.isEmpty() ? 0 : MultipartRows.delete(connection, turn.space(), due.get(), now.plus(restoreWindow));
+        long freed = due.isEmpty() ? 0
+                : MultipartRows.delete(connection, turn.space(), due.get(), now.plus(restoreWindow));
+        return new Quota.Growth(-freed, -freed);
     }
 }

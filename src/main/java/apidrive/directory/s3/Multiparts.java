@@ -106,12 +106,10 @@ public final class Multiparts {
         });
     }
 
-    /** Returns how many bytes the quota allows for a part, including those of the part that it replaces. */
-    public long room(Multipart upload, int number) {
-        return database.inSnapshot(connection -> {
-            long room = Spaces.remainingQuota(connection, upload.key().space());
-            return room == Long.MAX_VALUE ? room : room + PartRows.size(connection, upload, number);
-        });
+    /** Returns how many bytes the quota allows for a part, including those of the part and file to be replaced. */
+    public long room(Multipart upload, Caller caller, int number) {
+        return database.inSnapshot(connection -> Spaces.remainingQuota(connection, upload.key().space(),
+                PartRows.size(connection, upload, number) + replacedBytes(connection, upload, caller)));
     }
 
     /** Adds stored bytes as a part, which replaces an earlier part with this number. */
@@ -123,6 +121,7 @@ public final class Multiparts {
             Multipart.Part part =
                     new Multipart.Part(number, bytes.content(), object, content.md5(), checksum, change.now());
             PartRows.put(change, lock(change, upload.key().space(), upload.id()).requireUnfinished(), part);
+            change.allowOverdraft(replacedBytes(change.connection(), upload, caller));
             return part;
         });
     }
@@ -182,5 +181,9 @@ public final class Multiparts {
         PathLookup.Found top = PathLookup.find(connection, FilePath.parse(name, ""), caller.withoutLimit());
         top.inherited().require(top.path(), Right.ADD, Right.DELETE);
         return top.space();
+    }
+
+    private static long replacedBytes(Connection connection, Multipart upload, Caller caller) throws SQLException {
+        return Spaces.freedByReplacing(connection, PathLookup.find(connection, upload.key().path(), caller));
     }
 }

@@ -16,8 +16,8 @@ import apidrive.common.wire.Digest;
 import apidrive.directory.FilePath;
 import apidrive.directory.PrivateContent;
 import apidrive.directory.SpaceSettings;
-import apidrive.directory.Spaces;
 import apidrive.directory.VersionDraft;
+import apidrive.directory.history.Quota;
 import apidrive.directory.right.Caller;
 import apidrive.drive.Services;
 import apidrive.object.ContentEncoding;
@@ -29,6 +29,7 @@ import apidrive.object.read.RangeReader;
 import apidrive.object.write.ObjectCommitter;
 import apidrive.object.write.ObjectWriter;
 import apidrive.object.write.UploadPreconditions;
+import com.google.common.base.Suppliers;
 
 /** Stores the bytes of one request in the form that their space needs, and then lets the directory commit them. */
 public record ContentWriter(Services services, Caller caller, WriteConcern writeConcern, UploadLimit limit) {
@@ -39,7 +40,7 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
     public void requireRoom(long room, long length) {
         services.writer().requireAllowed(length, UploadPreconditions.NONE);
         if (length > room) {
-            throw Spaces.quotaExceeded();
+            throw Quota.exceeded();
         }
     }
 
@@ -59,7 +60,8 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
         ContentEncoding encoding = new ContentEncoding(ContentKey.random(), settings.isCompressed());
         MessageDigest md5 = Digest.begin("MD5");
         Owner space = Owner.ofSpace(destination.space());
-        try (Reservation reserved = services.owners().reserveIn(space, caller.owner(), room)) {
+        try (Reservation reserved = services.owners().reserveIn(space, caller.owner(), room,
+                Suppliers.memoize(() -> services.directory().quota(destination.space())))) {
             return services.writer().writeEncrypted(new DigestInputStream(reserved.count(bytes), md5), encoding,
                     upload.condition(), upload.label(), writeConcern(settings), limit.admit(),
                     committer(destination, upload, () -> Optional.of(privateContent(encoding, md5))));

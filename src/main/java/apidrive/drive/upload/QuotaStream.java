@@ -4,7 +4,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-import apidrive.directory.Spaces;
+import apidrive.directory.history.Quota;
 
 /** Ends an upload of unknown length with QUOTA_EXCEEDED as soon as it is too large, before it fills the disks. */
 final class QuotaStream extends FilterInputStream {
@@ -20,7 +20,7 @@ final class QuotaStream extends FilterInputStream {
         int read = in.read(into, offset, length);
         room -= Math.max(0, read);
         if (room < 0) {
-            throw Spaces.quotaExceeded();
+            throw Quota.exceeded();
         }
         return read;
     }

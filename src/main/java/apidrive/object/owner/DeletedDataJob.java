@@ -38,7 +38,8 @@ import org.slf4j.LoggerFactory;
  * deleted bytes against the quota was rejected: deleting would not make room for two days.
  *
  * <p>Released bytes take room on disk until PostgreSQL vacuums them. So a payer's uploads also wait while its releases
- * of the last minutes exceed its quota by more than a tenth of the free space.
+ * of the last minutes exceed its quota by more than a tenth of the free space, or while its history is that far
+ * over its budget.
  */
 public final class DeletedDataJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(DeletedDataJob.class);
@@ -73,6 +74,9 @@ public final class DeletedDataJob implements Job {
                AND (greatest(bytes, unvacuumed) > COALESCE(quota, 0) OR pins >= %1$d)
              ORDER BY pins >= %1$d IS TRUE DESC, excess DESC LIMIT %3$d"""
             .formatted(MAX_PINS, DeletionPause.IS_OVER, MAX_PAYERS, Slots.room(0));
+    /** Not the budget of the history, but an upper bound of it. */
+    private static final String WITH_TOO_MUCH_HISTORY =
+            "SELECT name FROM directory.space WHERE quota IS NOT NULL AND stored - used - GREATEST(quota, peak) > ?";
     private static final String TOO_MANY = "too many of your uploads were deleted or have failed in the last 60 days; "
             + "try again later, or ask an administrator to lift your limit";
     private static final String PAUSED = "much data was stored and deleted here, and its space cannot be freed while "
@@ -139,17 +143,22 @@ public final class DeletedDataJob implements Job {
 
     /** Returns the payers that have a limit, and exceed it in any way; the largest excess first. */
     private List<Payer> payers(Instant now) {
-        long maxUnvacuumed = Math.max(MIN_UNVACUUMED, capacity.get().free() / FREE_DIVISOR);
         return directory.rows(PAYERS, row -> new Payer(Owner.of(row.getString(1)), row.getLong(2), row.getLong(3),
                 row.getBoolean(4), row.getBoolean(5), row.getBoolean(6), row.getBoolean(7)),
-                now.minus(MAX_LAG), maxUnvacuumed).stream()
+                now.minus(MAX_LAG), tolerance()).stream()
                 .filter(payer -> !payer.owner().isStranger() || !share.isExempt(payer.owner()))
                 .sorted(Comparator.comparingLong(Payer::excess).reversed()).toList();
     }
 
+    /** The bytes by which a payer may be ahead of the vacuum, or of the job that removes history. */
+    private long tolerance() {
+        return Math.max(MIN_UNVACUUMED, capacity.get().free() / FREE_DIVISOR);
+    }
+
     private void limit(List<Payer> payers, Instant now) {
         Map<String, String> found = new HashMap<>();
-        Set<String> lagging = new HashSet<>();
+        Set<String> lagging = new HashSet<>(
+                directory.rows(WITH_TOO_MUCH_HISTORY, row -> Owner.ofSpace(row.getString(1)).id(), tolerance()));
         long over = payers.stream().mapToLong(Payer::excess).sum() - capacity.get().free() / FREE_DIVISOR;
         for (Payer payer : payers) {
             long cut = Math.min(over, payer.excess());

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import apidrive.chunk.postgres.LeaseOwnerTable;
 import apidrive.cluster.replication.LeaseOwners;
@@ -61,21 +62,28 @@ public final class OwnerLimits {
         }
     }
 
-    /** Begins an upload to a private space. The running uploads of one client there share its {@code room}. */
-    public Reservation reserveIn(Owner space, Owner client, long room) {
+    /**
+     * Begins an upload to a private space. The running uploads of one client there share its {@code room}, or else its
+     * whole {@code quota}, because each of them may replace another file. The quota is read only if it is needed.
+     */
+    public Reservation reserveIn(Owner space, Owner client, long room, Supplier<Long> quota) {
         Owner both = Owner.of(space.id() + "/" + client.id());
         return new Reservation(room == Long.MAX_VALUE ? Optional.empty() : Optional.of(new Reservation.Counter() {
             @Override
             public void add(long bytes) {
-                if (!meter.tryBegin(both, bytes, () -> meter.used(both.id()) + bytes - RUNNING_TOLERANCE <= room)) {
+                if (!tryBegin(bytes, room) && !tryBegin(bytes, quota.get())) {
                     throw QUOTA_EXCEEDED.because("your running uploads together do not fit into the quota; delete "
-                            + "files, empty the trash, or ask an administrator for more space");
+                            + "files, or ask an administrator for more space");
                 }
             }
 
             @Override
             public void subtract(long bytes) {
                 meter.end(both, bytes, false);
+            }
+
+            private boolean tryBegin(long bytes, long limit) {
+                return meter.tryBegin(both, bytes, () -> meter.used(both.id()) + bytes - RUNNING_TOLERANCE <= limit);
             }
         }));
     }

@@ -276,7 +276,7 @@ class ResetTest {
     void settings_address_application_lock_and_upload_of_an_intruder_stop_working() {
         TestClient thief = invite(admin, "fay");
         TestClient program = stranger.basic(appPassword(thief));
-        thief.ok("PUT", "/api/drive/account/spaces/fay", "MaxVersions", 1, "Copies", 1);
+        thief.ok("PUT", "/api/drive/account/spaces/fay", "HistoryDays", 1, "Copies", 1);
         expect(thief, 200, "PATCH /api/auth/user/me", "email", "thief@example.org", "current_password", PASSWORD);
         String app = expect(thief, 201, "POST /oauth2/applications/", "name", "Backup", "redirect_uris",
                 "https://app.example/").get("client_id");
@@ -287,7 +287,7 @@ class ResetTest {
 
         TestClient fay = reset("fay");
 
-        assertThat(fay.read("/api/drive/account/spaces/fay")).contains("\"MaxVersions\":10", "\"Copies\":3");
+        assertThat(fay.read("/api/drive/account/spaces/fay")).contains("\"HistoryDays\":30", "\"Copies\":3");
         assertThat(expect(fay, 200, "GET /api/auth/me")).containsEntry("email", "");
         expect(fay, 404, "GET /oauth2/applications/" + app + "/");
         assertThat(fay.write(FILES + "fay/locked", "new")).isEqualTo(200);
@@ -295,7 +295,7 @@ class ResetTest {
         assertThat(kinds(fay)).containsExactly("application", "email", "settings");
 
         fay.ok("POST", REVIEW + "/keep", "IsAll", true);
-        assertThat(fay.read("/api/drive/account/spaces/fay")).contains("\"MaxVersions\":1,", "\"Copies\":1");
+        assertThat(fay.read("/api/drive/account/spaces/fay")).contains("\"HistoryDays\":1,", "\"Copies\":1");
         assertThat(expect(fay, 200, "GET /api/auth/me")).containsEntry("email", "thief@example.org");
         expect(fay, 200, "GET /oauth2/applications/" + app + "/");
     }

@@ -18,6 +18,7 @@ import apidrive.app.TestNode;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
 import apidrive.testing.Reply;
+import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -154,20 +155,23 @@ class PrivateFilesTest {
     }
 
     @Test
-    void a_quota_counts_files_versions_and_trash_separately() {
+    void a_quota_counts_each_current_file_but_neither_versions_nor_trash() {
         TestClient uma = invite(admin, "uma");
         admin.ok("PUT", "/api/admin/spaces/uma", "Quota", 10_000);
-        IntStream.range(0, 12).forEach(version -> uma.put(FILES + "uma/a", new byte[10]));
+        IntStream.of(9_000, 9_000, 8_000, 10).forEach(size -> {
+            assertThat(uma.put(FILES + "uma/a", new byte[size]).status()).isIn(200, 201);
+            uma.delete(FILES + "uma/a?version=1");  // works once it is no longer current
+        });
         uma.ok("POST", FILES + "uma/a?copy=b");
         uma.put(FILES + "uma/old/c", new byte[700]);
         uma.ok("POST", FILES + "uma/old/?trash");
 
-        assertThat(uma.read("/api/drive/account")).contains("\"Used\":800,\"Files\":10,\"Versions\":90,\"Trash\":700");
-        assertThat(counted("uma")).isEqualTo(800);
+        assertThat(uma.read("/api/drive/account")).contains("\"Used\":20,", "\"Versions\":8000,\"Trash\":700");
+        assertThat(counted("uma")).isEqualTo(20);
 
-        uma.ok("DELETE", FILES + "uma/a");
-        node.database().execute("UPDATE directory.trash SET ends_at = now() WHERE path = 'old/'");
-        Awaitility.await().until(() -> counted("uma") == 10);
+        assertThat(uma.signedOut().basic(TestAccounts.appPassword(uma)).delete(FILES + "uma/a").is(204).headers()
+                .firstValue("Apidrive-In-Trash")).isPresent();
+        assertThat(counted("uma")).isEqualTo(10);
     }
 
     private static long counted(String space) {

@@ -128,6 +128,9 @@ class AccountPagesIT {
         browser.click("0 B used");
         browser.awaitText("0 B of 2.5 GB used");
         browser.assertFitsAndIsAccessible("account-storage");
+        browser.click("Keep versions for…: family");
+        browser.type("days", Keys.END, "0", Keys.ENTER);
+        browser.awaitText("kept for 300 days");
         browser.clearLogsAndOpen(invitation);
         browser.awaitText("This link has ended");
         open("/admin/#people");
@@ -231,7 +234,7 @@ class AccountPagesIT {
         rita.write(FILES + "rita/Offers/March.pdf", "an offer");
         rita.ok("POST", "/api/admin/accounts", "Name", "jonas");
         String offer = createLink(rita, "rita/Offers/March.pdf");
-        rita.ok("PUT", "/api/drive/account/spaces/rita", "MaxVersions", 1);
+        rita.ok("PUT", "/api/drive/account/spaces/rita", "HistoryDays", 1);
         rita.ok("POST", "/api/admin/tokens", "Name", "Backup");
         String all = createLink(rita.signedOut().basic(TestAccounts.appPassword(rita)), "rita/");
 

@@ -210,7 +210,7 @@ class DrivePageIT extends PageFixture {
     }
 
     @Test
-    void details_show_checksums_and_restore_an_earlier_version() {
+    void details_show_checksums_and_restore_or_delete_an_earlier_version() {
         mara.write(FILES + "Letters/letter.txt", "first");
         open("Letters", "letter.txt");
         act("letter.txt", "Details and versions");
@@ -220,6 +220,10 @@ class DrivePageIT extends PageFixture {
         assertThat(mara.read(FILES + "Letters/letter.txt")).isEqualTo("first");
         assertThat(browser.violations()).isEmpty();
         browser.screenshot("drive-details");
+
+        browser.click("Delete: version 2");
+        browser.click("Delete version");
+        browser.await("the deletion", () -> mara.status("GET", FILES + "Letters/letter.txt?version=2") == 404);
     }
 
     @Test

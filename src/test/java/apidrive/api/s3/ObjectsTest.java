@@ -281,15 +281,6 @@ class ObjectsTest {
     }
 
     @Test
-    void versioning_keeps_more_versions_than_the_space_does() {
-        versioning("Enabled");
-        String first = put("a", "one");
-        IntStream.range(0, 10).forEach(number -> alice.write(folder + "a", "" + number));
-
-        assertThat(get("a", r -> r.versionId(first))).isEqualTo("one");
-    }
-
-    @Test
     void suspended_versioning_replaces_only_the_null_version() {
         put("a", "one");
         versioning("Enabled");
@@ -300,7 +291,7 @@ class ObjectsTest {
         put("a", "three");
 
         assertThat(versions()).containsExactly("null", kept);
-        assertThat(contents()).isEqualTo(contentsBefore + 2);
+        assertThat(contents()).as("with one in the history").isEqualTo(contentsBefore + 3);
     }
 
     @Test

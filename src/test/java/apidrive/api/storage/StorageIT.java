@@ -165,7 +165,7 @@ class StorageIT {
                 thief.json("POST", STORAGE + "members", "Name", "stolen"),
                 thief.json("DELETE", space + "/stores/" + store),
                 thief.json("PUT", space + "/policy", "Location", "clouds", "Copies", 1),
-                thief.json("PUT", "/api/drive/account/spaces/" + kind, "MaxVersions", 1),
+                thief.json("PUT", "/api/drive/account/spaces/" + kind, "HistoryDays", 1),
                 thief.postJson("/api/v1/me/options/", "{\"raid_replicas\": 0}")))
                 .allMatch(reply -> reply.status() == 403 && reply.text().contains("sign in with your password"));
         assertThat(thief.read(space)).contains("\"own\"", "\"Location\":\"servers\"");

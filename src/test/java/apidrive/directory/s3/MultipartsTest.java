@@ -171,7 +171,8 @@ class MultipartsTest {
         setQuota();  // counts all bytes again
 
         assertThatThrownBy(() -> put(upload, 2, 1)).hasMessageContaining("quota");
-        assertThat(List.of(uploads.room(upload, 1), uploads.room(upload, 2))).containsExactly((long) QUOTA, 0L);
+        assertThat(List.of(uploads.room(upload, CALLER, 1), uploads.room(upload, CALLER, 2)))
+                .containsExactly((long) QUOTA, 0L);
         complete(upload, part);
         setQuota();
         assertThat(used()).isEqualTo(QUOTA);

@@ -1,0 +1,154 @@
+package apidrive.directory.history;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+import apidrive.cluster.status.Capacity;
+import apidrive.common.job.Job;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.common.sql.TimeLimit;
+import apidrive.directory.CleanupTurns;
+import com.google.common.collect.Lists;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes the versions whose time has ended, and keeps the history of each private space within its budget. A step
+ * measures one space: soon if its counters are over the budget, and otherwise now and then after a change. While the
+ * drive is almost full, the space with the most history loses some of it.
+ */
+public final class HistoryJob implements Job {
+    private static final Logger LOG = LoggerFactory.getLogger(HistoryJob.class);
+    private static final Duration IDLE = Duration.ofSeconds(1);
+    private static final Duration PAUSE = Duration.ofMillis(5);
+    private static final Duration REST = Duration.ofMinutes(1);
+    // Pauses are multiples of the time that a space took, so that large spaces do not keep the database busy.
+    private static final int PAUSE_FACTOR = 2;
+    private static final int REST_FACTOR = 200;
+    private static final Duration MAX_SCAN = Duration.ofHours(1);  // other statements end after a minute
+    private static final int MAX_CUT = 20 * HistoryRemoval.BATCH;  // versions in one step
+    private static final int RESERVE_DIVISOR = 50;  // history gives way when less than 2 % of the drive are free
+    /** How long a shortage must last before each cut. Servers report late, and freeing takes time. */
+    private static final Duration SHORTAGE_TIME = Duration.ofMinutes(5);
+    private static final String SPACES = """
+            SELECT space, name, (SELECT max(number) FROM directory.change WHERE change.space = space.space),
+                   stored - used > %s
+              FROM directory.space WHERE account IS NOT NULL""".formatted(History.BUDGET);
+    private static final String BEING_FREED = "SELECT sum(size) FROM directory.pending_release";
+
+    private record Space(int number, String name, long lastChange, boolean isOver) {
+    }
+
+    /** The last visit to a space. {@code isFinished} is false if it failed, or had to remove versions. */
+    private record Visit(Instant at, Duration took, long lastChange, long bytes, boolean isFinished) {
+        static final Visit NEVER = new Visit(Instant.MIN, Duration.ZERO, 0, 0, true);
+
+        Instant nextAt(Space space) {
+            if (space.isOver() || !isFinished) {
+                return at.plus(IDLE);
+            }
+            return space.lastChange() == lastChange ? Instant.MAX
+                    : at.plus(REST).plus(took.multipliedBy(REST_FACTOR));
+        }
+    }
+
+    private final Database database;
+    private final Supplier<Capacity> capacity;
+    private final HistoryRemoval removal;
+    private final CleanupTurns expiry;
+    private final Map<Integer, Visit> visits = new HashMap<>();
+    private Instant shortSince;
+
+    /** {@code restoreWindow} must be the same as for the directory. {@code capacity} is that of the whole drive. */
+    public HistoryJob(Database database, Duration restoreWindow, Supplier<Capacity> capacity) {
+        this.database = database;
+        this.capacity = capacity;
+        this.removal = new HistoryRemoval(restoreWindow);
+        this.expiry = new CleanupTurns(database, HistoryRemoval.EXPIRING, removal::deleteExpired);
+    }
+
+    @Override
+    public String name() {
+        return "file-history";
+    }
+
+    @Override
+    public String description() {
+        return "Deletes old versions when their time has ended, and versions and trash that exceed their budget";
+    }
+
+    @Override
+    public Duration step(Instant now) {
+        boolean hasExpired = expiry.runNext(now);
+        List<Space> spaces = database.inTransactionByIndex(connection -> Sql.rows(connection, SPACES,
+                row -> new Space(row.getInt(1), row.getString(2), row.getLong(3), row.getBoolean(4))));
+        long shortage = shortage(now);
+        Optional<Space> due = shortage > 0 ? spaces.stream().max(Comparator.comparing(space -> last(space).bytes()))
+                : spaces.stream().filter(space -> !last(space).nextAt(space).isAfter(now))
+                        .min(Comparator.comparing(space -> last(space).nextAt(space)));
+        if (due.isEmpty()) {
+            return hasExpired ? PAUSE : IDLE;
+        }
+        visit(due.get(), shortage, now);
+        return PAUSE.plus(last(due.get()).took().multipliedBy(PAUSE_FACTOR));
+    }
+
+    private Visit last(Space space) {
+        return visits.getOrDefault(space.number(), Visit.NEVER);
+    }
+
+    /** Returns the bytes that the drive needs from the history now. */
+    private long shortage(Instant now) {
+        Capacity drive = capacity.get();
+        long missing = drive.total() / RESERVE_DIVISOR - drive.free();
+        if (missing <= 0 || shortSince == null) {
+            shortSince = missing <= 0 ? null : now;
+            return 0;
+        }
+        if (now.isBefore(shortSince.plus(SHORTAGE_TIME))) {
+            return 0;
+        }
+        shortSince = now;
+        return Math.max(0, missing - database.first(BEING_FREED, row -> row.getLong(1)).orElseThrow());
+    }
+
+    /** Cuts the history to its budget, and by at least {@code shortage} bytes. */
+    private void visit(Space space, long shortage, Instant now) {
+        long start = System.nanoTime();
+        long keptBytes = 0;
+        boolean isFinished = false;
+        try {
+            History.Size size = scan(connection -> History.measure(connection, space.name(), now))
+                    .orElse(new History.Size(0, 0));
+            keptBytes = Math.max(0, Math.min(size.budget(), size.bytes() - shortage));
+            isFinished = keptBytes == size.bytes();
+            if (!isFinished) {
+                cut(space, keptBytes, now);
+            }
+        } finally {  // a space that fails must not come first again
+            visits.put(space.number(), new Visit(now, Duration.ofNanos(System.nanoTime() - start), space.lastChange(),
+                    keptBytes, isFinished));
+        }
+    }
+
+    private void cut(Space space, long keptBytes, Instant now) {
+        List<History.Version> surplus =
+                scan(connection -> History.surplus(connection, space.name(), now, keptBytes, MAX_CUT));
+        for (List<History.Version> batch : Lists.partition(surplus, HistoryRemoval.BATCH)) {
+            CleanupTurns.runUnlessLocked(database, space.name(),
+                    connection -> removal.cut(connection, space.number(), batch, now));
+        }
+        LOG.debug("history cut space={} versions={} kept_bytes={}", space.name(), surplus.size(), keptBytes);
+    }
+
+    private <T> T scan(Database.Work<T> work) {
+        return database.inTransactionByIndex(connection -> TimeLimit.extend(connection, MAX_SCAN, work));
+    }
+}

@@ -1,0 +1,104 @@
+package apidrive.directory.history;
+
+import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Sql;
+import apidrive.directory.FilePath;
+
+/**
+ * The counters of a space that has a quota. In a private space, the quota counts the size of each current file, the
+ * versions in buckets with versioning, and the parts of unfinished uploads. A public space has no history, so all its
+ * stored bytes count. The calling method owns the transaction, and holds the lock of the space.
+ */
+public final class Quota {
+    /** The placeholder selects the entries at which the walk begins. */
+    private static final String BELOW = """
+            WITH RECURSIVE below (space, entry, is_folder) AS (
+                %s
+                 UNION ALL
+                SELECT child.* FROM below, LATERAL (
+                    SELECT space, entry, version IS NULL FROM directory.entry
+                     WHERE space = below.space AND parent = below.entry ORDER BY key OFFSET 0) AS child
+                 WHERE is_folder)
+            SELECT COALESCE(sum((SELECT size FROM directory.content WHERE content = counted.content)), 0)
+              FROM below, LATERAL (SELECT content FROM directory.version
+                                    WHERE space = below.space AND entry = below.entry AND retired_at IS NULL
+                                   OFFSET 0) AS counted""";
+    private static final String OF_ENTRY = BELOW.formatted("""
+            SELECT space, ?::bigint, true FROM directory.space
+             WHERE space = ? AND quota IS NOT NULL AND account IS NOT NULL""");
+    private static final String OF_SPACE = BELOW.formatted("""
+            SELECT space, entry, true FROM directory.entry WHERE space = chosen.space AND parent IS NULL AND key = '/'
+             UNION ALL
+            SELECT space, entry, true FROM directory.trash WHERE space = chosen.space AND ends_at = '%s'"""
+            .formatted(History.NO_END));
+    /** The peak keeps a lower quota from removing the history that the space has. */
+    private static final String SET = """
+            UPDATE directory.space AS chosen
+               SET quota = ?, peak_until = now() + make_interval(days => history_days),
+                   (used, stored, peak) = (
+                   SELECT CASE WHEN NOT is_set THEN NULL WHEN account IS NULL THEN contents ELSE (%s) END + parts,
+                          CASE WHEN is_set THEN contents + parts END, contents
+                     FROM (SELECT ?::boolean) AS given (is_set),
+                          (SELECT COALESCE(sum(size), 0) FROM directory.content
+                            WHERE space = chosen.space) AS first (contents),
+                          (SELECT COALESCE(sum(size), 0) FROM directory.part
+                            WHERE space = chosen.space AND upload IS NOT NULL) AS second (parts))
+             WHERE name = ?""".formatted(OF_SPACE);
+    private static final String ADD = """
+            UPDATE directory.space SET used = used + ?, stored = stored + ? WHERE name = ? AND quota IS NOT NULL
+            RETURNING used + directory.used_outside(account) - quota""";
+
+    /**
+     * What a transaction adds, in bytes; negative if it frees them.
+     *
+     * @param stored the bytes of contents and parts
+     * @param used   those that count against the quota of a private space
+     */
+    public record Growth(long stored, long used) {
+        public static final Growth NONE = new Growth(0, 0);
+
+        public Growth plus(long moreStored, long moreUsed) {
+            return new Growth(stored + moreStored, used + moreUsed);
+        }
+    }
+
+    private Quota() {
+    }
+
+    /** Sets or removes the quota, and counts anew. Needs the exclusive lock. Returns false for an unknown space. */
+    public static boolean set(Connection connection, String space, Optional<Long> bytes) throws SQLException {
+        return Sql.run(connection, SET, bytes.orElse(null), bytes.isPresent(), space) > 0;
+    }
+
+    /** Returns what a file or folder counts outside the trash; 0 unless its space is private and has a quota. */
+    public static long usedBy(Connection connection, int space, long entry) throws SQLException {
+        return Sql.first(connection, OF_ENTRY, row -> row.getLong(1), entry, space).orElseThrow();
+    }
+
+    /**
+     * Adds to the counters. Call this last: it locks the space's row until the commit. Throws QUOTA_EXCEEDED if the
+     * use grows to more than {@code overdraft} bytes above the quota.
+     */
+    public static void add(Connection connection, String space, Growth growth, long overdraft) throws SQLException {
+        if (growth.equals(Growth.NONE)) {
+            return;
+        }
+        long used = FilePath.isPublic(space) ? growth.stored() : growth.used();
+        long excess = Sql.first(connection, ADD, row -> row.getLong(1), used, growth.stored(), space).orElse(0L);
+        if (used > 0 && excess > overdraft) {
+            throw exceeded();
+        }
+    }
+
+    /** The error for a file that does not fit into the quota. */
+    public static ProblemException exceeded() {
+        return QUOTA_EXCEEDED.because("this does not fit into the quota, which also counts unfinished uploads, public "
+                + "data and the versions in S3 buckets; delete files, or ask an administrator for more space");
+    }
+}

@@ -1,0 +1,79 @@
+package apidrive.directory.s3;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.Set;
+
+import apidrive.common.sql.Sql;
+import apidrive.directory.Bucket;
+import apidrive.directory.Change;
+import apidrive.directory.EntryRows;
+import apidrive.directory.FilePath;
+import apidrive.directory.FileVersion;
+
+/**
+ * Takes versions out of the view of S3 clients, as a part of a change. They become history, which only the other
+ * protocols show. Backup programs expect a deletion to free space, so there is an exception: in a bucket that was
+ * created through S3 and never had versioning, the versions that S3 wrote are deleted for good.
+ */
+record VersionRetirement(Change change, Bucket bucket, FilePath path, long file) {
+    private static final String LEAVES_NO_HISTORY = """
+            SELECT FROM directory.space JOIN directory.entry AS bucket USING (space)
+             WHERE space = ? AND entry = ? AND is_from_s3 AND versioning IS NULL AND NOT s3_history
+               AND (SELECT s3_id IS NULL FROM directory.version
+                     WHERE space = bucket.space AND entry = ? AND version = ?)""";
+    private static final String NEWEST_OTHER = """
+            SELECT version FROM directory.version WHERE space = ? AND entry = ? AND version <> ? AND retired_at IS NULL
+             ORDER BY version DESC LIMIT 1""";
+    private static final String RETIRE = """
+            UPDATE directory.version SET retired_at = ?, replaced_at = COALESCE(replaced_at, now())
+             WHERE space = ? AND entry = ? AND version = ?""";
+    private static final String RENUMBER =
+            "UPDATE directory.version SET version = ? WHERE space = ? AND entry = ? AND version = ?";
+    private static final String LET_EXPIRE = """
+            UPDATE directory.trash SET deleted_at = now, ends_at = now + make_interval(days => history_days)
+              FROM directory.space, (SELECT ?::timestamptz) AS given (now)
+             WHERE space.space = trash.space AND trash.space = ? AND entry = ?""";
+
+    /** Applies the exception to a version that a write has just replaced. */
+    void afterOverwrite(int number) throws SQLException {
+        if (leavesNoHistory(number)) {
+            change.deleteVersion(bucket.space(), file, number);
+        }
+    }
+
+    /** Deletes the key of a file that is not in the trash, given the number of its current version. */
+    void deleteFile(int number) throws SQLException {
+        if (!leavesNoHistory(number) || change.deleteVersion(bucket.space(), file, number)) {
+            change.moveToTrash(change.target(path));
+        }
+    }
+
+    /** Deletes one version. The newest other one that S3 shows is then current; without any, the file is deleted. */
+    void deleteVersion(FileVersion version, boolean isInTrash) throws SQLException {
+        Connection connection = change.connection();
+        int space = bucket.space();
+        int number = version.number();
+        Optional<Integer> other = Sql.first(connection, NEWEST_OTHER, row -> row.getInt(1), space, file, number);
+        if (other.isEmpty() && !isInTrash) {
+            deleteFile(number);
+            return;
+        }
+        change.addUsed(-version.object().size());
+        if (other.isEmpty()) {
+            Sql.run(connection, LET_EXPIRE, change.now(), space, file);
+            return;
+        }
+        Sql.run(connection, RETIRE, change.now(), space, file, number);
+        if (other.get() < number) {  // the current version always has the highest number
+            Sql.run(connection, RENUMBER, number + 1, space, file, other.get());
+            EntryRows.repairAfterDeletion(connection, space, Set.of(file));
+        }
+    }
+
+    private boolean leavesNoHistory(int number) throws SQLException {
+        return Sql.first(change.connection(), LEAVES_NO_HISTORY, row -> true, bucket.space(), bucket.entry(), file,
+                number).isPresent();
+    }
+}
