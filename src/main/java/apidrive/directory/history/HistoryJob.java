@@ -33,7 +33,7 @@ public final class HistoryJob implements Job {
     private static final int PAUSE_FACTOR = 2;
     private static final int REST_FACTOR = 200;
     private static final Duration MAX_SCAN = Duration.ofHours(1);  // other statements end after a minute
-    private static final int MAX_CUT = 20 * HistoryRemoval.BATCH;  // versions in one step
+    private static final int MAX_CUT = 5 * HistoryRemoval.BATCH;  // versions in one step: a few seconds
     private static final int RESERVE_DIVISOR = 50;  // history gives way when less than 2 % of the drive are free
     /** How long a shortage must last before each cut. Servers report late, and freeing takes time. */
     private static final Duration SHORTAGE_TIME = Duration.ofMinutes(5);
