@@ -14,6 +14,7 @@ import { saveDecrypted } from './encrypted.js';
 
 const PICTURE_SIZE = 640; // px
 const SHARES_SHOWN = 3;
+const VERSIONS_SHOWN = 6;
 const DIGESTS = { Sha1: 'SHA-1', Sha256: 'SHA-256', Sha512: 'SHA-512' };
 const dateAndTime = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
 const panel = document.getElementById('panel');
@@ -24,6 +25,9 @@ const timeOf = (text) => text && dateAndTime.format(new Date(text));
 const line = (text, note, ...buttons) => el('li', {}, el('span', {}, text, el('small', {}, note)), buttons);
 const copyButton = (label, subject, text) => button(label,
   ({ currentTarget }) => copyWithFeedback(currentTarget, text), '', subject);
+/** A list of the first `count` lines; the others appear on request. */
+const foldedList = (lines, count) => [el('ul', {}, lines.slice(0, count)), lines.length > count
+  && el('details', {}, el('summary', {}, `${lines.length - count} more`), el('ul', {}, lines.slice(count)))];
 
 export function openDetails(item) {
   opener = document.activeElement;
@@ -79,9 +83,7 @@ function access(item) {
     one.Url && isSame(one, item) && copyButton('Copy link', item.Name, one.Url));
   return [el('div', { class: 'heading' }, el('h3', {}, 'Who has access'),
     mayShare(item) && button('Share', () => share(item))),
-  el('ul', {}, line(ownerOf(item, shares.length > 0)), shares.slice(0, SHARES_SHOWN).map(shareLine)),
-  shares.length > SHARES_SHOWN && el('details', {}, el('summary', {}, `${shares.length - SHARES_SHOWN} more`),
-    el('ul', {}, shares.slice(SHARES_SHOWN).map(shareLine)))];
+  ...foldedList([line(ownerOf(item, shares.length > 0)), ...shares.map(shareLine)], 1 + SHARES_SHOWN)];
 }
 
 function ownerOf(item, isShared) {
@@ -101,10 +103,10 @@ function versionList(file, all) {
         title: 'Download', 'aria-label': `Download: version ${version}` }, icon('download')),
     isOwn(file) && iconButton('delete', 'Delete', `version ${version}`, () => deleteVersion(file, version)),
     may('change', file) && button('Restore', () => restoreVersion(file, version), '', `version ${version}`)];
-  return [el('h3', {}, 'Versions'), el('ul', {}, all.sort((one, other) => other.Version - one.Version)
+  return [el('h3', {}, 'Versions'), ...foldedList(all.sort((one, other) => other.Version - one.Version)
     .map((entry, index) => line(timeOf(entry.StoredAt),
       [entry.ModifiedBy, bytes(entry.Size), index === 0 && 'current'].filter(Boolean).join(' · '),
-      ...index > 0 && may('read', file) ? buttons(entry.Version) : [])))];
+      ...index > 0 && may('read', file) ? buttons(entry.Version) : [])), VERSIONS_SHOWN)];
 }
 
 function about(item) {

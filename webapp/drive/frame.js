@@ -92,7 +92,7 @@ function used({ folder }) {
   const hasQuota = space.Quota !== null;
   return [hasQuota && el('progress', { max: space.Quota, value: space.Used, 'aria-hidden': 'true' }),
     bytes(space.Used), hasQuota && ` of ${bytes(space.Quota)}`, ' used', space.IsGroup && ` by ${space.Name}`,
-    space.HistoryCutAt && el('span', { class: 'badge warn' }, 'Versions removed early')];
+    space.HistoryCutAt && el('span', { class: 'badge warn' }, 'Versions removed')];
 }
 
 function crumbs({ folder, title }) {

@@ -9,8 +9,8 @@ export const HISTORY_CUT = 'Some versions or deleted files were removed early to
 const NEARLY_FULL = 0.9;
 const ROWS_SHOWN_FROM = 0.75;
 
-/** `space` is a QuotaUsage of the API. */
-export function usage(space) {
+/** `space` is a QuotaUsage of the API. `action` is an optional button. */
+export function usage(space, action) {
   const { Quota: quota, Used: used } = space;
   const parts = Object.keys(PARTS).filter((part) => space[part] > 0);
   const segment = (part) => {
@@ -26,7 +26,7 @@ export function usage(space) {
     el('ul', {},
       parts.map((part) => el('li', {}, quota !== null && el('i', { 'data-part': part }),
         `${PARTS[part]} ${bytes(space[part])}`))),
-    history(space), space.RowBytes >= ROWS_SHOWN_FROM * space.RowLimit && rows(space));
+    history(space), space.RowBytes >= ROWS_SHOWN_FROM * space.RowLimit && rows(space), action && el('p', {}, action));
 }
 
 function history(space) {

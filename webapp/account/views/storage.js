@@ -29,7 +29,7 @@ async function card(space, providers, reload) {
     el('div', {}, el('h2', {}, titleOf(space)), space.IsGroup && el('span', { class: 'badge' }, 'Group'),
       el('a', { class: 'button', href: `../drive/#files/${space.Name}/`,
         'aria-label': `Open: ${titleOf(space)}` }, 'Open')),
-    usage(space), el('p', {}, button('Keep versions for…', () => editHistory(space, reload), '', titleOf(space))),
+    usage(space, button('Keep versions for…', () => editHistory(space, reload), '', titleOf(space))),
     await spaceStorage(space.Name, titleOf(space), providers));
 }
 

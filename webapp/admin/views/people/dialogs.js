@@ -53,9 +53,8 @@ export async function edit(account, accounts, tools) {
     dialog.close();
     tools.attempt(() => action(account, tools));
   };
-  const outside = space.Outside > 0
-    ? [el('p', {}, button('Delete what is stored elsewhere', instead(removeOutside), 'quiet danger'))] : [];
-  dialog.show(usage(space), ...outside, form([
+  const outside = space.Outside > 0 && button('Delete what is stored elsewhere', instead(removeOutside), 'quiet');
+  dialog.show(usage(space, outside), form([
     el('div', { class: 'columns' }, displayNameField(account.DisplayName), field('Storage limit in GB', {
       name: 'quota', type: 'number', min: 0, max: 1e6, step: 'any', placeholder: 'No limit',
       value: space.Quota === null ? null : space.Quota / GB,
