@@ -396,7 +396,7 @@ class AccountPagesIT {
 
     @Test
     void a_private_drive_shows_files_only_after_a_sign_in() {
-        String root = call(mara, "PUT", "object?name=closed.txt&type=text/plain", "for members").document()
+        String root = call(mara, "PUT", "object?name=closed.txt", "for members").document()
                 .text("Root").orElseThrow();
         open("/");
         signIn("mara");

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -84,7 +85,7 @@ class DriveUploadsIT extends PageFixture {
     void a_folder_that_is_uploaded_again_adds_only_what_differs() throws IOException {
         Path album = Files.createDirectory(folder.resolve("Album"));
         Files.writeString(album.resolve("same.txt"), "old");
-        Files.writeString(album.resolve("edited.txt"), "new");
+        Files.setLastModifiedTime(Files.writeString(album.resolve("edited.txt"), "new"), FileTime.fromMillis(86_400));
         mara.write(FILES + "Again/Album/same.txt", "old");
         mara.write(FILES + "Again/Album/edited.txt", "old");
         open(node.uri("/"), "Again");
@@ -92,7 +93,8 @@ class DriveUploadsIT extends PageFixture {
         browser.choose("#upload-folder", album);
 
         assertThat(awaitTray("2 files uploaded")).contains("a different file from you");
-        assertThat(mara.read(FILES + "Again/Album/")).contains("edited (2).txt").doesNotContain("same (2)");
+        assertThat(mara.read(FILES + "Again/Album/")).contains("edited (2).txt").doesNotContain("same (2)")
+                .as("the date of the local file").contains("1970-01-01T00:01:26.400Z");
     }
 
     @Test
