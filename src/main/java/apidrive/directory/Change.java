@@ -288,13 +288,16 @@ public final class Change {
     }
 
     /**
-     * Finds and locks a file or folder whose date or properties the caller is about to change. Throws FILE_NOT_FOUND,
-     * FORBIDDEN, FILE_LOCKED, and what {@code condition} throws.
+     * Finds and locks a file or folder whose date, properties or versions the caller is about to change. Throws
+     * FILE_NOT_FOUND, FORBIDDEN, FILE_LOCKED, and what {@code condition} throws.
      */
     public Found lockForAnnotation(FilePath path, Precondition condition) throws SQLException {
         Found found = PathLookup.require(connection, path, caller);
         found.require(Right.CHANGE);
         EntryRows.lockForAnnotation(connection, found);
+        if (PathLookup.require(connection, path, caller).last() != found.last()) {
+            return lockForAnnotation(path, condition);  // another transaction moved it away meanwhile
+        }
         condition.require(FileLookup.ifFile(connection, found));
         requireUnlocked(found.space(), path);
         return found;

@@ -1,11 +1,13 @@
 package apidrive.directory.history;
 
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.QUOTA_EXCEEDED;
 import static apidrive.directory.Precondition.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +17,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -27,6 +30,7 @@ import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.NodeId;
+import apidrive.directory.Action;
 import apidrive.directory.Directory;
 import apidrive.directory.FilePath;
 import apidrive.directory.Listing;
@@ -269,6 +273,25 @@ class HistoryTest {
             assertThat(counters).as("step " + step).isEqualTo(database.number(COUNTERS));
         }
         assertThat(spaces.usage("ada").used()).isEqualTo(database.number(COUNTERS) / 1_000_000);
+    }
+
+    @Test
+    void a_version_is_not_deleted_from_a_file_that_went_to_the_trash_meanwhile() {
+        buckets.create("ada", "own", app);
+        buckets.setVersioning("ada", "own", app, true);
+        List.of("own/a", "own/a", "own/b").forEach(file -> put(file, 100));
+
+        CompletableFuture<Void> deletion = directory.change(Action.TRASH, path("own/a"), ada, change -> {
+            Trash.add(change, path("own/a"), NONE);
+            CompletableFuture<Void> waiting =
+                    CompletableFuture.runAsync(() -> directory.deleteVersion(path("own/a"), 1, ada, NONE));
+            await().until(() -> database.number("SELECT count(*) FROM pg_stat_activity "
+                    + "WHERE datname = current_database() AND wait_event_type = 'Lock'") > 0);
+            return waiting;
+        });
+
+        assertThatThrownBy(deletion::join).cause().matches(FILE_NOT_FOUND::matches);
+        assertThat(database.number(COUNTERS)).isEqualTo(100_000_300);
     }
 
     private void changeAtRandom(Random random) {
